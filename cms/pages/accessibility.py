@@ -120,10 +120,10 @@ UNTRIED = [
 ]
 
 MEASURED = Measure(
-    on=date(2026, 11, 24),
-    pages=29,
-    lighthouse="13.5.0",
-    validator="26.9.27",
+    on=date(2026, 12, 25),
+    pages=34,
+    lighthouse="12.8.2",
+    validator="26.10.12",
     accessibility=100,
     practices=100,
     errors=0,
