@@ -16,6 +16,9 @@ from hypothesis import settings as hypothesis_settings
 
 from tests.made_once import AsInstalled
 
+#: The first is the same engine without the windows around it, an eighth faster.
+BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser")
+CHROMIUM = next(filter(None, map(shutil.which, BROWSERS)), None)
 #: The apps with SQL, constraints and locks of their own: CI plays them on both databases,
 WITH_SQL_OF_THEIR_OWN = {"backup", "jobs", "newsletter", "search"}
 #: and these, whose tests are many, on PostgreSQL alone (.ci/run).
@@ -36,13 +39,12 @@ hypothesis_settings.load_profile("fast")
 def pytest_collection_modifyitems(items):
     """A test whose means are missing is skipped, with the line that says how to get them; those that use
     the database, or SQL of their own, are marked so."""
-    chromium = shutil.which("chromium") or shutil.which("chromium-browser")
     no_chromium = pytest.mark.skip(reason="needs Chromium: apt-get install chromium")
     no_postgresql = pytest.mark.skip(
         reason="needs PostgreSQL: apt-get install postgresql, then make test-postgres"
     )
     for item in items:
-        if item.get_closest_marker("browser") and not chromium:
+        if item.get_closest_marker("browser") and not CHROMIUM:
             item.add_marker(no_chromium)
         if item.get_closest_marker("postgresql") and connection.vendor != "postgresql":
             item.add_marker(no_postgresql)

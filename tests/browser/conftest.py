@@ -2,7 +2,6 @@
 
 import os
 import re
-import shutil
 
 import pytest
 from django.conf import settings
@@ -12,6 +11,7 @@ from playwright.sync_api import expect, sync_playwright
 from association.membership.representatives.services.representatives import representatives
 from tests import factories
 from tests.browser.axe import violations
+from tests.conftest import CHROMIUM
 from tests.public_site import add_member, make_site, make_territory
 from tests.registration.writing import without_a_worker
 from tests.training import making
@@ -44,14 +44,15 @@ expect.set_options(timeout=30_000)
 def chromium():
     # Playwright runs an event loop of its own, which Django takes for an asynchronous caller.
     os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
-    path = shutil.which("chromium") or shutil.which("chromium-browser")
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
-            executable_path=path,
+            executable_path=CHROMIUM,
             args=[
                 "--no-sandbox",
                 "--disable-gpu",
                 "--disable-background-networking",
+                # A page lives a second or two: compiling its scripts at best costs more than it saves.
+                "--js-flags=--no-turbofan",
                 f"--disable-features={','.join(DISABLED)}",
             ],
         )
