@@ -40,7 +40,7 @@ run: $(VENV)/.run prepare ## Install, load the demonstration (DEMO=0: an empty s
 
 # What the last preparation said: it is done again only for newer sources, or another database than SQLite's.
 PREPARED := $(DATA_DIR)/prepared-$(DEMO)
-SOURCES := requirements.txt cms association knowledge training newsletter demo
+SOURCES := requirements.txt cms association care knowledge training newsletter demo
 
 .PHONY: prepare
 prepare: $(VENV)/.run
@@ -164,6 +164,10 @@ bench-groups: $(VENV)/.dev ## Groups: composition, participation and health, at 
 .PHONY: bench-quorum
 bench-quorum: $(VENV)/.dev ## One live quorum at 2,000 members and 400 proxies, beside a plain count
 	.ci/with-postgres $(BIN)/python -m benchmarks.bench_quorum
+
+.PHONY: bench-care
+bench-care: $(VENV)/.dev ## Finder, list and map of the RCP at 400 and at 9,200 sessions, beside a bare view
+	.ci/with-postgres $(BIN)/python -m benchmarks.bench_care
 
 .PHONY: bench-catalogue
 bench-catalogue: $(VENV)/.dev ## Catalogue, register and independence at 10 and at 5,000 sessions, beside a bare view

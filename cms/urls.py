@@ -39,6 +39,8 @@ urlpatterns = [
     path("vote/", include("association.governance.votes.voting_code_page")),
     path("seances/", include("association.governance.meetings.convocation_link")),
     path("adherer/", include("association.membership.joining.public.urls")),
+    path("annuaires/", include("care.urls")),
+    path("espace/rcp/", include("care.boards.espace.pages")),
     path("avis/", include("knowledge.urls")),
     path("espace/groupes/", include("association.groups.espace.urls")),
     path("espace/instances/", include("association.governance.espace.urls")),

@@ -13,6 +13,7 @@ MENU = [
     ("Patients et proches", "patients-et-proches", [
         ("Vous venez d’apprendre un cancer", "apres-l-annonce"),
         ("Préparer son rendez-vous", "preparer-son-rendez-vous"),
+        ("Où être soigné", "etablissements"),
         ("Se faire aider", "se-faire-aider"),
         ("Proches : tenir dans la durée", "proches-aidants"),
         ("Après les traitements", "apres-les-traitements"),
@@ -20,6 +21,7 @@ MENU = [
         ("Questions fréquentes", "questions-frequentes"),
     ]),
     ("Professionnels", None, [
+        ("Trouver une RCP", "rcp"),
         ("Parcours de soins", "parcours-de-soins"),
         ("Référentiels", "referentiels"),
         ("Fiches médicament", "medicaments"),
@@ -58,13 +60,13 @@ DOORS = {
         ("Par où commencer", "patients-et-proches"),
         ("Se faire aider", "se-faire-aider"),
         ("Comprendre son médicament", "medicaments"),
-        ("Trouver un établissement membre", "adherents"),
+        ("Trouver un établissement autorisé", "etablissements"),
     ],
     "professionals_links": [
         ("Le parcours de soins, étape par étape", "parcours-de-soins"),
+        ("Quelle RCP pour ce dossier\u00a0?", "rcp"),
         ("Les référentiels", "referentiels"),
         ("Outils et documents à télécharger", "bibliotheque"),
-        ("Les groupes de travail", "groupes"),
     ],
     "key_links": [
         ("Nous écrire, nous appeler", "contact"),

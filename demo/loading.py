@@ -17,6 +17,7 @@ from cms.search import registry
 from cms.search.index_updates import refresh_on_commit
 from demo import (
     agreements,
+    boards,
     care_pages,
     confirmations,
     crisis,
@@ -79,6 +80,7 @@ STEPS = (
     "Référentiels et médicaments",
     "Actualités et agenda",
     "Parcours et ressources",
+    "Annuaires de soins",
     "Formations",
     "Lettres",
     "Index de recherche",
@@ -128,6 +130,7 @@ def _make(begin):
     secretary, officer = accounts["adhesions@demo.invalid"], accounts["communication@demo.invalid"]
     clerk, teacher = accounts["instances@demo.invalid"], accounts["formations@demo.invalid"]
     correspondent, administrator = accounts["lettres@demo.invalid"], accounts["reseau@demo.invalid"]
+    directory_manager = accounts["annuaires@demo.invalid"]
     colleges, texts = network.make()
     begin("Établissements et organisations")
     places = facilities.make(secretary)
@@ -172,6 +175,8 @@ def _make(begin):
     crisis.make(officer)
     editorial_work.make(officer)
     other_networks.make()
+    begin("Annuaires de soins")
+    boards.make(directory_manager)
     begin("Formations")
     trainings.make(posts, teacher, administrator, clerk)
     registrations.make(posts)

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 
 from django.utils import timezone
 
-from training.charter.rules.working_days import is_working
+from association.records.working_days import is_working
 
 
 def working_day(day):

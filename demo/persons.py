@@ -80,6 +80,7 @@ ACCOUNTS = [("representant@demo.invalid", 0), ("medecin@demo.invalid", PULMONOLO
 SIGN_INS = [
     ("Mon espace, d’un représentant d’adhérent, convoqué à l’assemblée", "representant@demo.invalid"),
     ("Mon espace, d’un professionnel", "medecin@demo.invalid"),
+    ("Mon espace, d’une secrétaire de 3C", "secretariat-3c@demo.invalid"),
 ]
 
 

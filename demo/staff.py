@@ -61,6 +61,7 @@ ACCOUNTS = [
     ("redaction@demo.invalid", "Aline", "Izard", Role.EDITOR_IN_CHIEF),
     ("formations@demo.invalid", "Louis", "Fabre", Role.TRAINING_MANAGER),
     ("lettres@demo.invalid", "Chloé", "Daumas", Role.NEWSLETTER_MANAGER),
+    ("annuaires@demo.invalid", "Théo", "Quinta", Role.DIRECTORY_MANAGER),
 ]
 
 

@@ -6,6 +6,7 @@ from decimal import Decimal
 from association.organisations.models import Organisation
 from association.people.models import Profession
 from association.records.dated import today
+from association.records.working_days import is_working
 from cms.pages import site_sections
 from cms.pages.models import NetworkSettings, Theme
 from cms.pages.site_section_creation import create_missing_sections
@@ -24,7 +25,6 @@ from training.catalogue.models import (
 )
 from training.catalogue.services import needs
 from training.catalogue.services.sessions import update_session_dates
-from training.charter.rules.working_days import is_working
 
 TRAINERS = 14
 MORNING, AFTERNOON = (time(9), time(12, 30)), (time(13, 30), time(17))

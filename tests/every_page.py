@@ -19,6 +19,7 @@ from knowledge.models import DossierPage, LibraryPage, Resource
 from newsletter.letters.models import IssuePage, Letter, LettersPage
 from tests import factories
 from tests.body_blocks import BARE, FULL, LONG, TOO_LONG, every_block
+from tests.care import making as caring
 from tests.editorial.crises import crisis_page
 from tests.governance import making as governing
 from tests.knowledge import making, sheets
@@ -71,6 +72,7 @@ def whole_site():
         *crisis(site),
         *members(site),
         *groups(site),
+        *directories(site),
         *governance(site),
         *training(site),
         *letters(site),
@@ -299,6 +301,23 @@ def members(site):
     )
     url = site.members.url
     return [url, f"{url}?q=introuvable", f"{url}{hospital.slug}/", f"{url}partenaires/"]
+
+
+def directories(site):
+    """A board with long texts and a suspension, its facility and its 3C."""
+    caring.pages(site.home)
+    hospital = caring.facility(LONG[:150], "ME025", "ME030", "ME044", phone="0536490001")
+    centre = caring.centre(hospital, phone="0536490002")
+    board = caring.board(
+        LONG[:120], hospital, centre=centre.pk, kind="recours", place=LONG[:200], access=LONG,
+        phone="0536490003", professional_phone="0536490004", suspended_from="2100-01-01",
+        suspension_reason=LONG[:200],
+    )  # fmt: skip
+    return [
+        "/rcp/", "/rcp/trouver/?localisation=digestif&departement=30", f"/rcp/{board.slug}/",
+        "/etablissements/?commune=Albi", f"/etablissements/{hospital.slug}/",
+        "/etablissements/centres-de-coordination/",
+    ]  # fmt: skip
 
 
 def groups(site):

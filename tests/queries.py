@@ -1,10 +1,19 @@
 """Counts the queries of a test, without those that depend on the installation."""
 
+import re
+
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 #: What a page for everybody may ask, nothing being kept.
 MOST_QUERIES = 12
+#: Queries beyond the usual, for the addresses that begin with a pattern, and what they are for.
+MORE = {
+    "/formations/": 5,  # half-days, who pays, the guidelines taught, what people say
+    "/etablissements/.": 3,  # licences, associated sites, boards
+    "/rcp/.": 1,  # the way to the facilities; in the finder, a second search over the whole region
+    "/adherents/[a-z]": 2,  # which of its sites the directory of facilities has, and where that is
+}
 #: The cache is a table here and Redis elsewhere; a savepoint asks nothing.
 ASIDE = ("django_cache", "SAVEPOINT")
 
@@ -20,6 +29,11 @@ class Questions(CaptureQueriesContext):
         return [
             query for query in super().captured_queries if not any(each in query["sql"] for each in ASIDE)
         ]
+
+
+def budget_of(path):
+    """How many queries the page for everybody at this address may ask."""
+    return MOST_QUERIES + sum(number for beginning, number in MORE.items() if re.match(beginning, path))
 
 
 def queries_of(client, path):

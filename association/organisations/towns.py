@@ -69,6 +69,26 @@ def only_department_with(town, departments):
     return found[0] if len(found) == 1 else None
 
 
+def typed_town(text, departments):
+    """The Town a visitor means by a name, a postcode or both; None if unknown, or if several have that name.
+
+    A name alone is looked for in these departments (their codes); with a postcode, in the whole of France.
+    """
+    postcode = re.search(r"\b\d{5}\b", text, re.ASCII)
+    if postcode is None:
+        department = only_department_with(text, departments) if text else None
+        return known_town("", text, department) if department else None
+    if name := text.replace(postcode[0], "").strip(" ,()"):
+        return known_town(postcode[0], name)
+    towns = [one for one in _towns(department_of(postcode[0])) if one.postcode == postcode[0]]
+    # A postcode is that of a few neighbouring towns: the one in their middle.
+    return min(towns, key=lambda one: sum(_apart(one, other) for other in towns), default=None)
+
+
+def _apart(town, other):
+    return abs(town.latitude - other.latitude) + abs(town.longitude - other.longitude)
+
+
 def official_spelling(postcode, town, department=""):
     """« ST LO » → « Saint-Lô »; a name that says more than the official one (« Lyon 3e ») keeps its words."""
     known = known_town(postcode, town, department)

@@ -1,6 +1,18 @@
 """Reads the primary key of a record from a form or an address."""
 
+from django.urls import register_converter
+from django.urls.converters import IntConverter
+
 from cms.backoffice.errors import Refusal
+
+
+class RecordConverter(IntConverter):
+    """<record:pk>, for a table that inherits its key: Django does not keep too long a number from SQLite."""
+
+    regex = "[0-9]{1,18}"
+
+
+register_converter(RecordConverter, "record")
 
 
 def record_number(text):

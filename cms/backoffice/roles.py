@@ -30,6 +30,7 @@ class Role(TextChoices):
     GOVERNANCE_SECRETARY = "governance_secretary", "Secrétariat des instances"
     TRAINING_MANAGER = "training_manager", "Gestion des formations"
     NEWSLETTER_MANAGER = "newsletter_manager", "Gestion des lettres"
+    DIRECTORY_MANAGER = "directory_manager", "Gestion des annuaires"
     NETWORK_ADMINISTRATOR = "network_administrator", "Administration du réseau"
 
 

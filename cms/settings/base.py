@@ -54,6 +54,7 @@ INSTALLED_APPS = [
     "association.membership.apps.MembershipConfig",
     "association.groups.apps.GroupsConfig",
     "association.governance.apps.GovernanceConfig",
+    "care.apps.CareConfig",
     "knowledge.apps.KnowledgeConfig",
     "training.catalogue.apps.CatalogueConfig",
     "training.charter.apps.CharterConfig",

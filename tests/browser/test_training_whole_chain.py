@@ -9,6 +9,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from association.records.dated import today
+from association.records.working_days import is_working
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.billing.selling import employer, may_sell
@@ -19,7 +20,6 @@ from tests.public_site import publish
 from tests.registration.writing import professional, without_a_worker
 from tests.training import making
 from training.catalogue.models import CataloguePage, Course, CourseSession
-from training.charter.rules.working_days import is_working
 from training.registration.models import Certificate
 
 pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]

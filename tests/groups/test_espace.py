@@ -205,11 +205,11 @@ def test_the_pages_ask_little_whatever_there_is(client, room, django_assert_max_
     meeting.documents.create(group=room.group, title="Note", file="groups/note.pdf")
     client.force_login(room.marc.user)
     client.get("/espace/")
-    with django_assert_max_num_queries(22):
+    with django_assert_max_num_queries(23):
         client.get("/espace/")
-    with django_assert_max_num_queries(19):
+    with django_assert_max_num_queries(20):
         client.get("/espace/groupes/")
-    with django_assert_max_num_queries(25):
+    with django_assert_max_num_queries(26):
         client.get(ROOM)
-    with django_assert_max_num_queries(19):
+    with django_assert_max_num_queries(20):
         client.get(page_of(meeting))

@@ -18,7 +18,7 @@ from association.organisations.models import (
 from cms.pages.models import NetworkSettings
 from tests import factories
 from tests.public_site import add_member, make_site, make_territory
-from tests.queries import MOST_QUERIES, queries_of
+from tests.queries import budget_of, queries_of
 
 CANCER_WORDS = ("cancer_status", "authorised", "associated", "Autorisé", "Associé", "Non renseigné")
 
@@ -340,4 +340,4 @@ def test_pages_cost_the_same_with_two_and_twenty_members_and_sites(client, site,
     grow(2)
     with_two = queries_of(client, path)
     grow(18)
-    assert queries_of(client, path) == with_two <= MOST_QUERIES
+    assert queries_of(client, path) == with_two <= budget_of(path)

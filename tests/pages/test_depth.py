@@ -6,7 +6,7 @@ from cms.pages.models import StandardPage
 from tests.every_page import whole_site
 from tests.missing_attributes import missing_attributes
 from tests.public_site import add, publish
-from tests.queries import MOST_QUERIES, queries_of
+from tests.queries import MOST_QUERIES, budget_of, queries_of
 
 #: Pages that hold every block at once, as nobody writes them: each nature of thing a block names (images and
 #: their sizes, films, documents, pages, places) is a query of its own, however many there are of each.
@@ -38,11 +38,6 @@ FILES = (
 BUDGETS = dict.fromkeys(WITH_EVERY_BLOCK, EVERY_BLOCK) | {"/": MOST_QUERIES + 1}
 
 
-def budget_of(path):
-    """A training also tells its half-days, who pays for it, the guidelines it teaches and what people say."""
-    return BUDGETS.get(path, MOST_QUERIES + 5 * path.startswith("/formations/"))
-
-
 @pytest.fixture
 def site(site):
     """With a section beside that of the network."""
@@ -57,7 +52,9 @@ def test_every_page_type_keeps_to_its_queries_as_deep_as_it_stands(client, db):
     with missing_attributes() as missing:
         costs = {path: queries_of(client, path) for path in (*site.paths, *FILES)}
     assert missing == set()
-    wrongs = [f"{path}: {number}" for path, number in costs.items() if number > budget_of(path)]
+    wrongs = [
+        f"{path}: {number}" for path, number in costs.items() if number > BUDGETS.get(path, budget_of(path))
+    ]
     assert not wrongs, "\n".join(wrongs)
 
 

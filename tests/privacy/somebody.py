@@ -164,7 +164,10 @@ class Rows:
 
     def written(self, model):
         row = model()
-        for field in model._meta.local_concrete_fields:
+        # Wagtail fills in what a page inherits.
+        for field in (
+            model._meta.local_concrete_fields if isinstance(row, Page) else model._meta.concrete_fields
+        ):
             if (value := self.value_of(field)) is not None:
                 setattr(row, field.name, value)
         if isinstance(row, Page):
@@ -186,6 +189,8 @@ class Rows:
             return None
         if field.choices:
             return field.flatchoices[0][0]
+        if isinstance(field, models.SlugField):
+            return f"x{len(self.rows)}"
         return next((value for kind, value in PLAIN.items() if isinstance(field, kind)), None)
 
     def related(self, field):

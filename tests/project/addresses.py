@@ -27,6 +27,7 @@ from association.merging.models import Merge, Suspicion
 from association.organisations.models import Organisation
 from association.people.models import Invitation, Person, PublicProfile, RoleHolding, User
 from association.people.services.declaration_requests import token_of as declaration_token
+from care.models import BoardsPage, FacilitiesPage
 from cms.backoffice.models import ImportBatch, ImportRow
 from cms.editorial.models import Crisis
 from cms.outbox.models import Attachment, Message
@@ -36,6 +37,7 @@ from knowledge.models import GuidelinePage, GuidelineReview
 from newsletter.letters.models import Letter, LettersPage
 from tests.project import (
     billing_world,
+    care_world,
     governance_world,
     newsletter_world,
     quality_world,
@@ -78,6 +80,7 @@ VALUES = (
     | billing_world.ADDRESSES
     | quality_world.ADDRESSES
     | newsletter_world.ADDRESSES
+    | care_world.ADDRESSES
     | {
         ("/", "page_id"): lambda: page().pk,
         ("/", "page_pk"): lambda: instance_of("wagtailcore.WorkflowPage").page_id,
@@ -270,6 +273,11 @@ def inside_page(path, page):
         return path.replace("<slug:slug>", Body.objects.get(kind=Body.Kind.BOARD).slug)
     if isinstance(page, (CataloguePage, FundingRegisterPage)):
         return training_world.inside(path, page)
+    if isinstance(page, (BoardsPage, FacilitiesPage)):
+        board = care_world.board()
+        return path.replace(
+            "<slug:slug>", (board if isinstance(page, BoardsPage) else board.organisation).slug
+        )
     if isinstance(page, LettersPage):
         return path.replace("<slug:slug>", Letter.objects.get().slug)
     organisation = Organisation.objects.members().first()

@@ -4,6 +4,7 @@ from association.governance import models as governance
 from association.membership import models as members
 from association.organisations import models as organisations
 from association.people.models import User
+from care import models as care
 from cms.backoffice.models import ImportBatch, ImportRow
 from cms.backoffice.roles import Role
 from newsletter.audiences import models as audiences
@@ -20,13 +21,13 @@ from training.registration import models as registration
 PUBLIC = {"anonymous", "signed_in"}
 #: Who works with the members reads them; nobody else does.
 STRANGERS = {*PUBLIC, Role.COMMUNICATION_OFFICER, Role.EDITOR_IN_CHIEF}
-WRITING_NOTHING = {*STRANGERS, Role.TRAINING_MANAGER, Role.NEWSLETTER_MANAGER}
+WRITING_NOTHING = {*STRANGERS, Role.TRAINING_MANAGER, Role.NEWSLETTER_MANAGER, Role.DIRECTORY_MANAGER}
 
 #: What marks a secret → who must not meet it. Who keeps the members reads who sits in the bodies, and
 #: nothing else of them.
 UNREAD = {
     CANARY: STRANGERS,
-    IN_CAMERA: {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR},
+    IN_CAMERA: {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.DIRECTORY_MANAGER},
     SIGNING_UP: {*WRITING_NOTHING, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY}
     - {Role.TRAINING_MANAGER},
     DRAFT: PUBLIC,
@@ -96,10 +97,26 @@ OF_THE_LETTERS = [
     sending.Lane,
 ]
 
+OF_THE_DIRECTORIES = [
+    care.Entry,
+    care.TumorBoard,
+    care.BoardSession,
+    care.Change,
+    care.Keeper,
+    care.ValidationBatch,
+]
+
 #: Records → who must leave them as they are.
 UNWRITTEN = [
-    (OF_THE_LETTERS, {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY}),
-    (OF_TRAINING, {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.NEWSLETTER_MANAGER}),
+    (OF_THE_DIRECTORIES, WRITING_NOTHING - {Role.DIRECTORY_MANAGER} | {Role.GOVERNANCE_SECRETARY}),
+    (
+        OF_THE_LETTERS,
+        {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, Role.DIRECTORY_MANAGER},
+    ),
+    (
+        OF_TRAINING,
+        {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.NEWSLETTER_MANAGER, Role.DIRECTORY_MANAGER},
+    ),
     (OF_THE_MEMBERS, {*WRITING_NOTHING, Role.GOVERNANCE_SECRETARY}),
     (OF_THE_BODIES, WRITING_NOTHING),
 ]

@@ -9,7 +9,7 @@ from django.apps import apps
 from django.conf import settings
 from django.db import models
 
-OURS = ("cms.", "association.", "knowledge.", "training.", "newsletter.", "demo.")
+OURS = ("cms.", "association.", "care.", "knowledge.", "training.", "newsletter.", "demo.")
 ROOT = Path(settings.BASE_DIR)
 
 
@@ -45,7 +45,7 @@ def test_names_shown_to_people_are_in_lower_case():
         for field in model._meta.get_fields()
         if isinstance(field, models.Field) and field.model is model
     ]
-    acronyms = ("FINESS", "RNA", "URL", "SIRET", "HTML", "ID")
+    acronyms = ("FINESS", "RNA", "URL", "SIRET", "HTML", "ID", "RCP")
     wrong = [
         (where, str(name))
         for where, name in names

@@ -18,7 +18,7 @@ from newsletter.audiences.services import links as letters
 from newsletter.letters.models import Letter
 from tests import factories
 from tests.backoffice.forms import shown
-from tests.project import governance_world, registration_world, training_world, world
+from tests.project import care_world, governance_world, registration_world, training_world, world
 from tests.project.addresses import asked_review, review_token
 from tests.project.routes import routes
 from training.catalogue.models import SessionAlert
@@ -63,6 +63,7 @@ def sent():
         "letters_choose": (letters.token_of(speaking, letter), speaking),
         "letters_stop": (letters.token_of(speaking, letter), speaking),
         # These know an address, and nobody's record.
+        "care_validation": (care_world.token(), None),
         "follow_application": application,
         "correct_application": application,
         "training_sheet": registration_world.sheet(),

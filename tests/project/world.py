@@ -55,6 +55,7 @@ from tests import factories
 from tests.images import png
 from tests.project import (
     billing_world,
+    care_world,
     governance_world,
     knowledge_world,
     newsletter_world,
@@ -88,10 +89,8 @@ def build():
     knowledge_world.build()
     governance_world.build(CANARY)
     training_world.build(CANARY)
-    registration_world.build(CANARY)
-    billing_world.build(CANARY)
-    quality_world.build(CANARY)
-    newsletter_world.build(CANARY)
+    for subject in (registration_world, billing_world, quality_world, newsletter_world, care_world):
+        subject.build(CANARY)
     traffic()
     editorial_desk()
     sync_roles()  # done as the page of the letters is committed

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from training.charter.rules.working_days import is_working
+from association.records.working_days import is_working
 from training.registration.rules import deadlines, places
 from training.registration.rules.changes import changes_in_words
 from training.registration.rules.deadlines import Terms

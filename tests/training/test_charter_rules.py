@@ -7,13 +7,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.records.working_days import is_working, working_days_before
 from training.charter.rules import completeness
 from training.charter.rules.checksum import checksum
 from training.charter.rules.completeness import CharterFacts, FundingFacts, Lack, TeamMemberFacts, lacking
 from training.charter.rules.independence import Level, Limit, Paid, Share, measure, percentage
 from training.charter.rules.legal_route import Figures, Regime, route
 from training.charter.rules.lifecycle import TABLE, Act, State, Touched, after_change, next_state
-from training.charter.rules.working_days import is_working, working_days_before
 
 WHOLE = CharterFacts(
     text=True, title="Annoncer une maladie grave", themes=True, objectives=True, team=True, lead=True,

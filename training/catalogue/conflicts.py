@@ -4,9 +4,9 @@ from collections import defaultdict
 
 from django.db.models import Q
 
+from association.records.working_days import is_public_holiday
 from cms.french import french_date
 from training.catalogue.models import CourseTrainer, SessionSlot
-from training.charter.rules.working_days import is_public_holiday
 
 
 def conflicts(session, slots):

@@ -104,7 +104,7 @@ def document(session, name):
     """(name of the file, PDF) of one of DOCUMENTS."""
     title, parts = DOCUMENTS[name]
     content = {"title": title, "about": str(session), "parts": list(parts(session))}
-    return f"{title}.pdf", pdf.compile("training_tables", content)
+    return f"{title}.pdf", pdf.compile("tables", content)
 
 
 def _part(heading, text="", headings=(), rows=()):

@@ -14,28 +14,45 @@ from association.records.names import folded
 
 @dataclass(frozen=True)
 class ConfirmedPart:
-    """heading: over its lines on the page. lines: function of the organisation, texts in order."""
+    """heading: over its lines on the page. lines: function of the organisation, texts in order.
+
+    A part that is not about people stands alone, where it has lines. It has advice, which says where to
+    correct it, and confirmed(organisation), called when the answer is « Tout est exact ».
+    """
 
     heading: str
     lines: Callable
+    advice: str = ""
+    confirmed: Callable | None = None
 
 
 _parts: list[ConfirmedPart] = []
 
 
-def register_confirmed_part(heading):
+def register_confirmed_part(heading, **options):
     """Have the decorated function, from an organisation to texts, shown under a heading."""
 
     def add(lines):
-        _parts.append(ConfirmedPart(heading, lines))
+        _parts.append(ConfirmedPart(heading, lines, **options))
         return lines
 
     return add
 
 
 def parts_of(organisation):
-    """[(heading, [texts])] of an organisation, in the order the apps joined."""
-    return [(part.heading, list(part.lines(organisation))) for part in _parts]
+    """[(heading, [texts])] about the people of an organisation, in the order the apps joined."""
+    return [(part.heading, list(part.lines(organisation))) for part in _parts if not part.confirmed]
+
+
+def other_parts_of(organisation):
+    """[(ConfirmedPart, [texts])] of what else it has to confirm."""
+    return [(part, lines) for part in _parts if part.confirmed and (lines := list(part.lines(organisation)))]
+
+
+def note_exact(organisation):
+    for part in _parts:
+        if part.confirmed:
+            part.confirmed(organisation)
 
 
 @register_confirmed_part("Représentant titulaire")

@@ -5,7 +5,7 @@ from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
-from association.membership.confirmations.confirmed_parts import parts_of
+from association.membership.confirmations.confirmed_parts import other_parts_of, parts_of
 from association.membership.confirmations.espace.forms import Contacts, ProposalForm
 from association.membership.confirmations.espace.proposals import with_one_more
 from association.membership.confirmations.proposable import CONTACTS, present_values
@@ -65,6 +65,7 @@ class ConfirmationView(LinkPage, TemplateView):
                 "college": membership.college_name if membership else "",
                 "desks": self.organisation.contacts.all(),
                 "parts": parts_of(self.organisation),
+                "other_parts": other_parts_of(self.organisation),
                 "form": ProposalForm(initial=values, present=values),
                 "contacts": Contacts(initial=values[CONTACTS], prefix="contacts"),
                 "remarks": RemarksForm(),

@@ -1,4 +1,4 @@
-"""The map of the members: places, outlines, and the drawing shown where scripts do not run."""
+"""Maps of members and of directories: places, outlines, and the drawing shown where scripts do not run."""
 
 import hashlib
 import json
@@ -29,22 +29,27 @@ def version(land):
     return hashlib.sha256(json.dumps(land).encode()).hexdigest()[:12]
 
 
+def point(organisation, name, detail, url):
+    """A place as static/js/places-map.js reads it; the organisation has a position."""
+    latitude, longitude = organisation.map_position
+    return {
+        "lat": latitude,
+        "lon": longitude,
+        "name": name,
+        "town": organisation.town,
+        "detail": detail,
+        "url": url,
+    }
+
+
 def points(memberships, url_of):
-    """A place per located member and per located site of a member: {lat, lon, name, town, college, url}."""
+    """A point() per located member and per located site of a member."""
     places = []
     by_pk = {row.organisation_id: row for row in memberships}
     for organisation in _located(by_pk):
         row = by_pk[organisation.parent_id if organisation.pk not in by_pk else organisation.pk]
-        latitude, longitude = organisation.map_position
         places.append(
-            {
-                "lat": latitude,
-                "lon": longitude,
-                "name": str(organisation),
-                "town": organisation.town,
-                "college": row.college_name or "",
-                "url": url_of(row.organisation.slug),
-            }
+            point(organisation, str(organisation), row.college_name or "", url_of(row.organisation.slug))
         )
     return places
 
@@ -56,6 +61,11 @@ def positions(memberships):
 
 def positions_of(organisation):
     return _positions([organisation.pk])
+
+
+def positions_among(keys):
+    """(longitude, latitude) of these organisations themselves, without their sites."""
+    return [one.map_position[::-1] for one in Organisation.objects.filter(pk__in=keys) if one.map_position]
 
 
 def drawing(places, highlight=None):

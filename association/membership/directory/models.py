@@ -1,21 +1,20 @@
 """The pages of the site that show the members; what they show is chosen in members.py and maps.py."""
 
 from django.http import Http404, HttpResponse, JsonResponse
-from django.utils.cache import patch_cache_control
 from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from wagtail.fields import RichTextField
 
 from association.membership.directory import maps, members
+from association.membership.directory.map_routes import MapRoutes
 from association.organisations.territory import network_departments
 from cms.pages.models import BasePage
 from cms.pages.pagination import paginate
 
 PER_PAGE = 30
-YEAR = 365 * 24 * 3600
 
 
-class MembersPage(RoutablePageMixin, BasePage):
+class MembersPage(MapRoutes, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "membership/members_page.html"
@@ -60,20 +59,8 @@ class MembersPage(RoutablePageMixin, BasePage):
         points = maps.points(search.members(), lambda slug: self.member_url(request, slug))
         return JsonResponse({"points": points})
 
-    @path("carte/contours/", name="outlines")
-    def outlines(self, request):
-        """The outlines of the network's departments, which browsers keep under an address of their own."""
-        land = maps.land(network_departments())
-        response = JsonResponse(land)
-        if request.GET.get("v") == maps.version(land):
-            patch_cache_control(response, public=True, max_age=YEAR, immutable=True)
-        return response
-
-    @path("carte/dessin/", name="picture")
-    def picture(self, request):
-        """The map as a drawing: where scripts do not run, on the home page and on paper."""
-        drawing = maps.drawing(maps.positions(members.members()))
-        return HttpResponse(drawing, content_type="image/svg+xml")
+    def mapped(self):
+        return maps.positions(members.members())
 
     @path("<slug:slug>/", name="member")
     def member(self, request, slug):
@@ -111,6 +98,3 @@ class MembersPage(RoutablePageMixin, BasePage):
     def member_url(self, request, slug):
         """The address of a member's page, without a query."""
         return f"{self.get_url(request)}{slug}/"
-
-    def trail(self, request, title):
-        return [*self.breadcrumbs(request), (title, "")]

@@ -9,9 +9,9 @@ def former_contacts(cutoff):
     """People without an account, whose record and last tie are older than the cutoff."""
     people = Person.objects.not_erased().filter(user=None, created_at__lt=cutoff, updated_at__lt=cutoff)
     for one in handlings():
-        if one.tie:
-            tied = one.model_class.objects.filter(one.tie(cutoff), person__isnull=False)
-            people = people.exclude(pk__in=tied.values("person"))
+        for path in one.person if one.tie else ():
+            tied = one.model_class.objects.filter(one.tie(cutoff), **{f"{path}__isnull": False})
+            people = people.exclude(pk__in=tied.values(path))
     return people
 
 

@@ -9,12 +9,12 @@ from wagtail.admin.forms.models import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, MultiFieldPanel, ObjectList
 
 from association.records.dated import today
+from association.records.working_days import is_public_holiday
 from cms.backoffice.record_numbers import record_number
 from training.catalogue.backoffice.courses import course_chooser
 from training.catalogue.conflicts import conflicts
 from training.catalogue.models import CourseSession, CourseTrainer, Trainer
 from training.catalogue.rules import half_days
-from training.charter.rules.working_days import is_public_holiday
 from training.registration.services.attendance import noted_slots
 
 #: What is proposed for each day: the hours of most sessions.

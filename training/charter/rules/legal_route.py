@@ -10,7 +10,7 @@ from enum import StrEnum
 
 from dateutil.relativedelta import relativedelta
 
-from training.charter.rules.working_days import working_days_before
+from association.records.working_days import working_days_before
 
 
 class Regime(StrEnum):

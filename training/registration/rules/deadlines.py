@@ -3,7 +3,7 @@
 from datetime import datetime, time, timedelta
 from typing import NamedTuple
 
-from training.charter.rules.working_days import is_working
+from association.records.working_days import is_working
 
 #: An offer left without an answer sends back to the end of the list, once; the second time one leaves it.
 MISSED_AT_MOST = 1

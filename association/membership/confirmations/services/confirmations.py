@@ -5,6 +5,7 @@ from django.core import signing
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
+from association.membership.confirmations.confirmed_parts import note_exact
 from association.membership.confirmations.rules.confirmations import may_ask_again
 from association.membership.confirmations.services import proposals
 from association.membership.models import Confirmation, ConfirmationCampaign, Membership
@@ -166,6 +167,7 @@ def confirm(*, confirmation):
     confirmation = _locked_silent(confirmation)
     confirmation.answered_at, confirmation.exact = timezone.now(), True
     confirmation.save(update_fields=["answered_at", "exact"])
+    note_exact(confirmation.organisation)
     audit.record(confirmation, "membership.confirm", data={"organisation": confirmation.organisation_id})
     return confirmation
 

@@ -1,4 +1,4 @@
-/* The map of the members. Places too close to be told apart are one button that says how many. */
+/* The map of a directory. Places too close to be told apart are one button that says how many. */
 
 (() => {
   "use strict";
@@ -138,7 +138,7 @@
       link.href = point.url;
       link.textContent = point.name;
       const detail = document.createElement("p");
-      detail.textContent = [point.town, point.college].filter(Boolean).join(" – ");
+      detail.textContent = [point.town, point.detail].filter(Boolean).join(" – ");
       item.append(link, detail);
       list.append(item);
     }

@@ -1,0 +1,74 @@
+"""Time of the finder, the list and the map of the boards at 10 boards × 40 sessions, then at 230 × 40.
+
+    make bench-care     (python -m benchmarks.bench_care)
+
+Each page is drawn anew for a visitor (the page cache is passed by), beside a bare view.
+The first ten boards are digestive, so that the finder shows ten at both sizes; of 230, 54 are. Medians, in
+milliseconds; finder_growth: its time at 9,200 sessions over that at 400; ratio_to_bare: its time at 9,200.
+"""
+
+from datetime import timedelta
+
+from benchmarks import lanes, measuring
+
+SESSIONS = 40
+SIZES = (10 * SESSIONS, 230 * SESSIONS)
+RUNS = 31
+SITES = ("digestif", "senologie", "urologie", "thorax", "gynecologie")
+PAGES = {
+    "bare": "/robots.txt",
+    "finder": "/rcp/trouver/?localisation=digestif",
+    "list": "/rcp/",
+    "map": "/rcp/carte/lieux/",
+}
+
+
+def lane():
+    with lanes.scratch_database(serving=True):
+        from django.db import connection
+
+        from association.reference.loading import load_all
+        from tests.care import making
+        from tests.public_site import make_site, make_territory
+
+        load_all()
+        making.pages(make_site().home)
+        make_territory()
+        times = measuring.growth(measure, SIZES)
+        finder, most = times["finder"], str(SIZES[1])
+        return {
+            "database": connection.vendor,
+            "times_ms": times,
+            "finder_queries": finder["queries"],
+            "finder_growth": finder["growth"],
+            "ratio_to_bare": round(finder[most] / times["bare"][most], 1),
+        }
+
+
+def measure(size):
+    from django.test import Client
+
+    fill(size // SESSIONS)
+    client = Client()
+    client.cookies["mesure"] = "1"
+    acts = {name: measuring.page(client, path) for name, path in PAGES.items()}
+    queries = measuring.queries_of(acts)
+    return measuring.medians(acts, RUNS), queries
+
+
+def fill(count):
+    from django.utils import timezone
+
+    from care.boards.rules.rhythm import WEEKDAYS
+    from care.models import BoardSession, TumorBoard
+    from tests.care import making
+
+    for number in range(TumorBoard.objects.count(), count):
+        site = SITES[number % len(SITES) if number >= 10 else 0]
+        making.board(site=site, rhythm=f"{WEEKDAYS[number % 5]} {8 + number % 11} h")
+    BoardSession.objects.filter(starts_at__gt=timezone.now() + timedelta(weeks=SESSIONS)).delete()
+    measuring.vacuum()
+
+
+if __name__ == "__main__":
+    lanes.run(lane)

@@ -1,0 +1,22 @@
+"""What the audit log may say of the directories."""
+
+from cms.backoffice import audit
+
+audit.register(
+    {
+        "care.open": "Fiche d’annuaire ouverte",
+        "care.propose": "Modification demandée",
+        "care.check": "Modifications vérifiées par le réseau",
+        "care.move_session": "Séance déplacée",
+        "care.add_session": "Séance ajoutée",
+        "care.cancel_sessions": "Séances annulées",
+        "care.restore_session": "Séance rétablie",
+        "care.review": "Bilan annuel donné",
+        "care.make_batch": "Nouveau lot",
+        "care.send_batch": "Envoi du lot à l’autorité",
+        "care.answer_batch": "Réponse de l’autorité",
+        "care.withdraw_batch": "Retrait du lot",
+        "care.answer_report": "Signalement traité",
+    },
+    fields={"session": "séance"},
+)

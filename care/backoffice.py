@@ -1,0 +1,117 @@
+"""What the directories ask of staff: cards of the home page, the report of what lacks, a facility's sheet."""
+
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.text import slugify
+
+from association.organisations.backoffice import sections
+from association.records.dated import today
+from care.entries.services import batches
+from care.entries.standing import standing
+from care.gaps import Gaps
+from care.models import Change, ErrorReport, TumorBoard, ValidationBatch
+from cms.backoffice import home_cards, reports
+from cms.backoffice.display import link_to_record
+from cms.backoffice.views.inspection import Facts, Listing
+
+FIRST = 3
+KEEPS = "care.change_tumorboard"
+
+
+class GapsReport(reports.Report):
+    model = TumorBoard
+    page_title = "Ce qui manque aux annuaires"
+    header_icon = "warning"
+    url_name = "care_gaps"
+    template_name = "backoffice/care/gaps.html"
+
+    @cached_property
+    def gaps(self):
+        return Gaps()
+
+    def table(self):
+        rows = [[gap.title, str(record), said] for gap in self.gaps.all() for record, said in gap.rows]
+        return f"{self.page_title} {today():%Y-%m-%d}", ["Ce qui manque", "Où", "Précision"], rows
+
+    def get_context_data(self, **kwargs):
+        parts = [
+            (
+                slugify(gap.title),
+                Listing(
+                    f"{gap.title} ({len(gap.rows)})",
+                    ["Où", "Précision"],
+                    [[link_to_record(record), said] for record, said in gap.rows],
+                    "Rien à signaler.",
+                ),
+            )
+            for gap in self.gaps.all()
+        ]
+        return super().get_context_data(**kwargs) | {
+            "figures": Facts("Les RCP publiées", self.gaps.figures()),
+            "parts": parts,
+        }
+
+
+reports.register(GapsReport, "annuaires", order=260)
+home_cards.register_quick_link("RCP", "tumorboard:index", icon="group", permission=KEEPS)
+
+
+@home_cards.register(permission=KEEPS)
+def proposals(user):
+    proposed = Change.objects.filter(state=Change.State.PROPOSED).values("entry")
+    boards = list(TumorBoard.objects.filter(pk__in=proposed).select_related("organisation"))
+    lines = [(str(board), reverse("tumorboard:verifier", args=[board.pk])) for board in boards[:FIRST]]
+    return home_cards.Card(
+        "RCP modifiées, à vérifier",
+        len(boards),
+        reverse("tumorboard:index", query={"state": "proposed"}),
+        lines,
+    )
+
+
+@home_cards.register(permission="care.manage_validationbatch")
+def for_the_authority(user):
+    if batch := ValidationBatch.objects.filter(decided_on=None).first():
+        title = "Validation attendue de l’autorité" if batch.sent_on else "Validation à demander à l’autorité"
+        return home_cards.Card(
+            title, 1, batch.get_backoffice_url(), [(str(batch), batch.get_backoffice_url())]
+        )
+    waiting = batches.next_lines().select_related("entry__organisation")
+    lines = [(str(line), line.entry.get_backoffice_url()) for line in waiting[:FIRST]]
+    return home_cards.Card(
+        "Lignes à soumettre à l’autorité", waiting.count(), reverse("validationbatch:add"), lines
+    )
+
+
+@home_cards.register(permission="care.answer_errorreport")
+def reported_errors(user):
+    waiting = list(
+        ErrorReport.objects.filter(answered_on=None).select_related("organisation", "entry__organisation")
+    )
+    lines = [(str(report), report.get_backoffice_url()) for report in waiting[:FIRST]]
+    return home_cards.Card(
+        "Erreurs signalées dans les annuaires",
+        len(waiting),
+        reverse("errorreport:index", query={"waiting": "yes"}),
+        lines,
+    )
+
+
+@home_cards.register(permission=KEEPS)
+def what_lacks(user):
+    if not TumorBoard.objects.exists():
+        return None
+    url, found = reverse("care_gaps"), [gap for gap in Gaps().all() if gap.rows]
+    lines = [(f"{gap.title} ({len(gap.rows)})", f"{url}#{slugify(gap.title)}") for gap in found]
+    return home_cards.Card("Ce qui manque aux annuaires", len(found), url, lines)
+
+
+@sections.register
+def boards_of(organisation, user):
+    if not user.has_perm("care.view_tumorboard"):
+        return None
+    boards = (
+        TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
+    )
+    rows = [[link_to_record(board), board.rhythm, standing(board)] for board in boards]
+    return Listing("RCP", ["RCP", "Rythme", "État"], rows) if rows else None

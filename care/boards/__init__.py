@@ -1,0 +1,1 @@
+"""Tumour boards (réunions de concertation pluridisciplinaire, RCP) and their sessions."""

@@ -1,0 +1,250 @@
+"""Tumour boards, their official codes, their dated sessions, and the review of each year."""
+
+from django.core.validators import MaxValueValidator
+from django.db import models
+from django.utils import timezone
+
+from association.organisations.models import Organisation, TumourSite
+from association.people.models import Person
+from association.records.dated import today
+from association.reference.models import ReferenceEntry
+from care.boards.querysets import BoardQuerySet, SessionQuerySet
+from care.boards.rules import quorum
+from care.boards.rules.rhythm import clean_rhythm
+from care.entries.models.entries import Entry, optional_day
+from cms.backoffice.account_field import account_field
+from cms.french import french_date
+from cms.typed_texts import CleanedField
+
+
+class BoardCode(ReferenceEntry):
+    """What a board is in the national register of the supply of care (ROR; ANS, table TRE_R211)."""
+
+    required = CleanedField(
+        "spécialités exigées",
+        cleaner=quorum.clean_specialties,
+        max_length=200,
+        blank=True,
+        help_text="Présentes à toute RCP standard ou de recours, parmi\u00a0: "
+        f"{' '.join(quorum.Specialty.values)}.",
+    )
+    ended_on = optional_day("retiré de la table le")
+    successor = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="+", verbose_name="remplacé par"
+    )
+
+    class Meta(ReferenceEntry.Meta):
+        verbose_name = "code de RCP"
+        verbose_name_plural = "codes de RCP"
+
+    def __str__(self):
+        return f"{self.label} ({self.code})"
+
+    @property
+    def objection(self):
+        """Why no board may take this code any more, in French; empty where one may."""
+        if not self.ended_on or self.ended_on > today():
+            return ""
+        instead = f"\u00a0: prenez «\u00a0{self.successor}\u00a0»" if self.successor else ""
+        return f"Le code {self.code} n’existe plus depuis le {french_date(self.ended_on)}{instead}."
+
+
+class TumorBoard(Entry):
+    """A réunion de concertation pluridisciplinaire (RCP); its organisation is its organiser."""
+
+    class Kind(models.TextChoices):
+        STANDARD = "standard", "Standard"
+        RECOURSE = "recours", "Recours"
+        RARE = "rares", "Cancers rares"
+        PAEDIATRIC = "pediatrique", "Pédiatrique"
+
+    SUPPLY = ("code", "sites", "kind", "recourse_until", "co_organisers", *Entry.SUPPLY)
+    PRACTICAL = (
+        *Entry.PRACTICAL, "centre", "rhythm", "cutoff_hours", "papers", "quorum", "coordinator",
+        "secretariat", "charter_version", "charter_signed_on", "uses_dcc",
+    )  # fmt: skip
+
+    code = models.ForeignKey(
+        BoardCode, models.PROTECT, null=True, blank=True, related_name="boards", verbose_name="code officiel"
+    )
+    sites = models.ManyToManyField(TumourSite, related_name="boards", verbose_name="localisations")
+    kind = models.CharField("type", max_length=12, choices=Kind, default=Kind.STANDARD)
+    recourse_until = optional_day("statut de recours à revoir le")
+    centre = models.ForeignKey(
+        Organisation, models.PROTECT, null=True, blank=True, related_name="centre_boards", verbose_name="3C"
+    )
+    co_organisers = models.ManyToManyField(
+        Organisation, blank=True, related_name="shared_boards", verbose_name="établissements co-organisateurs"
+    )
+    rhythm = CleanedField(
+        "rythme",
+        cleaner=clean_rhythm,
+        max_length=300,
+        help_text="«\u00a0Tous les jeudis, 17 h 30\u00a0», «\u00a01er et 3e mardi, de 8 h à 9 h 30, sauf en "
+        "août\u00a0», «\u00a0lundi des semaines paires, 18 h\u00a0».",
+    )
+    cutoff_hours = models.PositiveSmallIntegerField(
+        "clôture des inscriptions, en heures avant la séance", default=48, validators=[MaxValueValidator(720)]
+    )
+    papers = models.TextField("pièces à joindre", max_length=1000, blank=True)
+    quorum = models.JSONField("quorum", default=list, blank=True)
+    coordinator = models.ForeignKey(
+        Person,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="coordinated_boards",
+        verbose_name="médecin coordonnateur",
+        help_text="Son nom ne paraît que si sa fiche publique montre ses lieux d’exercice.",
+    )
+    secretariat = models.CharField(
+        "secrétariat", max_length=120, blank=True, help_text="Le service et ses heures, sans nom de personne."
+    )
+    charter_version = models.CharField("version de la charte", max_length=40, blank=True)
+    charter_signed_on = optional_day("charte signée le")
+    uses_dcc = models.BooleanField("tenue dans le dossier communicant de cancérologie (DCC)", default=False)
+
+    objects = BoardQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "RCP"
+        verbose_name_plural = "RCP"
+        ordering = ["title", "pk"]
+
+    @property
+    def reference(self):
+        """Our own stable reference, the key of our spreadsheet."""
+        return f"R{self.pk:05d}"
+
+    @property
+    def holders(self):
+        return (super().holders | {self.centre_id}) - {None}
+
+    @property
+    def quorum_in_words(self):
+        return quorum.quorum_in_words(self.quorum)
+
+    @property
+    def named_coordinator(self):
+        """The coordinator, if they chose to tell the public where they work."""
+        profile = getattr(self.coordinator, "public_profile", None)
+        if not (profile and profile.published and profile.show_affiliations):
+            return None
+        return None if self.coordinator.awaits_recognition or self.coordinator.gone_on else self.coordinator
+
+    @classmethod
+    def obstacles(cls, values):
+        return cls.lacks(values, BoardCode.objects.filter(pk=values["code"]).first())
+
+    @classmethod
+    def lacks(cls, values, code):
+        """The same without a query. values: its kind, sites and quorum; code: its BoardCode, or None."""
+        by_organ = code and values["kind"] in (cls.Kind.STANDARD, cls.Kind.RECOURSE)
+        found = {
+            "code": code.objection if code else "Le code officiel manque.",
+            "sites": "" if values["sites"] else "La localisation manque.",
+            "quorum": quorum.lacks(values["quorum"], code.required.split() if by_organ else ()),
+        }
+        return {name: sentence for name, sentence in found.items() if sentence}
+
+
+class BoardSession(models.Model):
+    """One date of a board. The rhythm writes those to come; what somebody did by hand stays."""
+
+    class State(models.TextChoices):
+        PLANNED = "planned", "Prévue"
+        HOLIDAY = "holiday", "Jour férié, pas de séance"
+        CANCELLED = "cancelled", "Annulée"
+
+    board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="sessions", verbose_name="RCP")
+    #: The day the rhythm gave it; none for a session that was added.
+    planned_on = models.DateField("prévue le", null=True)
+    starts_at = models.DateTimeField("début")
+    ends_at = models.DateTimeField("fin")
+    closes_at = models.DateTimeField("inscriptions jusqu’au")
+    state = models.CharField("état", max_length=10, choices=State, default=State.PLANNED)
+    #: Its board is suspended or closed that day.
+    paused = models.BooleanField("suspendue", default=False)
+    by_hand = models.BooleanField("modifiée à la main", default=False)
+    taken_by = models.ForeignKey(
+        TumorBoard, models.SET_NULL, null=True, related_name="taken_sessions", verbose_name="relais pris par"
+    )
+    updated_at = models.DateTimeField(default=timezone.now)
+
+    objects = SessionQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "séance de RCP"
+        verbose_name_plural = "séances de RCP"
+        ordering = ["starts_at", "pk"]
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(fields=["board", "planned_on"], name="session_one_per_day_of_the_rhythm"),
+            models.CheckConstraint(
+                condition=models.Q(taken_by__isnull=True) | models.Q(state="cancelled"),
+                name="session_handed_over_is_cancelled",
+            ),
+        ]
+        indexes = [models.Index(fields=["board", "starts_at"])]
+
+    def __str__(self):
+        return french_date(self.starts_at, "l j F Y à H:i")
+
+    @property
+    def day(self):
+        return timezone.localdate(self.starts_at)
+
+    @property
+    def is_held(self):
+        return self.state == self.State.PLANNED and not self.paused
+
+    @property
+    def relay(self):
+        """The board that takes its cases, unless that one has been suspended or closed since."""
+        return self.taken_by if self.taken_by and not self.taken_by.is_paused(self.day) else None
+
+    @property
+    def remark(self):
+        """How it differs from what the rhythm says, in French; empty where it does not."""
+        if not self.is_held:
+            return "Suspendue" if self.state == self.State.PLANNED else self.get_state_display()
+        if self.planned_on is None:
+            return "Séance ajoutée"
+        if self.planned_on != self.day:
+            return f"Remplace celle du {french_date(self.planned_on, 'j F')}"
+        return "Horaire exceptionnel" if self.by_hand else ""
+
+
+class YearlyReview(models.Model):
+    """How a board worked during a year, as its coordinator says (circular DHOS/CNAMTS/INCA/2007/357)."""
+
+    class HowOften(models.TextChoices):
+        ALWAYS = "always", "Toujours"
+        MOSTLY = "mostly", "Le plus souvent"
+        SELDOM = "seldom", "Moins d’une fois sur deux"
+
+    board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="reviews", verbose_name="RCP")
+    year = models.PositiveSmallIntegerField("année")
+    quorum_met = models.CharField("le quorum a été atteint", max_length=10, choices=HowOften)
+    rhythm_kept = models.CharField("les séances prévues ont eu lieu", max_length=10, choices=HowOften)
+    guidelines = models.CharField("référentiels suivis", max_length=300)
+    difficulties = models.TextField(
+        "difficultés, attentes envers le réseau",
+        max_length=2000,
+        blank=True,
+        help_text="Rien sur un patient.",
+    )
+    answered_on = models.DateField("répondu le", default=today)
+    answered_by = account_field("répondu par")
+
+    class Meta:
+        verbose_name = "bilan annuel de RCP"
+        verbose_name_plural = "bilans annuels des RCP"
+        ordering = ["-year", "pk"]
+        default_permissions = ("add", "view")
+        constraints = [
+            models.UniqueConstraint(fields=["board", "year"], name="review_one_per_board_and_year")
+        ]
+
+    def __str__(self):
+        return f"{self.board}, {self.year}"

@@ -1,0 +1,40 @@
+"""The boards that a member reads again each year, and confirms with the rest."""
+
+from association.membership.confirmations.confirmed_parts import register_confirmed_part
+from care.boards.facts import cutoff_in_words
+from care.entries.services.confirmations import confirm
+from care.models import EntryConfirmation, TumorBoard
+
+
+def boards_of(organisation):
+    return TumorBoard.objects.public().held_by([organisation.pk]).select_related("organisation")
+
+
+def confirm_boards(organisation):
+    confirm(entries=boards_of(organisation).settled(), way=EntryConfirmation.Way.YEARLY)
+
+
+@register_confirmed_part(
+    "Ses RCP",
+    advice="Une RCP se corrige dans Mon espace, rubrique «\u00a0Mes RCP\u00a0», ou en écrivant au réseau.",
+    confirmed=confirm_boards,
+)
+def boards(organisation):
+    return [
+        " · ".join(
+            filter(
+                None,
+                (
+                    str(board),
+                    board.get_kind_display(),
+                    board.rhythm,
+                    board.get_modality_display(),
+                    board.place,
+                    f"inscription\u00a0: {cutoff_in_words(board.cutoff_hours).lower()}",
+                    board.phone,
+                    board.email,
+                ),
+            )
+        )
+        for board in boards_of(organisation)
+    ]

@@ -1,0 +1,184 @@
+"""« Lots de validation »: made, sent to the authority, answered by its link or from its letter."""
+
+from django import forms
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.html import format_html_join
+from django.views.generic import View
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic import PermissionCheckedMixin
+
+from association.records.dated import today
+from care.entries import batch_papers
+from care.entries.forms import LinesForm, day_field
+from care.entries.services import batches
+from care.models import ValidationBatch
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import display_value, link
+from cms.backoffice.record_files import DocumentField, FileView, file_link
+from cms.backoffice.transitions import ActView, TransitionView
+from cms.backoffice.views.inspection import Listing, RecordInspectView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.french import counted
+
+
+class MakeView(ActView):
+    label, button_label = "Préparer un lot", "Préparer le lot"
+    permission_required = "add"
+    template_name = "backoffice/care/make_batch.html"
+    done_message = "il reste à l’envoyer à l’autorité."
+
+    @cached_property
+    def obstacle(self):
+        return batches.why_no_batch()
+
+    @cached_property
+    def lines(self):
+        return [] if self.obstacle else list(batches.next_lines().select_related("entry__organisation"))
+
+    def consequences(self):
+        if self.obstacle:
+            return []
+        return [
+            f"Le lot réunit {counted(len(self.lines), 'ligne')}, avec l’ancienne valeur et la nouvelle.",
+            "Rien ne part encore\u00a0: vous le relisez, puis vous envoyez son lien ou son PDF.",
+        ]
+
+    def perform(self, data):
+        return batches.make_batch(user=self.request.user)
+
+
+class OpenBatchAct(TransitionView):
+    permission_required = "manage"
+    subject = "batch"
+
+    @classmethod
+    def possible(cls, batch):
+        return batch.decided_on is None
+
+
+class SendForm(forms.Form):
+    to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
+
+
+class SendView(OpenBatchAct):
+    slug, label, icon, main = "envoyer", "Envoyer le lien", "mail", True
+    form_class = SendForm
+    done_message = "le message à l’autorité est écrit."
+    service = staticmethod(batches.send_link)
+    outcome = (
+        f"Qui a ce lien accepte ou refuse chaque ligne, sans compte, pendant {batches.LINK_LASTS.days} "
+        "jours.",
+        "Un lien déjà envoyé pour ce lot se ferme.",
+    )
+
+    def get_initial(self):
+        return {"to": ValidationBatch.objects.exclude(sent_to="").values_list("sent_to", flat=True).first()}
+
+
+class LetterForm(LinesForm):
+    on = day_field("Date de la lettre", initial=today)
+    signatory = forms.CharField(label="Signée par (nom et fonction)", max_length=200)
+    file = DocumentField(label="La lettre, ou le message enregistré en PDF")
+
+
+class LetterView(OpenBatchAct):
+    slug, label, icon = "reponse", "Noter une réponse écrite", "doc-full"
+    form_class = LetterForm
+    template_name = "backoffice/care/lines_form.html"
+    outcome = (
+        "Les lignes sans motif de refus sont publiées aussitôt. Cette réponse ne se reprend pas.",
+        "Les autres retournent par e-mail à qui tient la fiche, avec leur motif.",
+    )
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"lines": batch_papers.lines_of(self.object)}
+
+    def perform(self, data):
+        letter = {name: data[name] for name in ("on", "signatory", "file")}
+        return batches.record_answer(
+            batch=self.object, refusals=self.form.refusals(), user=self.request.user, **letter
+        )
+
+
+class WithdrawView(OpenBatchAct):
+    slug, label, icon, serious = "retirer", "Retirer le lot", "cross", True
+    done_message = "le lot est retiré."
+    outcome = (
+        "Son lien se ferme\u00a0: dites-le à l’autorité si elle l’a reçu.",
+        "Ses lignes attendent le prochain lot, sauf celles qu’une demande plus récente remplace.",
+    )
+
+    def perform(self, data):
+        batches.withdraw_batch(batch=self.object, user=self.request.user)
+        self.object = None
+
+    def back_url(self):
+        return super().back_url() if self.object else reverse(self.index_url_name)
+
+
+class PaperView(PermissionCheckedMixin, View):
+    model = None
+    permission_required = "view"
+
+    def get(self, request, pk):
+        kind = "xlsx" if request.GET.get("format") == "xlsx" else "pdf"
+        return batch_papers.download(get_object_or_404(ValidationBatch, pk=pk), kind)
+
+
+class BatchSheet(RecordInspectView):
+    @cached_property
+    def lines(self):
+        return batch_papers.lines_of(self.object)
+
+    def get_summary(self):
+        return batch_papers.summary(self.object, self.lines)
+
+    def get_sections(self):
+        rows = [
+            [link(row[0], line.entry.get_backoffice_url()), *map(display_value, row[1:])]
+            for line, row in zip(self.lines, batch_papers.rows_of(self.object, self.lines), strict=True)
+        ]
+        return [*super().get_sections(), Listing("Lignes", batch_papers.HEADINGS, rows)]
+
+
+def papers(batch):
+    address = reverse("validationbatch:paper", args=[batch.pk])
+    kinds = (("pdf", "PDF"), ("xlsx", "Tableur"))
+    return format_html_join(" · ", '<a href="{}?format={}">{}</a>', ((address, *kind) for kind in kinds))
+
+
+class BatchViewSet(RecordViewSet):
+    model = ValidationBatch
+    icon = "tasks"
+    add_label = "Préparer un lot"
+    add_view_class, inspect_view_class = MakeView, BatchSheet
+    edit_enabled = False
+    form_fields = ()
+    list_display = [
+        "__str__",
+        DayColumn("sent_on", label="Lien envoyé le"),
+        DayColumn("decided_on", label="Réponse du"),
+        Column("signatory", label="Signée par"),
+    ]
+    sections = [
+        (
+            "Envoi et réponse",
+            [
+                ("Télécharger", papers),
+                "made_by",
+                "sent_to",
+                "sent_on",
+                "decided_on",
+                "signatory",
+                "recorded_by",
+                ("Lettre", file_link),
+            ],
+        )
+    ]
+    transitions = (SendView, LetterView, WithdrawView)
+    screens = (("document/<int:pk>/", PaperView, "paper"), ("lettre/<int:pk>/", FileView, "file"))
+
+
+validation_batches = BatchViewSet()

@@ -1,0 +1,202 @@
+"""What staff do with any entry: open it, change it, check what its keepers propose, confirm it."""
+
+import django_filters
+from django import forms
+from django.utils.functional import cached_property
+from wagtail.admin.filters import WagtailFilterSet
+
+from care.entries.forms import LinesForm
+from care.entries.services import changes
+from care.entries.services.confirmations import confirm
+from care.entries.standing import open_changes, standing, why_not_public
+from care.models import Change, DirectorySettings, EntryConfirmation
+from cms.backoffice.display import display_value, link_to_record
+from cms.backoffice.record_numbers import record_number
+from cms.backoffice.transitions import ActView, TransitionView
+from cms.backoffice.views.inspection import Facts, Folded, Listing, Notice, RecordInspectView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.french import french_date
+
+
+class EntryFormPage:
+    """The form of the viewset, in its parts."""
+
+    template_name = "backoffice/care/entry_form.html"
+    button_label = "Enregistrer"
+    object = None
+
+    def get_form_class(self):
+        return self.viewset.entry_form
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"entry": self.object, "user": self.request.user, "staff": True}
+
+    def consequences(self):
+        if not (self.object and self.object.validated_on):
+            return [
+                "Dès qu’elle est complète, la fiche attend le prochain lot. Elle est publiée une fois "
+                "validée."
+            ]
+        if DirectorySettings.is_strict():
+            return [
+                "Tout attend la validation de l’autorité\u00a0: d’ici là, le public lit ce qui a été validé."
+            ]
+        return [
+            "Ce qui est pratique (contacts, lieu, horaires, suspension) paraît aussitôt.",
+            "L’offre elle-même (établissements, type, localisations, fermeture) attend le prochain lot.",
+        ]
+
+    def perform(self, data):
+        return self.form.save()
+
+
+class OpenView(EntryFormPage, ActView):
+    permission_required = "add"
+
+    @property
+    def label(self):
+        return self.viewset.add_label
+
+
+class ChangeView(EntryFormPage, TransitionView):
+    slug, label, icon, main = "modifier", "Modifier", "edit", True
+
+
+class CheckForm(LinesForm):
+    read = forms.CharField(widget=forms.HiddenInput)
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.initial["read"] = " ".join(str(line.pk) for line in self.lines)
+
+    def clean_read(self):
+        return [record_number(text) for text in self.cleaned_data["read"].split()]
+
+
+class CheckView(TransitionView):
+    slug, label, icon, main = "verifier", "Vérifier les modifications", "check", True
+    button_label = "Enregistrer la vérification"
+    form_class = CheckForm
+    template_name = "backoffice/care/lines_form.html"
+
+    @classmethod
+    def possible(cls, entry):
+        return any(change.state == Change.State.PROPOSED for change in entry.changes.all())
+
+    @cached_property
+    def lines(self):
+        return [change for change in self.object.changes.all() if change.state == Change.State.PROPOSED]
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"lines": self.lines}
+
+    def consequences(self):
+        later = [line.label for line in self.lines if changes.waits_for_authority(self.object, line.field)]
+        now = [line.label for line in self.lines if line.label not in later]
+        return [
+            *([f"Publié aussitôt, sauf refus\u00a0: {', '.join(now)}."] if now else []),
+            *([f"Attendra le prochain lot, sauf refus\u00a0: {', '.join(later)}."] if later else []),
+            "Une ligne refusée retourne par e-mail à qui tient la fiche, avec votre motif.",
+        ]
+
+    def perform(self, data):
+        refusals = self.form.refusals()
+        changes.check_proposals(
+            entry=self.object, read=data["read"], refusals=refusals, user=self.request.user
+        )
+        return self.object
+
+
+class ConfirmView(TransitionView):
+    slug, label, icon = "confirmer", "Noter une confirmation", "clipboard-list"
+    outcome = (
+        "L’établissement vous a dit aujourd’hui, par téléphone ou par écrit, que tout est exact.",
+        "Le site montre cette date d’ici un quart d’heure.",
+    )
+
+    @classmethod
+    def possible(cls, entry):
+        return entry.validated_on is not None and not entry.is_closed
+
+    def perform(self, data):
+        confirm(entries=[self.object], way=EntryConfirmation.Way.TOLD, user=self.request.user)
+        return self.object
+
+
+class EntryFilterSet(WagtailFilterSet):
+    state = django_filters.ChoiceFilter(
+        label="État",
+        method="filter_state",
+        empty_label="Tous",
+        choices=[*((one.value, one.label) for one in Change.WAITING), ("draft", "Pas encore publiée")],
+    )
+
+    def filter_state(self, entries, name, state):
+        if state == "draft":
+            return entries.filter(validated_on=None)
+        return entries.filter(pk__in=Change.objects.filter(state=state).values("entry"))
+
+
+class EntrySheet(RecordInspectView):
+    def get_summary(self):
+        return standing(self.object)
+
+    def get_notices(self):
+        said = " ".join(why_not_public(self.object))
+        return [Notice(said, "info")] if said else []
+
+    def get_sections(self):
+        entry, current = self.object, open_changes(self.object)
+        past = [change for change in entry.changes.all() if change not in current][::-1]
+        confirmed = entry.confirmations.first()
+        dates = [
+            ("Modifiée le", french_date(entry.changed_on)),
+            (
+                "Confirmée le",
+                f"{french_date(confirmed.on)} ({confirmed.get_way_display()})" if confirmed else "Jamais",
+            ),
+            ("Validée par l’autorité le", french_date(entry.validated_on) or "Pas encore"),
+        ]
+        return [
+            *([_listing(Listing, "Modifications en cours", current)] if current else []),
+            *super().get_sections(),
+            Facts("Dates", dates),
+            *self.own_sections(),
+            *([_listing(Folded, "Modifications passées", past)] if past else []),
+        ]
+
+    def own_sections(self):
+        """What its directory adds."""
+        return []
+
+
+def _listing(kind, heading, lines):
+    rows = [
+        [
+            f"{line.proposed_on:%d/%m/%Y}",
+            line.label,
+            display_value(line.before),
+            display_value(line.after),
+            f"Refusée\u00a0: {line.reason}" if line.reason else line.get_state_display(),
+            link_to_record(line.batch) if line.batch else "",
+        ]
+        for line in lines
+    ]
+    return kind(heading, ["Demandée le", "Objet", "Avant", "Après", "État", "Validation"], rows)
+
+
+class EntryViewSet(RecordViewSet):
+    """entry_form: the EntryForm of staff. Wagtail's own form is closed: it would write past the authority."""
+
+    entry_form = None
+    pk_path_converter = "record"
+    edit_enabled = False
+    form_fields = ()
+    add_view_class = OpenView
+    inspect_view_class = EntrySheet
+    filterset_class = EntryFilterSet
+    search_fields = ("title", "organisation__search_text")
+    transitions = (CheckView, ChangeView, ConfirmView)
+
+    def get_queryset(self, request):
+        return super().get_queryset(request).prefetch_related("changes__batch")

@@ -1,0 +1,70 @@
+"""« Erreurs signalées »: what readers found wrong, and what they are answered."""
+
+from django import forms
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.ui.tables import Column
+
+from care.entries.services.error_reports import answer_report
+from care.models import ErrorReport
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.record_filters import yes_filter
+from cms.backoffice.transitions import TransitionView
+from cms.backoffice.viewsets import RecordViewSet
+
+
+class AnswerForm(forms.Form):
+    answer = forms.CharField(label="Suite donnée", max_length=1000, widget=forms.Textarea({"rows": 4}))
+
+
+class AnswerView(TransitionView):
+    slug, label, icon, main = "repondre", "Dire la suite donnée", "mail", True
+    permission_required = "answer"
+    form_class = AnswerForm
+    service, subject = staticmethod(answer_report), "report"
+
+    @classmethod
+    def possible(cls, report):
+        return report.answered_on is None
+
+    def consequences(self):
+        if self.object.email:
+            return ["La personne reçoit votre texte par e-mail, puis son adresse est effacée."]
+        return ["La personne n’a pas laissé d’adresse\u00a0: votre texte reste ici."]
+
+
+class ReportFilterSet(WagtailFilterSet):
+    waiting = yes_filter("À traiter seulement", "filter_waiting")
+
+    def filter_waiting(self, reports, name, value):
+        return reports.filter(answered_on=None) if value else reports
+
+
+class ErrorReportViewSet(RecordViewSet):
+    model = ErrorReport
+    icon = "warning"
+    add_enabled = edit_enabled = False
+    form_fields = ()
+    filterset_class = ReportFilterSet
+    select_related = ("organisation", "entry__organisation")
+    list_display = [
+        "__str__",
+        Column("get_topic_display", label="Ce qui est faux"),
+        DayColumn("received_on", label="Reçu le", sort_key="received_on"),
+        DayColumn("answered_on", label="Traité le", sort_key="answered_on"),
+    ]
+    sections = [
+        (
+            "Signalement",
+            [
+                ("À corriger ici", lambda one: one.entry.specific if one.entry else one.organisation),
+                "received_on",
+                "topic",
+                "message",
+            ],
+        ),
+        ("Suite", ["answered_on", "answered_by", "answer"]),
+    ]
+    transitions = (AnswerView,)
+
+
+error_reports = ErrorReportViewSet()

@@ -1,0 +1,58 @@
+"""A batch as a spreadsheet and as a PDF: the lines and the totals of its page."""
+
+from cms.backoffice import exports
+from cms.backoffice.private_files import made_file
+from cms.documents import pdf
+from cms.french import counted, french_date
+
+HEADINGS = ["Fiche", "Objet", "Avant", "Après", "Décision"]
+KINDS = ("xlsx", "pdf")
+
+
+def lines_of(batch):
+    """Its lines, facility by facility."""
+    lines = batch.lines.select_related("entry__organisation")
+    return list(lines.order_by("entry__organisation__search_text", "entry__title", "entry", "pk"))
+
+
+def totals(count, refused):
+    """« 300 acceptées + 12 refusées = 312 lignes »."""
+    return (
+        f"{counted(count - refused, 'acceptée')} + {counted(refused, 'refusée')} = {counted(count, 'ligne')}"
+    )
+
+
+def summary(batch, lines):
+    """Its totals, and who answered when."""
+    if not batch.decided_on:
+        return f"{counted(len(lines), 'ligne')} en attente de validation."
+    said = totals(len(lines), sum(bool(line.reason) for line in lines))
+    return f"{said}. Réponse du {french_date(batch.decided_on)}, signée par {batch.signatory}."
+
+
+def rows_of(batch, lines):
+    return [
+        [
+            str(line.entry),
+            line.label,
+            line.before,
+            line.after,
+            f"Refusée\u00a0: {line.reason}" if line.reason else "Acceptée" if batch.decided_on else "",
+        ]
+        for line in lines
+    ]
+
+
+def download(batch, kind):
+    """The response that saves a batch; kind: one of KINDS."""
+    lines, name = lines_of(batch), f"Offre de soins, lot du {batch.made_on:%Y-%m-%d}"
+    rows, said = rows_of(batch, lines), summary(batch, lines)
+    if kind == "xlsx":
+        return exports.download(kind, name, HEADINGS, [*rows, [said]])
+    part = {"heading": "Modifications", "text": said, "headings": HEADINGS, "rows": rows}
+    content = {
+        "title": "Offre de soins\u00a0: validation par l’autorité de tutelle",
+        "about": str(batch),
+        "parts": [part],
+    }
+    return made_file(pdf.compile("tables", content), f"{name}.pdf")

@@ -1,0 +1,99 @@
+"""What somebody wants an entry to say, and the batches in which the authority validates it."""
+
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+
+from association.records.dated import today
+from care.entries.models.entries import Entry
+from cms.backoffice.account_field import account_field
+from cms.backoffice.models.imports import private_storage
+from cms.french import french_date
+
+
+class ValidationBatch(models.Model):
+    """A dated list of changes put to the health authority, and its answer. One is open at a time."""
+
+    made_on = models.DateField("arrêté le", default=today)
+    made_by = account_field("arrêté par")
+    sent_to = models.EmailField("lien envoyé à", blank=True)
+    sent_on = models.DateField("lien envoyé le", null=True, blank=True)
+    #: In the link: a new one closes the former link.
+    link_key = models.CharField(max_length=32, blank=True, editable=False)
+    decided_on = models.DateField("réponse du", null=True, blank=True)
+    signatory = models.CharField("réponse signée par", max_length=200, blank=True)
+    recorded_by = account_field("réponse notée par")
+    file = models.FileField("lettre de l’autorité", storage=private_storage, upload_to="care/", blank=True)
+
+    class Meta:
+        verbose_name = "lot de validation"
+        verbose_name_plural = "lots de validation"
+        ordering = ["-pk"]
+        default_permissions = ("add", "view")
+        permissions = [("manage_validationbatch", "Gérer lot de validation")]
+
+    def __str__(self):
+        return f"Validation du  {french_date(self.made_on)}"
+
+    def get_backoffice_url(self):
+        return reverse("validationbatch:inspect", args=[self.pk])
+
+
+class Change(models.Model):
+    """One field of an entry and the value wanted for it; without a field, the opening of the entry itself.
+
+    value: as entries/values.py writes it. before, after: the same in words, as whoever decides read them.
+    """
+
+    class State(models.TextChoices):
+        PROPOSED = "proposed", "À vérifier par le réseau"
+        CHECKED = "checked", "Attend le prochain lot"
+        SENT = "sent", "Soumise à l’autorité"
+        ACCEPTED = "accepted", "Acceptée"
+        REFUSED = "refused", "Refusée"
+
+    OPENING = ""
+    #: Still in the network's hands: a newer wish for the same field replaces it.
+    UNSENT = (State.PROPOSED, State.CHECKED)
+    WAITING = (*UNSENT, State.SENT)
+
+    entry = models.ForeignKey(Entry, models.CASCADE, related_name="changes", verbose_name="fiche")
+    field = models.CharField(max_length=40, blank=True)
+    label = models.CharField("objet", max_length=80)
+    value = models.JSONField(null=True)
+    before = models.TextField("avant", blank=True)
+    after = models.TextField("après", blank=True)
+    state = models.CharField("état", max_length=10, choices=State)
+    proposed_on = models.DateField("demandée le", default=today)
+    proposed_by = account_field("demandée par")
+    batch = models.ForeignKey(
+        ValidationBatch, models.PROTECT, null=True, blank=True, related_name="lines", verbose_name="lot"
+    )
+    decided_on = models.DateField("décidée le", null=True, blank=True)
+    reason = models.CharField("motif du refus", max_length=300, blank=True)
+
+    class Meta:
+        verbose_name = "modification d’annuaire"
+        verbose_name_plural = "modifications d’annuaire"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(
+                fields=["entry", "field"],
+                condition=Q(state__in=("proposed", "checked")),
+                name="change_one_unsent_per_field",
+            ),
+            models.CheckConstraint(
+                condition=~Q(state="refused") | ~Q(reason=""), name="change_refused_with_a_reason"
+            ),
+            models.CheckConstraint(
+                condition=~Q(state="sent") | Q(batch__isnull=False), name="change_sent_in_a_batch"
+            ),
+        ]
+
+    def __str__(self):
+        return f"{self.entry}\u00a0: {self.label}"
+
+    @property
+    def may_be_taken_back(self):
+        return bool(self.field) and self.state in self.UNSENT

@@ -1,0 +1,177 @@
+"""An entry of a directory: whose it is, where, how to get in, and how far it can be trusted."""
+
+from datetime import date
+
+from django.db import models
+from django.urls import reverse
+from wagtail.admin.panels import FieldPanel
+from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
+
+from association.organisations.models import Organisation
+from association.records.dated import today
+from care.entries.querysets import EntryQuerySet
+from care.entries.rules import freshness
+from cms.backoffice.account_field import account_field
+from cms.backoffice.days import believable
+from cms.cleaners import clean_phone
+from cms.typed_texts import CleanedField
+
+
+def optional_day(name, **options):
+    return models.DateField(name, null=True, blank=True, validators=[believable], **options)
+
+
+class Entry(models.Model):
+    """What all directories share; each has a model of its own that inherits from this one.
+
+    The columns hold what the public reads: only services/changes.py writes them. Each has a class:
+
+    register    the name, address and closing of the organisation: from FINESS, nobody types them here
+    SUPPLY      that the care exists, and what it is: waits for the authority
+    PRACTICAL   public once the network has checked it
+    STAFF       written at once, read by staff alone
+    """
+
+    class Modality(models.TextChoices):
+        ON_SITE = "sur-place", "Sur place"
+        REMOTE = "visio", "En visioconférence"
+        BOTH = "mixte", "Sur place et en visioconférence"
+        AT_HOME = "domicile", "À domicile"
+
+    SUPPLY = ("organisation", "closed_on")
+    #: Asked for, refused and taken back together: half a suspension would have no end.
+    SUSPENSION = ("suspended_from", "suspended_until", "suspension_reason")
+    PRACTICAL = (
+        "title", "modality", "place", "access", "cost", "phone", "email", "professional_phone",
+        "professional_email", *SUSPENSION,
+    )  # fmt: skip
+    STAFF = ("notes",)
+
+    #: The name of the model of its directory.
+    directory = models.CharField(max_length=30, editable=False)
+    slug = models.SlugField("adresse", max_length=220, unique=True, editable=False)
+    title = models.CharField("nom", max_length=120)
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, related_name="care_entries", verbose_name="établissement"
+    )
+    modality = models.CharField("modalité", max_length=10, choices=Modality, default=Modality.ON_SITE)
+    place = models.CharField(
+        "lieu", max_length=200, blank=True, help_text="Bâtiment, salle. Jamais le lien de la visioconférence."
+    )
+    access = models.TextField("marche à suivre", max_length=1000, blank=True)
+    cost = models.CharField("coût", max_length=200, blank=True)
+    phone = CleanedField("téléphone public", cleaner=clean_phone, max_length=20, blank=True)
+    email = models.EmailField("adresse e-mail publique", blank=True)
+    professional_phone = CleanedField(
+        "téléphone réservé aux professionnels", cleaner=clean_phone, max_length=20, blank=True
+    )
+    professional_email = models.EmailField("adresse e-mail réservée aux professionnels", blank=True)
+    suspended_from = optional_day("suspension à partir du")
+    suspended_until = optional_day("reprise le", help_text="Vide si la date n’est pas connue.")
+    suspension_reason = models.CharField("motif de la suspension", max_length=200, blank=True)
+    closed_on = optional_day("fermeture définitive le")
+    notes = models.TextField("notes internes", max_length=2000, blank=True)
+
+    opened_on = models.DateField("enregistrée le", default=today, editable=False)
+    changed_on = models.DateField("modifiée le", default=today, editable=False)
+    #: Copied from the confirmations every quarter of an hour: each write here empties the page cache.
+    confirmed_on = models.DateField("confirmée par l’établissement le", null=True, editable=False)
+    validated_on = models.DateField("validée par l’autorité le", null=True, editable=False)
+    updated_at = models.DateTimeField(auto_now=True)
+
+    objects = EntryQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "fiche d’annuaire"
+        verbose_name_plural = "fiches d’annuaire"
+        default_permissions = ()
+
+    def __str__(self):
+        return f"{self.title} – {self.organisation}"
+
+    @property
+    def specific(self):
+        """The same entry, as the model of its directory has it."""
+        return self if self._meta.model_name == self.directory else getattr(self, self.directory)
+
+    @property
+    def holders(self):
+        """The keys of the organisations whose people keep it."""
+        return {self.organisation_id, self.organisation.parent_id} - {None}
+
+    @property
+    def is_closed(self):
+        return self.closed_on is not None and self.closed_on <= today()
+
+    def is_paused(self, day):
+        """Whether nothing takes place that day: it is suspended or closed, or its facility has closed."""
+        if any(end and end <= day for end in (self.closed_on, self.organisation.closed_on)):
+            return True
+        return bool(self.suspended_from) and self.suspended_from <= day < (self.suspended_until or date.max)
+
+    @property
+    def is_suspended(self):
+        return self.is_paused(today())
+
+    @property
+    def announces_suspension(self):
+        """Whether a suspension runs, or is to come."""
+        return bool(self.suspended_from) and (self.suspended_until or date.max) > today()
+
+    @property
+    def is_doubtful(self):
+        """Whether nobody said it true for a year."""
+        known_on = self.confirmed_on or self.validated_on
+        return known_on is not None and freshness.has_aged(known_on, freshness.DOUBT, today())
+
+    @classmethod
+    def obstacles(cls, values):
+        """What keeps an entry with these values from going to the authority: {field: French sentence}."""
+        return {}
+
+    def get_backoffice_url(self):
+        return reverse(f"{self.directory}:inspect", args=[self.pk])
+
+
+class EntryConfirmation(models.Model):
+    """Whoever keeps an entry said that it is exact. A correction by staff is no such thing."""
+
+    class Way(models.TextChoices):
+        SPACE = "space", "dans Mon espace"
+        YEARLY = "yearly", "par la confirmation annuelle des adhérents"
+        TOLD = "told", "par téléphone ou par écrit"
+
+    entry = models.ForeignKey(Entry, models.CASCADE, related_name="confirmations", verbose_name="fiche")
+    on = models.DateField("le", default=today)
+    way = models.CharField("comment", max_length=10, choices=Way)
+    noted_by = account_field("par")
+
+    class Meta:
+        verbose_name = "confirmation d’une fiche"
+        verbose_name_plural = "confirmations des fiches"
+        ordering = ["-on"]
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["entry", "on"], name="entry_confirmed_once_a_day")]
+
+    def __str__(self):
+        return f"{self.entry}, le {self.on:%d/%m/%Y}"
+
+
+@register_setting(icon="list-ul")
+class DirectorySettings(BaseGenericSetting):
+    strict = models.BooleanField(
+        "tout attend l’autorité",
+        default=False,
+        help_text="Coché\u00a0: un téléphone ou une salle attendent aussi sa validation. Sinon ils "
+        "paraissent "
+        "dès que le réseau les a vérifiés. Une séance déplacée ou annulée paraît toujours aussitôt.",
+    )
+
+    panels = [FieldPanel("strict")]
+
+    class Meta:
+        verbose_name = "validation des annuaires"
+
+    @classmethod
+    def is_strict(cls):
+        return cls.objects.filter(strict=True).exists()

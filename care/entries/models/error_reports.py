@@ -1,0 +1,46 @@
+"""What a reader found wrong in a directory."""
+
+from django.db import models
+from django.urls import reverse
+
+from association.organisations.models import Organisation
+from association.records.dated import today
+from care.entries.models.entries import Entry
+from cms.backoffice.account_field import account_field
+
+
+class ErrorReport(models.Model):
+    """About an entry, or about the page of an organisation. The address is forgotten once answered."""
+
+    class Topic(models.TextChoices):
+        CONTACT = "contact", "Un téléphone, une adresse"
+        HOURS = "hours", "Un jour, une heure"
+        GONE = "gone", "Cela n’existe plus"
+        OTHER = "other", "Autre chose"
+
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, related_name="+", verbose_name="établissement"
+    )
+    entry = models.ForeignKey(
+        Entry, models.CASCADE, null=True, blank=True, related_name="error_reports", verbose_name="fiche"
+    )
+    topic = models.CharField("ce qui est faux", max_length=10, choices=Topic)
+    message = models.TextField("ce qu’il faudrait lire", max_length=1000)
+    email = models.EmailField("adresse e-mail", blank=True)
+    received_on = models.DateField("reçu le", default=today)
+    answer = models.TextField("suite donnée", max_length=1000, blank=True)
+    answered_on = models.DateField("traité le", null=True, blank=True)
+    answered_by = account_field("traité par")
+
+    class Meta:
+        verbose_name = "erreur signalée"
+        verbose_name_plural = "erreurs signalées"
+        ordering = ["-pk"]
+        default_permissions = ("view",)
+        permissions = [("answer_errorreport", "Traiter erreur signalée")]
+
+    def __str__(self):
+        return str(self.entry or self.organisation)
+
+    def get_backoffice_url(self):
+        return reverse("errorreport:inspect", args=[self.pk])

@@ -1,0 +1,45 @@
+"""Entries kept true: confirmed in one click, their keepers reminded, then called."""
+
+from django.db import transaction
+from django.db.models import F, Max, OuterRef, Q, Subquery
+
+from association.records.dated import today
+from care.entries.rules import freshness
+from care.entries.services.keepers import write_to_keepers
+from care.models import Entry, EntryConfirmation
+
+
+def confirm(*, entries, way, user=None):
+    """Note that these entries are exact today. The site shows it once show_confirmations() has run."""
+    EntryConfirmation.objects.bulk_create(
+        [EntryConfirmation(entry_id=entry.pk, way=way, noted_by=user) for entry in entries],
+        ignore_conflicts=True,
+    )
+
+
+def show_confirmations():
+    """Copy the newest confirmations to their entries, in one write: the page cache is emptied once."""
+    newer = Q(confirmed_on=None, last__isnull=False) | Q(last__gt=F("confirmed_on"))
+    behind = Entry.objects.annotate(last=Max("confirmations__on")).filter(newer)
+    if keys := list(behind.values_list("pk", flat=True)):
+        last = EntryConfirmation.objects.filter(entry=OuterRef("pk")).values("on")[:1]
+        Entry.objects.filter(pk__in=keys).update(confirmed_on=Subquery(last))
+
+
+def unconfirmed(entries, months):
+    """The settled entries among these that nobody confirmed for so many months: a list, with known_on."""
+    rows = (
+        entries.settled().with_last_confirmation().select_related("organisation").order_by("known_on", "pk")
+    )
+    return [entry for entry in rows if freshness.has_aged(entry.known_on, months, today())]
+
+
+@transaction.atomic
+def remind_keepers(entries):
+    """Write to the keepers of what grows old: once a month at most, and no more once staff are to call."""
+    due = [
+        entry
+        for entry in unconfirmed(entries, freshness.REMIND)
+        if not freshness.has_aged(entry.known_on, freshness.CALL, today())
+    ]
+    write_to_keepers(due, "reminder", key=f"{today():%Y-%m}")

@@ -1,0 +1,71 @@
+"""Writing to those who keep an entry."""
+
+from collections import defaultdict
+
+from association.membership.representatives.services.recipients import Recipient, recipients
+from association.records.dated import today
+from care.models import Keeper
+from cms.outbox.services import write
+
+
+def keepers_of(entries):
+    """{address: (Recipient, [its entries])}: the secretaries named for them, else whoever the network writes
+    to for their organisations. An entry nobody can be written to for is in no list.
+    """
+    holders = {entry: entry.specific.holders for entry in entries}
+    keys = set().union(*holders.values())
+    named, otherwise, found = defaultdict(list), recipients(keys), {}
+    rows = Keeper.objects.active().filter(organisation__in=keys, person__gone_on=None)
+    for row in rows.select_related("person").prefetch_related("person__emails"):
+        if address := row.person.preferred_email:
+            named[row.organisation_id].append(Recipient(address, row.person.formal_name, row.person))
+    for entry, its in holders.items():
+        secretaries = [one for key in its for one in named[key]]
+        readers = secretaries or [otherwise[key] for key in its if key in otherwise]
+        for address, reader in {one.address: one for one in readers}.items():
+            found.setdefault(address, (reader, []))[1].append(entry)
+    return found
+
+
+def write_to_keepers(entries, name, context=lambda entries: {}, key=None):
+    """Write the message care/<name> once to each keeper, about all their entries. Returns to how many.
+
+    context(their entries): what its template reads besides `entries` and `name`. key: what is written once.
+    """
+    found = keepers_of(entries)
+    for address, (reader, theirs) in found.items():
+        write(
+            kind=f"care.{name}",
+            to=address,
+            template=f"care/{name}",
+            context={"name": reader.name, "entries": theirs, **context(theirs)},
+            recipient=reader.record,
+            key=key and f"care.{name}:{key}:{reader.record._meta.model_name}{reader.record.pk}",
+        )
+    return len(found)
+
+
+def tell_of_refusals(changes, *, by):
+    """Send refused changes back to their keepers, with the reasons. by: who refused, to begin a sentence."""
+
+    def context(entries):
+        keys = {entry.pk for entry in entries}
+        return {
+            "by": by,
+            "changes": [(str(change), change.reason) for change in changes if change.entry_id in keys],
+        }
+
+    write_to_keepers({change.entry.specific for change in changes}, "refused", context)
+
+
+def welcome(keeper):
+    """Tell somebody that they keep the boards of an organisation, and where."""
+    if keeper.holds(max(keeper.start_on, today())) and (address := keeper.person.preferred_email):
+        write(
+            kind="care.keeper",
+            to=address,
+            template="care/keeper",
+            context={"keeper": keeper, "address": address},
+            recipient=keeper.person,
+            key=f"care.keeper:{keeper.pk}:{keeper.person_id}:{keeper.organisation_id}",
+        )

@@ -1,0 +1,48 @@
+"""Where an entry stands on its way to the public, told to those who keep it."""
+
+from datetime import timedelta
+
+from association.records.dated import today
+from care.entries.values import values_of
+from care.models import Change
+from cms.french import french_date
+
+#: How long a refusal stays on the screens of keepers.
+REFUSAL_SHOWN = timedelta(days=90)
+
+
+def standing(entry):
+    """A few words: « Publiée », « Soumise à l’autorité »… Reads entry.changes.all()."""
+    if entry.is_closed:
+        return "Fermée"
+    waiting = [change for change in entry.changes.all() if change.state in Change.WAITING]
+    if entry.validated_on:
+        return "Publiée, modification en cours" if waiting else "Publiée"
+    opening = next((change for change in waiting if not change.field), None)
+    return opening.get_state_display() if opening else "À compléter"
+
+
+def why_not_public(entry):
+    """French sentences; none for an entry that the public reads."""
+    if entry.is_closed:
+        return [f"Fermée depuis le {french_date(entry.closed_on)}."]
+    if entry.validated_on:
+        return []
+    if entry.changes.filter(field=Change.OPENING, state__in=Change.WAITING).exists():
+        return ["Pas encore publiée\u00a0: le réseau la vérifie, puis l’autorité de tutelle la valide."]
+    lacking = entry.obstacles(values_of(entry)).values()
+    return [
+        "Pas encore publiée.",
+        *(lacking or ["Son ouverture a été refusée\u00a0: corrigez-la pour la redemander."]),
+    ]
+
+
+def open_changes(entry):
+    """What waits, and what was refused lately and not asked for again since."""
+    last = {change.field: change for change in entry.changes.all()}
+    return [
+        change
+        for change in entry.changes.all()
+        if change.state in Change.WAITING
+        or (change.reason and change == last[change.field] and change.decided_on >= today() - REFUSAL_SHOWN)
+    ]

@@ -1,0 +1,107 @@
+"""The pages of the facilities: their list and its map, the 3Cs, and one facility with all it offers."""
+
+from django.db.models import Prefetch, Q
+from django.http import HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404
+from wagtail.admin.panels import FieldPanel
+from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+from wagtail.fields import RichTextField
+
+from association.membership.directory import maps, members
+from association.membership.directory.map_routes import MapRoutes
+from association.organisations.models import Organisation, OrganisationContact
+from care.boards.models import TumorBoard
+from care.entries.models.keepers import CentreAttachment
+from care.entries.professionals import is_professional
+from care.facilities.directory import Search, with_a_page
+from care.facilities.models import AssociatedSite
+from cms.pages.models import BasePage
+from cms.pages.pagination import paginate
+
+PER_PAGE = 20
+
+
+class FacilitiesPage(MapRoutes, RoutablePageMixin, BasePage):
+    intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
+
+    template = "care/facilities.html"
+    # Not « commune »: what anybody types would fill the cache.
+    shared_query = ("traitement", "organe", "age", "page", "v")
+    max_count = 1
+    subpage_types = []
+    content_panels = [*BasePage.content_panels, FieldPanel("intro")]
+
+    class Meta:
+        verbose_name = "annuaire des établissements autorisés"
+
+    @path("", name="list")
+    def list_facilities(self, request):
+        search = Search(request.GET)
+        context = {
+            "search": search,
+            "page_obj": paginate(search.facilities(), request.GET.get("page"), PER_PAGE),
+            "outlines_version": maps.version(maps.land(search.departments)),
+        }
+        return self.render(request, context_overrides=context)
+
+    @path("centres-de-coordination/", name="centres")
+    def list_centres(self, request):
+        attached = CentreAttachment.objects.active()
+        centres = Organisation.objects.open().filter(pk__in=attached.values("centre"))
+        centres = centres.order_by("department", "search_text").prefetch_related(
+            Prefetch("contacts", OrganisationContact.objects.filter(public=True)),
+            Prefetch(
+                "attached_facilities", attached.select_related("facility").order_by("facility__search_text")
+            ),
+        )
+        context = {"centres": centres, "breadcrumbs": self.trail(request, "Centres de coordination")}
+        return self.render(request, template="care/centres.html", context_overrides=context)
+
+    @path("carte/lieux/", name="points")
+    def points(self, request):
+        url = self.get_url(request)
+        points = [
+            maps.point(
+                one.organisation,
+                str(one.organisation),
+                ", ".join(one.offer),
+                f"{url}{one.organisation.slug}/",
+            )
+            for one in Search(request.GET).facilities()
+            if one.organisation.map_position
+        ]
+        return JsonResponse({"points": points})
+
+    def mapped(self):
+        return maps.positions_among([one.organisation.pk for one in Search({}).facilities()])
+
+    @path("<slug:slug>/", name="facility")
+    def facility(self, request, slug):
+        organisation = get_object_or_404(with_a_page().select_related("type", "department"), slug=slug)
+        attachments = CentreAttachment.objects.active().filter(
+            Q(facility=organisation) | Q(centre=organisation)
+        )
+        attachments = attachments.select_related("facility", "centre").order_by("facility__search_text")
+        associated = AssociatedSite.objects.public().filter(
+            Q(organisation=organisation) | Q(partner=organisation)
+        )
+        context = {
+            "organisation": organisation,
+            "contacts": organisation.contacts.filter(public=True),
+            "licences": organisation.licences.active().select_related("activity__parent"),
+            "boards": TumorBoard.objects.public().involving(organisation).select_related("organisation"),
+            "centres": [one.centre for one in attachments if one.facility_id == organisation.pk],
+            "attached": [one.facility for one in attachments if one.centre_id == organisation.pk],
+            "associated": associated.select_related("organisation", "partner"),
+            "professional": is_professional(request.user),
+            "located": bool(organisation.map_position),
+            "sources": members.sources([organisation.source]),
+            "breadcrumbs": self.trail(request, str(organisation)),
+        }
+        return self.render(request, template="care/facility.html", context_overrides=context)
+
+    @path("<slug:slug>/dessin/", name="facility_picture")
+    def facility_picture(self, request, slug):
+        organisation = get_object_or_404(with_a_page(), slug=slug)
+        drawing = maps.drawing(maps.positions_among([organisation.pk]), highlight=organisation.department_id)
+        return HttpResponse(drawing, content_type="image/svg+xml")

@@ -1,0 +1,7 @@
+"""Tables of the directories that no public page shows."""
+
+from cms.page_cache.sql_statements import register_ignored_tables
+
+register_ignored_tables(
+    "care_entryconfirmation", "care_errorreport", "care_yearlyreview", "care_declaredactivity"
+)

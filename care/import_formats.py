@@ -1,0 +1,6 @@
+"""The import formats of the directories, joined to the back office's registry."""
+
+from care.boards.imports.boards import BoardsFormat
+from cms.backoffice.imports.formats import register
+
+register(BoardsFormat())

@@ -1,0 +1,23 @@
+"""The directories among the sections of the site."""
+
+from care.models import BoardsPage, FacilitiesPage
+from cms.pages.site_sections import SiteSection, register
+
+register(
+    SiteSection(
+        BoardsPage,
+        title="Trouver une RCP",
+        slug="rcp",
+        about="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend encore un dossier.",
+        rank=12,
+    )
+)
+register(
+    SiteSection(
+        FacilitiesPage,
+        title="Établissements autorisés",
+        slug="etablissements",
+        about="Qui est autorisé à traiter quel cancer, d’après les autorisations importées, et les 3C.",
+        rank=14,
+    )
+)

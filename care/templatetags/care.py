@@ -1,0 +1,35 @@
+"""What the pages of one directory, and those of the members, ask of the others."""
+
+from django import template
+from django.db.models import Q
+
+from association.records.dated import today
+from association.records.working_days import is_public_holiday
+from care.boards.rules.rhythm import days_of, read_rhythm
+from care.boards.services.sessions import AHEAD
+from care.facilities.directory import with_a_page
+from care.models import BoardsPage, FacilitiesPage
+from cms.pages.site_sections import section_page
+
+register = template.Library()
+
+
+@register.simple_tag(takes_context=True)
+def directory_url(context, name):
+    """The address of the directory of « boards » or of « facilities »; empty while it is not public."""
+    page = section_page(context["request"], {"boards": BoardsPage, "facilities": FacilitiesPage}[name])
+    return page.get_url(context["request"]) if page else ""
+
+
+@register.filter
+def first_days(rhythm):
+    """The next six days that a rhythm gives; where it changes on a day to come, those from that day."""
+    clauses = read_rhythm(rhythm)
+    begins = max([today(), *(one.first for one in clauses if one.first)])
+    return [day for day in days_of(clauses, begins, begins + AHEAD) if not is_public_holiday(day)][:6]
+
+
+@register.simple_tag
+def places_of_care(organisation):
+    """An organisation and its sites, where the directory of facilities has a page for them."""
+    return with_a_page().filter(Q(pk=organisation.pk) | Q(parent=organisation))

@@ -1,0 +1,8 @@
+"""The official codes of the boards, shipped with the product."""
+
+from pathlib import Path
+
+from association.reference.loading import Vocabulary
+from care.models import BoardCode
+
+VOCABULARIES = [Vocabulary(BoardCode, Path(__file__).resolve().parent / "reference/board_codes.csv")]

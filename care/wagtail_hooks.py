@@ -1,0 +1,43 @@
+"""Where the directories join the back office: « Annuaires », a group of the menu."""
+
+from wagtail import hooks
+from wagtail.admin.viewsets.model import ModelViewSetGroup
+
+from care import backoffice as backoffice
+from care.boards.backoffice.boards import boards, codes
+from care.boards.backoffice.reviews import yearly_reviews
+from care.entries.backoffice.batches import validation_batches
+from care.entries.backoffice.error_reports import error_reports
+from care.entries.backoffice.keepers import attachments, keepers
+from care.facilities.backoffice import associated_sites, declared_activities
+from cms.backoffice.menu import AllowedItem
+
+
+class CareGroup(ModelViewSetGroup):
+    menu_label = "Annuaires"
+    menu_name = "care"
+    menu_icon = "site"
+    menu_order = 265
+    items = (
+        boards,
+        validation_batches,
+        error_reports,
+        keepers,
+        attachments,
+        associated_sites,
+        declared_activities,
+        yearly_reviews,
+        codes,
+    )
+
+    def get_submenu_items(self):
+        lacks = {"permission": "care.view_tumorboard", "icon_name": "warning", "order": 2}
+        return [
+            *super().get_submenu_items(),
+            AllowedItem("Ce qui manque", "care_gaps", name="care-lacks", **lacks),
+        ]
+
+
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return CareGroup()

@@ -1,0 +1,167 @@
+"""230 tumour boards, all invented; a week of their life: requests, a batch answered, an error reported."""
+
+from datetime import date, timedelta
+
+from allauth.account.models import EmailAddress
+from django.contrib.auth.hashers import make_password
+from django.utils import timezone
+
+from association.organisations.models import TumourSite
+from association.people.models import Affiliation, Person, PersonEmail, User
+from association.records.dated import today
+from association.records.names import slug_for
+from care.boards.rules.quorum import read_quorum
+from care.boards.rules.rhythm import WEEKDAYS, clean_rhythm
+from care.boards.services import sessions
+from care.entries.services import batches, changes
+from care.models import (
+    BoardCode,
+    BoardsPage,
+    EntryConfirmation,
+    ErrorReport,
+    FacilitiesPage,
+    Keeper,
+    TumorBoard,
+)
+from cms.pages.models import HomePage
+from demo import care_facilities
+from demo.chance import lots_of
+from demo.persons import SOURCE
+from demo.staff import DEMO_PASSWORD
+
+COUNT, SECRETARY = 230, "secretariat-3c@demo.invalid"
+TRIO = "oncologie, radiotherapie, chirurgie"
+#: Name, tumour site, official code, quorum, the licences that give a facility such a board.
+SUBJECTS = [
+    ("RCP digestive", "digestif", "202", f"{TRIO}, organe, radiologie (avis écrit)", {"ME025", "ME032"}),
+    ("RCP sein", "senologie", "211", f"{TRIO}, radiologie, anapath (avis écrit)", {"ME030"}),
+    ("RCP urologie", "urologie", "215", f"{TRIO}, anapath (avis écrit)", {"ME028", "ME035"}),
+    ("RCP thorax", "thorax", "203", f"{TRIO}, organe", {"ME026", "ME033"}),
+    ("RCP gynécologie", "gynecologie", "207", f"{TRIO}, anapath", {"ME029", "ME036"}),
+    ("RCP ORL", "orl-cmf", "214", f"{TRIO}, radiologie", {"ME027", "ME034"}),
+]
+#: Only in the two largest facilities: name, tumour site, official code, quorum, kind.
+REGIONAL = [
+    ("RCP hématologie", "hematologie", "205", "hematologie (2), biologie, anapath", "standard"),
+    ("RCP dermatologie", "dermatologie", "210", f"{TRIO}, organe", "standard"),
+    ("RCP neuro-oncologie", "neurologie", "212", f"{TRIO}, radiologie", "recours"),
+    ("RCP sarcomes", "sarcome", "216", f"{TRIO}, anapath", "rares"),
+    ("RCP pédiatrique", "pediatrie", "429", "pediatrie (2), radiotherapie, chirurgie", "pediatrique"),
+]
+HOURS = ("8 h", "12 h 30", "13 h", "17 h", "17 h 30", "18 h", "18 h 30")
+
+
+def make(staff):
+    home = HomePage.objects.get()
+    home.add_child(instance=BoardsPage(title="Trouver une RCP", slug="rcp"))
+    home.add_child(instance=FacilitiesPage(title="Établissements autorisés", slug="etablissements"))
+    facilities = care_facilities.make()
+    codes, sites = (model.objects.in_bulk(field_name="code") for model in (BoardCode, TumourSite))
+    boards, links = [], []
+    for facility, centre, (title, site, code, quorum, kind) in _wanted(facilities):
+        board = _board(facility, centre, title, codes[code], quorum, kind)
+        boards.append(board)
+        links.append(TumorBoard.sites.through(tumorboard=board, tumoursite=sites[site]))
+    TumorBoard.sites.through.objects.bulk_create(links)
+    EntryConfirmation.objects.bulk_create(
+        EntryConfirmation(entry=board, on=board.confirmed_on, way=EntryConfirmation.Way.SPACE)
+        for board in boards
+    )
+    sessions.plan_sessions(boards)
+    _a_week([board for board in boards if board.organisation.city == "Rodez"], boards, staff)
+
+
+def _wanted(facilities):
+    """(facility, 3C, subject) of each board. Three facilities have none; the others one at least."""
+    firsts, others = [], []
+    for facility, centre, codes in facilities[:10] + facilities[13:]:
+        largest = codes is care_facilities.ALL
+        its = [(*one[:4], "recours" if largest else "standard") for one in SUBJECTS if one[4] & set(codes)]
+        its = [
+            (f"{title} de recours" if kind == "recours" else title, *rest, kind) for title, *rest, kind in its
+        ]
+        always = its + REGIONAL if largest else its[:1]
+        firsts += [(facility, centre, subject) for subject in always]
+        others += [(facility, centre, subject) for subject in its if subject not in always]
+    spare = [
+        (one, centre, ("RCP polyvalente", "polyvalente", "221", TRIO, "standard"))
+        for one, centre, _ in facilities[13:]
+    ]
+    return [*firsts, *others, *spare][:COUNT]
+
+
+def _board(facility, centre, title, code, quorum, kind):
+    chance = lots_of(f"{title} {facility.name}")
+    day, hour = chance.choice(WEEKDAYS[:5]), chance.choice(HOURS)
+    days = chance.choices(("tous les {}s", "1er et 3e {}", "{} des semaines paires"), (60, 22, 18))[0]
+    age = chance.choices((chance.randint(5, 300), chance.randint(370, 440)), (4, 1))[0]
+    confirmed_on = today() - timedelta(days=age)
+    return TumorBoard.objects.create(
+        directory="tumorboard",
+        slug=slug_for(f"{title} {facility.slug.removesuffix('-demonstration')}"),
+        title=title,
+        organisation=facility,
+        centre=centre,
+        code=code,
+        kind=kind,
+        rhythm=clean_rhythm(f"{days.format(day)}, {hour}"),
+        cutoff_hours=chance.choice((24, 48, 48, 72)),
+        modality=(modality := chance.choice(("sur-place", "mixte", "mixte", "visio"))),
+        place="" if modality == "visio" else f"Salle de réunion {chance.choice('ABC')}",
+        access="Remplir la fiche RCP dans le dossier communicant. Sans accès\u00a0: appeler le secrétariat.",
+        papers="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
+        quorum=read_quorum(quorum if chance.random() > 0.02 else "oncologie, chirurgie, radiologie"),
+        secretariat="Secrétariat des RCP, du lundi au vendredi de 9 h à 16 h",
+        phone=centre.phone,
+        professional_phone=f"{facility.phone[:8]} 99 {chance.randint(0, 99):02d}",
+        professional_email=facility.email.replace("contact@", "rcp@"),
+        charter_version="2025" if (signed := chance.random() > 0.06) else "",
+        charter_signed_on=date(2025, 2, 3) if signed else None,
+        uses_dcc=chance.random() > 0.09,
+        opened_on=date(2025, 1, 20),
+        validated_on=date(2025, 3, 13),
+        changed_on=confirmed_on - timedelta(days=chance.randint(0, 60)),
+        confirmed_on=confirmed_on,
+    )
+
+
+def _a_week(mine, boards, staff):
+    """mine: the boards of the 3C whose secretary signs in."""
+    secretary = _secretary(mine[0].centre)
+    by_her = {"checked": False, "user": secretary}
+    changes.propose(entry=mine[0], values={"kind": "recours"}, checked=True, user=staff)
+    changes.propose(
+        entry=boards[40], values={"co_organisers": [boards[41].organisation_id]}, checked=True, user=staff
+    )
+    batch = batches.make_batch(user=staff)
+    refusals = {batch.lines.get(entry=mine[0]).pk: "Il manque l’autorisation de mention B (démonstration)."}
+    batches.record_answer(
+        batch=batch, refusals=refusals, signatory="La direction de l’offre de soins (démonstration)"
+    )
+    changes.propose(
+        entry=mine[1], values={"place": "Bâtiment neuf, salle Aubrac", "cutoff_hours": 36}, **by_her
+    )
+    changes.propose(entry=boards[60], values={"kind": "recours"}, checked=True, user=staff)
+    pause = {"suspended_from": today(), "suspended_until": today() + timedelta(days=21)}
+    pause = {name: day.isoformat() for name, day in pause.items()}
+    changes.propose(
+        entry=boards[80], values=pause | {"suspension_reason": "Absence du radiothérapeute."}, checked=True
+    )
+    to_come = mine[0].sessions.held().filter(starts_at__gt=timezone.now() + timedelta(days=7))
+    sessions.cancel_sessions(session=to_come[0], user=secretary)
+    ErrorReport.objects.create(
+        organisation=mine[2].organisation, entry=mine[2], topic="hours", email="lecteur@demo.invalid",
+        message="Elle commence une demi-heure plus tôt depuis la rentrée (démonstration).",
+    )  # fmt: skip
+
+
+def _secretary(centre):
+    names = {"first_name": "Maryse", "last_name": "Bessière"}
+    user = User.objects.create(email=SECRETARY, password=make_password(DEMO_PASSWORD), **names)
+    EmailAddress.objects.create(user=user, email=SECRETARY, verified=True, primary=True)
+    person = Person.objects.create(user=user, source=SOURCE, phone=centre.phone, **names)
+    PersonEmail.objects.create(person=person, address=SECRETARY, preferred=True, verified_at=timezone.now())
+    since = {"person": person, "organisation": centre, "start_on": care_facilities.LICENSED_ON}
+    Affiliation.objects.create(function="Secrétaire", main=True, **since)
+    Keeper.objects.create(**since)
+    return user

@@ -1,0 +1,132 @@
+"""The directories as their people use them: a secretary, a GP on a telephone, the authority, a visitor."""
+
+import pytest
+import time_machine
+from django.urls import reverse
+from icalendar import Calendar
+from playwright.sync_api import expect
+
+from care.entries.services import batches
+from care.models import TumorBoard
+from cms.backoffice.roles import Role
+from cms.outbox.models import Message
+from cms.pages.models import HomePage
+from tests.browser.conftest import NARROW
+from tests.care import making
+from tests.public_site import make_territory
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+RODEZ = {"city": "Rodez", "postcode": "12000", "department_id": "12"}
+
+
+@pytest.fixture(autouse=True)
+def directories(site):
+    make_territory()
+    making.pages(site.home)
+
+
+def clock_at(*wanted):
+    return time_machine.travel(making.at(*wanted).timestamp())
+
+
+def test_a_secretary_moves_ascension_thursday_and_cancels_a_day_of_august(signed_in, enter, sound):
+    with clock_at(2038, 5, 3, 9):  # Ascension Day is on 3 June
+        board = making.board()
+        page = signed_in(making.secretary(board.organisation))
+        page.goto("/espace/")
+        page.get_by_role("link", name="Mes RCP").click()
+        page.get_by_role("link", name="RCP digestive").click()
+        expect(page.get_by_role("listitem").filter(has_text="Jeudi 3 juin")).to_contain_text("Jour férié")
+        page.get_by_role("link", name="Déplacer la séance du 3 juin").click()
+        page.get_by_label("Nouveau jour").fill("2038-06-02")
+        page.get_by_role("button", name="Enregistrer").click()
+        expect(page.get_by_text("Remplace celle du 3 juin")).to_be_visible()
+        page.get_by_text("Août 2038").click()
+        page.get_by_role("link", name="Annuler la séance du 12 août").click()
+        page.get_by_role("button", name="Enregistrer").click()
+        expect(page.get_by_text("La séance est annulée.")).to_be_visible()
+        sound(page, fits=True)
+        assert making.days_held(board, 2038, 6) == [2, 10, 17, 24]
+        assert making.days_held(board, 2038, 8) == [5, 19, 26]
+
+        page.get_by_role("link", name="Modifier la fiche").click()
+        sound(page, fits=True)
+        page.get_by_label("Lieu").fill("Salle Aubrac")
+        page.get_by_role("button", name="Transmettre au réseau").click()
+        expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()
+        staff = enter(Role.DIRECTORY_MANAGER)
+        staff.goto("/admin/")
+        staff.get_by_role("link", name=str(board)).click()
+        staff.get_by_role("button", name="Enregistrer la vérification").click()
+        expect(staff.get_by_role("definition").filter(has_text="Salle Aubrac")).to_be_visible()
+
+
+def test_a_gp_finds_the_board_in_three_taps_and_adds_it_to_their_calendar(open_page, sound, site):
+    home = HomePage.objects.get()
+    link = {
+        "label": "Quelle RCP pour ce dossier ?",
+        "page": site.home.get_children().get(slug="rcp"),
+        "url": "",
+    }
+    home.professionals_links = [("link", link)]
+    home.save_revision().publish()
+    with clock_at(2027, 6, 2, 9):
+        rodez = making.facility("Hôpital du Rouergue", **RODEZ)
+        making.board("RCP du jeudi", rodez, cutoff_hours=48)
+        making.board("RCP du vendredi", rodez, "vendredi 12 h 30", cutoff_hours=24, phone="05 36 49 00 01")
+        making.board("RCP de Toulouse", rhythm="jeudi 8 h", cutoff_hours=12)
+        page = open_page(NARROW, has_touch=True)
+        page.goto("/")
+        for name in ("Quelle RCP pour ce dossier", "Digestif", "Aveyron"):
+            page.get_by_role("link", name=name).first.tap()
+        offers = page.locator(".offer")
+        expect(offers).to_have_count(2)
+        expect(offers.first).to_contain_text("Inscription jusqu’à demain 12 h 30")
+        expect(offers.last).to_contain_text("inscriptions closes, prochaine le 10")
+        with page.expect_download() as download:
+            offers.first.get_by_role("link", name="Ajouter à mon agenda").tap()
+        (event,) = Calendar.from_ical(download.value.path().read_bytes()).walk("VEVENT")
+        assert event.start == making.at(2027, 6, 4, 12, 30)
+        sound(page, fits=True)
+
+
+def test_the_authority_accepts_300_lines_of_312_by_its_link(page, sound):
+    batch, _ = making.batch_of_312()
+    batches.send_link(batch=batch, to="ars@exemple.invalid")
+    page.goto(reverse("care_validation", args=[batches.token_of(making.fresh(batch))]))
+    rooms = page.locator(".line:has(> .line__label:text-is('Lieu'))")
+    for rank in range(12):
+        rooms.nth(rank).locator("summary").click()
+        rooms.nth(rank).locator("input").fill(f"Salle inconnue n° {rank}")
+    page.locator("#id_signatory").fill("A. Durand, direction de l’offre de soins")
+    page.get_by_role("button", name="Relire ma réponse").click()
+    expect(page.get_by_text("300 acceptées + 12 refusées = 312 lignes")).to_be_visible()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Confirmer la réponse").click()
+    expect(page.get_by_text("La réponse est enregistrée.")).to_be_visible()
+    assert TumorBoard.objects.filter(place="Nouveau").count() == 40
+    assert Message.objects.get(address="maryse@3c.invalid").text.count("Salle inconnue") == 12
+
+
+def test_breast_surgery_near_rodez_by_the_keyboard_alone_and_without_scripts(open_page):
+    making.facility("Clinique de Toulouse", "ME030")
+    making.facility("Clinique des Bronches", "ME026", **RODEZ)
+    making.facility("Hôpital du Rouergue", "ME030", phone="05 36 49 00 12", **RODEZ)
+    page = open_page(javascript=False)
+    page.goto("/etablissements/")
+    for _ in range(40):
+        page.keyboard.press("Tab")
+        if page.locator("#traitement:focus").count():
+            break
+    for keys in ("Chirurgie", "Sein", ""):
+        page.keyboard.type(keys)
+        page.keyboard.press("Tab")
+    page.keyboard.type("Rodez")
+    page.keyboard.press("Enter")
+    expect(
+        page.get_by_role("heading", name="2 établissements pour Chirurgie, Sein, près de Rodez")
+    ).to_be_focused()
+    page.keyboard.press("Tab")
+    expect(page.get_by_role("link", name="Hôpital du Rouergue")).to_be_focused()
+    page.keyboard.press("Tab")
+    expect(page.get_by_role("link", name="05 36 49 00 12")).to_be_focused()

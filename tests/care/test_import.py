@@ -1,0 +1,85 @@
+"""The spreadsheet of a 3C."""
+
+import pytest
+
+from care.entries.services import batches
+from care.models import TumorBoard
+from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.formats import get_format
+from cms.backoffice.imports.undo import undo
+from tests.care import making
+from tests.imports.files import imported, said_of, staged, states, upload
+
+pytestmark = pytest.mark.django_db
+LINE = {
+    "Nom de la RCP": "RCP digestive",
+    "Établissement": "Hôpital des Essais",
+    "Commune": "Toulouse",
+    "Code": "202",
+    "Spécialité": "Digestif",
+    "Jour et heure": "1er et 3ème mardi 17h30",
+    "Clôture des inscriptions": "2 jours",
+    "Quorum": "Oncologie médicale, radiothérapie, chirurgie (2)",
+    "Téléphone": "0536490001",
+}
+
+
+@pytest.fixture(autouse=True)
+def hospital(db):
+    return making.facility("Hôpital des Essais")
+
+
+def test_a_line_is_a_board_with_its_sessions_that_waits_for_the_authority(hospital):
+    centre = making.centre(hospital)
+    batch = imported("boards", LINE)
+    board = TumorBoard.objects.get()
+    assert (board.centre, board.cutoff_hours, board.validated_on) == (centre, 48, None)
+    assert (board.phone, board.professional_phone) == ("", "05 36 49 00 01")
+    assert board.sessions.exists() and batches.next_lines().get().entry_id == board.pk
+    assert states(staged("boards", LINE | {"Nom de la RCP": "rcp DIGESTIVE"})) == {"changed": 1}
+    undo(batch=batch, user=None)
+    assert not TumorBoard.objects.exists()
+
+
+@pytest.mark.parametrize(
+    ("cells", "state", "said"),
+    [
+        ({"Code": "213"}, "refused", "prenez « Os, tissus mous, myélome (209) »"),
+        ({"Code": "457"}, "refused", "n’est pas un code de RCP"),
+        ({"Jour et heure": "un mardi sur deux"}, "refused", "semaines paires"),
+        ({"Jour et heure": ""}, "refused", "le jour et l’heure"),
+        ({"Quorum": "oncologie, sorcier"}, "refused", "« sorcier » n’est pas compris"),
+        ({"Quorum": "oncologie, chirurgie"}, "new", "présent en radiothérapie"),
+    ],
+)
+def test_the_preview_says_what_is_wrong(cells, state, said):
+    row = staged("boards", LINE | cells).rows.get()
+    assert row.state == state and said in said_of(row)
+
+
+def test_of_a_public_board_the_room_changes_at_once_the_kind_waits_and_both_are_undone(hospital):
+    board = making.board(organisation=hospital, place="Salle A")
+    batch = imported(
+        "boards", {"Référence": board.reference, "Nom": board.title, "Lieu": "Salle B", "Type": "Recours"}
+    )
+    assert (making.fresh(board).place, making.fresh(board).kind) == ("Salle B", "standard")
+    undo(batch=batch, user=None)
+    assert making.fresh(board).place == "Salle A" and not batches.next_lines().exists()
+
+
+def test_what_the_authority_is_reading_is_not_undone():
+    batch = imported("boards", LINE)
+    batches.make_batch()
+    with pytest.raises(Refusal):
+        undo(batch=batch, user=None)
+
+
+def test_our_own_export_comes_back_unchanged(hospital):
+    making.board(
+        organisation=hospital,
+        quorum=f"{making.TRIO}, anapath (avis écrit)",
+        charter_signed_on="2025-02-03",
+        access="Un\nDeux",
+    )
+    headings, rows = get_format("boards").exported()
+    assert states(upload("boards", [headings, *rows])) == {"unchanged": 1}

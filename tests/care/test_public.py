@@ -1,0 +1,209 @@
+"""What anybody reads of the directories, and what they never do."""
+
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+
+from association.organisations.models import CancerActivity
+from association.people.services.public_profiles import set_public_profile
+from care.boards.services import sessions
+from care.entries.services import changes
+from care.entries.services.error_reports import answer_report, forget_old_reports
+from care.models import AssociatedSite, DeclaredActivity, ErrorReport
+from cms.backoffice.roles import Role
+from cms.outbox.models import Message
+from cms.search import index_rebuild
+from cms.search.models import SearchEntry
+from tests import factories
+from tests.backoffice.forms import shown
+from tests.care import making
+from tests.care.making import at
+from tests.public_site import reserve
+from tests.queries import queries_of
+
+pytestmark = pytest.mark.usefixtures("site")
+FINDER = "/rcp/trouver/?localisation=digestif"
+RODEZ = {"city": "Rodez", "postcode": "12000", "department_id": "12"}
+
+
+def listed(client, query):
+    return [str(one.organisation) for one in client.get(f"/etablissements/?{query}").context["page_obj"]]
+
+
+def test_on_wednesday_morning_the_friday_board_comes_first_and_thursday_is_too_late(client, clock):
+    making.board("RCP A", cutoff_hours=48)
+    making.board("RCP B", rhythm="vendredi 12 h 30", cutoff_hours=24)
+    making.board("RCP sein", site="senologie", code="211")
+    clock.move_to(at(2027, 6, 2, 9).timestamp())
+    response = client.get(FINDER)
+    assert [offer.board.title for offer in response.context["offers"]] == ["RCP B", "RCP A"]
+    assert "Inscription jusqu’à demain 12 h 30" in shown(response)
+    assert "Jeudi 3 juin : inscriptions closes, prochaine le 10" in shown(response)
+    assert "no-store" in response["Cache-Control"]
+
+
+def test_the_finder_names_who_takes_over_and_looks_further_where_a_department_has_nothing(client, clock):
+    board, other = (
+        making.board(organisation=making.facility(**RODEZ)),
+        making.board("RCP voisine", rhythm="mardi 8 h"),
+    )
+    sessions.cancel_sessions(session=making.session(board, 2027, 3, 4), taken_by=other)
+    near = client.get(f"{FINDER}&departement=12")
+    assert len(near.context["offers"]) == 1 and "relais pris par" in shown(near)
+    assert "Aucune séance ouverte dans ce département" in shown(client.get(f"{FINDER}&departement=48"))
+    other.co_organisers.add(making.facility(department_id="48"))
+    assert [offer.board for offer in client.get(f"{FINDER}&departement=48").context["offers"]] == [other]
+
+
+def test_filters_of_the_list_and_nonsense_in_them(client):
+    making.board("Sur place")
+    making.board("De loin", modality="visio", kind="recours")
+    for query, titles in [
+        ("visio=oui", ["De loin"]),
+        ("type=standard", ["Sur place"]),
+        ("departement=12", []),
+    ]:
+        assert [one.title for one in client.get(f"/rcp/?{query}").context["page_obj"]] == titles
+        assert len(client.get(f"/rcp/carte/lieux/?{query}").json()["points"]) == len(titles)
+    assert len(client.get("/rcp/?type=%00&localisation=x&page=99").context["page_obj"]) == 2
+
+
+def test_no_page_asks_more_of_more_boards(client):
+    hospital = making.facility(None, "ME025")
+    centre = making.centre(hospital)
+    board = making.board(organisation=hospital, centre=centre.pk)
+    paths = [
+        FINDER,
+        "/rcp/",
+        f"/rcp/{board.slug}/",
+        "/rcp/carte/lieux/",
+        "/etablissements/",
+        f"/etablissements/{centre.slug}/",
+        "/etablissements/centres-de-coordination/",
+        f"/annuaires/agendas/3c/{centre.slug}.ics",
+    ]
+    few = {path: queries_of(client, path) for path in paths}
+    for _ in range(3):
+        other = making.facility(None, "ME030")
+        making.centre(other)
+        making.board(organisation=other, centre=centre.pk, rhythm="1er lundi 8 h")
+    assert {path: queries_of(client, path) for path in paths} == few
+
+
+def test_what_is_for_professionals_or_for_staff_is_in_no_public_output(client):
+    secrets = {
+        "professional_phone": "05 36 49 77 77",
+        "professional_email": "direct@secret.invalid",
+        "notes": "NOTE-INTERNE",
+    }
+    hospital, small = making.facility(None, "ME026", cancer_status="authorised"), making.facility()
+    factories.member(hospital)
+    centre = making.centre(hospital)
+    doctor = factories.person(last_name="Discrète")
+    board = making.board(organisation=hospital, centre=centre.pk, coordinator=doctor.pk, **secrets)
+    association = {
+        "title": "Chimio",
+        "organisation": small.pk,
+        "partner": hospital.pk,
+        "agreed_on": "2025-01-06",
+    }
+    changes.open_entry(model=AssociatedSite, values=association | secrets, checked=True)
+    making.validate()
+    thorax = CancerActivity.objects.get(code="ME026")
+    declared = DeclaredActivity.objects.create(organisation=hospital, activity=thorax, year=2026, count=38)
+    assert declared.verdict == "Sous le seuil de 40"
+    index_rebuild.rebuild()
+    paths = [
+        "/rcp/", FINDER, f"/rcp/{board.slug}/", "/rcp/carte/lieux/", "/rcp/carte/dessin/", "/etablissements/",
+        "/etablissements/carte/lieux/", "/etablissements/centres-de-coordination/",
+        f"/adherents/{hospital.slug}/",
+        *(f"/etablissements/{one.slug}/" for one in (hospital, small, centre)),
+        f"/annuaires/agendas/rcp/{board.slug}.ics", f"/annuaires/agendas/3c/{centre.slug}.ics",
+        "/annuaires/agendas/localisation/digestif.ics", f"/annuaires/erreur/fiche/{board.slug}/",
+        "/recherche/?q=digestive", "/api/v2/pages/?type=care.BoardsPage&fields=*", "/sitemap.xml",
+    ]  # fmt: skip
+    never = ("49 77 77", "497777", "secret.invalid", "NOTE-INTERNE", "Discrète", "seuil", ">38<")
+    self_declared = factories.UserFactory()
+    factories.affiliation(factories.person(user=self_declared, to_confirm="identity"))
+    for reader in (None, self_declared):
+        if reader:
+            client.force_login(reader)
+        for path in paths:
+            response = client.get(path)
+            assert response.status_code == 200, path
+            assert not [word for word in never if word in shown(response).replace("\r\n ", "")], path
+    assert board.slug in shown(client.get("/recherche/?q=digestive"))
+    assert not [word for word in never if word in str(list(SearchEntry.objects.values()))]
+    known = factories.UserFactory()
+    factories.affiliation(factories.person(user=known))
+    client.force_login(known)
+    for path in (f"/rcp/{board.slug}/", f"/etablissements/{small.slug}/"):
+        response = client.get(path)
+        assert "05 36 49 77 77" in shown(response) and "NOTE-INTERNE" not in shown(response)
+        assert "no-store" in response["Cache-Control"]
+
+
+def test_a_coordinator_is_named_by_their_own_choice(client):
+    doctor = factories.person(last_name="Vantard")
+    board = making.board(coordinator=doctor.pk)
+    for shows_posts in (True, False):
+        set_public_profile(person=doctor, user=None, published=True, show_affiliations=shows_posts)
+        assert ("Vantard" in shown(client.get(f"/rcp/{board.slug}/"))) is shows_posts
+
+
+def test_an_old_board_stays_and_says_so_and_a_closed_one_leads_to_others(client, clock):
+    board = making.board()
+    clock.shift(timedelta(days=366))
+    assert "à vérifier" in shown(client.get("/rcp/"))
+    changes.propose(entry=board, values={"closed_on": "2028-03-01"}, checked=True)
+    making.validate()
+    page = shown(client.get(f"/rcp/{board.slug}/"))
+    assert "n’existe plus" in page and "trouver/?localisation=digestif" in page
+    assert board.title not in shown(client.get("/rcp/"))
+
+
+def test_calendars_close_with_the_directory(client, site):
+    making.board()
+    reserve(site.home.get_children().get(slug="rcp"))
+    assert client.get("/annuaires/agendas/localisation/digestif.ics").status_code == 404
+
+
+def test_breast_surgery_near_rodez_by_dated_licences_alone(client):
+    making.facility("Loin", "ME030")
+    making.facility("Près", "ME030", "ME042", **RODEZ)
+    making.facility("Autre organe", "ME025", **RODEZ)
+    making.facility("Sur la fiche seulement", cancer_status="authorised", **RODEZ)
+    making.facility("Fermée", "ME030", closed_on=date(2025, 1, 1))
+    making.facility("Retirée", "ME030").licences.update(end_on=date(2025, 1, 1))
+    assert listed(client, "traitement=chirurgie&organe=sein&commune=rodez") == ["Près", "Loin"]
+    assert listed(client, "age=enfants") == []
+    assert "n’est pas reconnue" in shown(client.get("/etablissements/?commune=Zzz"))
+
+
+def test_an_associated_site_is_listed_once_validated(client):
+    partner, small = making.facility("Grand", "ME042"), making.facility("Petit", cancer_status="associated")
+    values = {"title": "Chimio", "organisation": small.pk, "partner": partner.pk, "agreed_on": "2025-01-06"}
+    changes.open_entry(model=AssociatedSite, values=values, checked=True)
+    assert listed(client, "traitement=medicaments") == ["Grand"]
+    assert client.get(f"/etablissements/{small.slug}/").status_code == 404
+    making.validate()
+    assert listed(client, "traitement=medicaments") == ["Grand", "Petit"]
+    assert listed(client, "traitement=chirurgie") == []
+
+
+def test_a_reader_reports_an_error_twice_and_learns_once_what_became_of_it(client, staff_client, clock):
+    board = making.board()
+    said = {"topic": "hours", "message": "C’est à 18 h.", "email": "lecteur@exemple.invalid"}
+    for _ in range(2):
+        assert "Merci" in shown(client.post(f"/annuaires/erreur/fiche/{board.slug}/", said, follow=True))
+    report = ErrorReport.objects.get()
+    staff = staff_client(Role.DIRECTORY_MANAGER)
+    assert "Erreurs signalées dans les annuaires" in shown(staff.get("/admin/"))
+    assert board.get_backoffice_url() in shown(staff.get(reverse("errorreport:inspect", args=[report.pk])))
+    answer_report(report=report, answer="L’heure est corrigée.")
+    assert "L’heure est corrigée." in Message.objects.get(address=said["email"]).text
+    assert making.fresh(report).email == ""
+    clock.shift(timedelta(days=366))
+    forget_old_reports()
+    assert not ErrorReport.objects.exists()

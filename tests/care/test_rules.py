@@ -1,0 +1,215 @@
+"""The pure rules of the directories: rhythms, sessions, quorums, ages, licences, distances."""
+
+from datetime import date, time, timedelta
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from association.organisations.towns import typed_town
+from care.boards.rules import quorum
+from care.boards.rules.rhythm import LAST, Clause, clean_rhythm, days_of, read_rhythm
+from care.boards.rules.sessions import Standing, follow_rhythm
+from care.entries.rules import freshness
+from care.facilities.rules.distances import kilometres
+from care.facilities.rules.licences import Age, Organ, Treatment, answers
+
+
+def plain(text):
+    return text.replace("\u00a0", " ")
+
+
+@pytest.mark.parametrize(
+    ("typed", "written", "days_of_june_2027"),
+    [
+        ("1er et 3e mardi, 17 h 30", "1er et 3e mardi du mois, 17 h 30", [1, 15]),
+        ("Tous les JEUDIS à 8h", "tous les jeudis, 8 h", [3, 10, 17, 24]),
+        ("les 2ème et 4ème vendredis du mois 12:30", "2e et 4e vendredi du mois, 12 h 30", [11, 25]),
+        ("dernier mercredi, midi", "dernier mercredi du mois, 12 h", [30]),
+        ("1ᵉʳ lundi de 17h à 18h30", "1er lundi du mois, de 17 h à 18 h 30", [7]),
+        ("lundi semaines paires 18h-19h", "les lundis des semaines paires, de 18 h à 19 h", [14, 28]),
+        (
+            "lundi et jeudi 8 h sauf jours fériés",
+            "tous les lundis et jeudis, 8 h",
+            [3, 7, 10, 14, 17, 21, 24, 28],
+        ),
+        ("mardi 9h, sauf en juin et aout", "tous les mardis, 9 h, sauf en juin et août", []),
+        ("1er lundi 8h; 3e jeudi 17h", "1er lundi du mois, 8 h ; 3e jeudi du mois, 17 h", [7, 17]),
+        (
+            "jeudi 17h jusqu'au 10 juin 2027; jeudi 8h dès le 20/6/2027",
+            "tous les jeudis, 17 h, jusqu’au 10/06/2027 ; tous les jeudis, 8 h, à partir du 20/06/2027",
+            [3, 10, 24],
+        ),
+    ],
+)
+def test_a_rhythm_is_read_in_the_words_of_a_secretary(typed, written, days_of_june_2027):
+    assert plain(clean_rhythm(typed)) == written
+    days = days_of(read_rhythm(typed), date(2027, 6, 1), date(2027, 6, 30))
+    assert [day.day for day in days] == days_of_june_2027
+
+
+@pytest.mark.parametrize(
+    ("typed", "said"),
+    [
+        ("un mardi sur deux, 18 h", "semaines paires"),
+        ("jeudi", "Il manque l’heure"),
+        ("17 h 30", "Il manque le jour"),
+        ("jeudi 17 h hors vacances", "« hors » n’est pas compris"),
+        ("jeudi 17 h sauf vacances scolaires", "nommez des mois"),
+        ("jeudi 17 h sauf de juin à août", "nommez des mois"),
+        ("du lundi au vendredi 8 h", "Nommez chaque jour"),
+        ("lundi à vendredi 8 h", "Nommez chaque jour"),
+        ("lundi 8 h et jeudi 17 h", "point-virgule"),
+        ("1er mardi et 3e jeudi, 8 h", "point-virgule"),
+        ("tous les mois le mardi 17h", "lequel dans le mois"),
+        ("mardi semaines paires et jeudi semaines impaires, 17h", "point-virgule"),
+        ("1er jeudi et tous les lundis, 17h", "point-virgule"),
+        ("lundi-vendredi 8h", "Nommez chaque jour"),
+        ("jeudi 17h sauf juin-septembre", "nommez des mois"),
+        pytest.param("lundi 8h;" * 1000, "trop long", id="long"),
+        ("jeudi 25 h", "entre 5 h et 22 h"),
+        ("jeudi de 18 h à 17 h", "L’heure de fin"),
+        ("jeudi 8 h ; 1er jeudi 17 h", "le même jour"),
+        (" ; ", "Dites quand"),
+        ("jeudi 8 h ; jeudi 17 h à partir du 01/09/2041", "le même jour"),
+        ("jeudi 8 h à partir du 1er septembre", "une date entière"),
+        ("jeudi 8 h à partir du 31/09/2027", "n’existe pas"),
+        ("jeudi 8 h jusqu’au 31/08/2027", "le rythme qui suit"),
+        ("jeudi 8 h dès le 1/9/2027 jusqu’au 1/8/2027", "vient après"),
+    ],
+)
+def test_what_could_be_misread_is_asked_again(typed, said):
+    with pytest.raises(ValueError, match=said.replace(" ", r"\s")):
+        clean_rhythm(typed)
+
+
+def some(values, **sizes):
+    return st.lists(st.sampled_from(values), unique=True, **sizes).map(
+        lambda found: tuple(sorted(found, key=lambda one: one % 13))
+    )
+
+
+clauses = st.builds(
+    lambda weekdays, begins, weeks, off, first: Clause(weekdays, begins, off=off, first=first, **weeks),
+    some(range(7), min_size=1, max_size=3),
+    st.builds(time, st.integers(5, 22), st.integers(0, 59)),
+    st.fixed_dictionaries({"ranks": some((1, 2, 3, 4, 5, LAST), max_size=3)})
+    | st.fixed_dictionaries({"parity": st.integers(0, 1)}),
+    some(range(1, 13), max_size=2),
+    st.none() | st.dates(date(2026, 1, 1), date(2028, 1, 1)),
+)
+
+
+@given(clauses)
+def test_what_the_site_writes_of_a_rhythm_reads_the_same(clause):
+    assert read_rhythm(str(clause)) == [clause]
+
+
+@given(
+    st.text(max_size=40)
+    | st.lists(
+        st.sampled_from(["jeudi", "1er", "8h", "17 h 30", "sauf", ";", "à", "août", "paires", "²h"])
+    ).map(" ".join)
+)
+def test_any_text_is_a_rhythm_or_is_refused_in_a_sentence(text):
+    try:
+        written = clean_rhythm(text)
+    except ValueError as error:
+        assert str(error).endswith(".")
+    else:
+        assert clean_rhythm(written) == written
+
+
+FIRST, LAST_DAY = date(2027, 3, 1), date(2027, 5, 30)
+acts = st.tuples(st.sampled_from(["move", "cancel", "add"]), st.integers(0, 99), st.dates(FIRST, LAST_DAY))
+
+
+@given(st.lists(clauses | acts, min_size=1, max_size=12), clauses)
+def test_no_session_is_lost_or_doubled_when_a_rhythm_changes_whatever_was_done_by_hand(story, clause):
+    sessions, keys = {}, iter(range(10**6))
+    for step in [clause, *story]:
+        if isinstance(step, Clause):
+            clause = step
+        else:
+            act, rank, day = step
+            key = next(keys) if act == "add" or not sessions else list(sessions)[rank % len(sessions)]
+            was = sessions.get(key) or Standing(key, None, day, by_hand=True)
+            day = was.day if act == "cancel" else day
+            if not any(other.day == day for other in sessions.values() if other.key != key):
+                sessions[key] = Standing(key, was.planned_on, day, by_hand=True)
+        before, days = dict(sessions), days_of([clause], FIRST, LAST_DAY)
+        new, gone = follow_rhythm(list(sessions.values()), days)
+        sessions = {key: one for key, one in sessions.items() if key not in gone}
+        sessions |= {(key := next(keys)): Standing(key, day, day, by_hand=False) for day in new}
+
+        assert all(key in sessions for key, one in before.items() if one.by_hand or one.day in days)
+        assert len({one.day for one in sessions.values()}) == len(sessions)
+        planned = [one.planned_on for one in sessions.values() if one.planned_on]
+        assert len(set(planned)) == len(planned)
+        assert days.keys() <= {day for one in sessions.values() for day in (one.day, one.planned_on)}
+        assert all(one.by_hand or one.day in days for one in sessions.values())
+        assert follow_rhythm(list(sessions.values()), days) == ([], [])
+
+
+REQUIRED = ["oncologie", "radiotherapie", "chirurgie"]
+
+
+@pytest.mark.parametrize(
+    ("typed", "required", "lacking"),
+    [
+        ("oncologie, chirurgie, radiologie", REQUIRED, "en radiothérapie."),
+        ("oncologie, chirurgie, radiologie, radiothérapie (avis écrit)", REQUIRED, "en radiothérapie."),
+        ("oncologie, chirurgie, radiothérapie, radiologie (avis écrit)", REQUIRED, None),
+        ("hématologie (3), biologie", ["hematologie"], "3 spécialités au moins."),
+    ],
+)
+def test_a_quorum_says_whom_it_lacks(typed, required, lacking):
+    slots = quorum.read_quorum(typed)
+    said = quorum.lacks(slots, required)
+    assert said.endswith(lacking) if lacking else said == ""
+    assert quorum.read_quorum(quorum.quorum_in_words(slots)) == slots
+
+
+def test_confirmed_on_20_november_it_is_to_be_checked_on_the_next_20th():
+    confirmed, a_year_later = date(2026, 11, 20), date(2027, 11, 20)
+    assert freshness.has_aged(confirmed, freshness.DOUBT, a_year_later)
+    assert not freshness.has_aged(confirmed, freshness.DOUBT, a_year_later - timedelta(days=1))
+    assert plain(freshness.share(184, 230)) == "80,0 %"
+
+
+@pytest.mark.parametrize(
+    ("code", "asked", "found"),
+    [
+        ("ME030", {"treatment": Treatment.SURGERY, "organ": Organ.BREAST}, True),
+        ("2007-sein", {"organ": Organ.BREAST}, True),
+        ("ME031", {"organ": Organ.BREAST}, False),
+        ("ME042", {"organ": Organ.BREAST}, False),
+        ("ME042", {"treatment": Treatment.DRUGS, "organ": Organ.BREAST}, True),
+        ("ME030", {"age": Age.CHILDREN}, False),
+        ("ME037", {"age": Age.CHILDREN, "organ": Organ.DIGESTIVE}, True),
+        ("ME044", {"age": Age.ADULTS}, False),
+        ("ME040", {"age": Age.ADULTS, "treatment": Treatment.RADIOTHERAPY}, True),
+    ],
+)
+def test_which_licence_answers_which_question(code, asked, found):
+    assert answers(code, **asked) is found
+
+
+@pytest.mark.parametrize(
+    ("typed", "name"),
+    [
+        ("rodez", "Rodez"),
+        ("ST GAUDENS", "Saint-Gaudens"),
+        ("15000 Aurillac", "Aurillac"),
+        ("Nulle-part", None),
+        ("99999", None),
+    ],
+)
+def test_a_town_is_found_as_a_visitor_types_it(typed, name):
+    town = typed_town(typed, ["12", "31"])
+    assert (town and town.name) == name
+
+
+def test_from_the_postcode_of_rodez_to_toulouse_as_the_crow_flies():
+    rodez = typed_town("12000", [])
+    assert kilometres((rodez.latitude, rodez.longitude), (43.6045, 1.444)) == pytest.approx(124, abs=4)

@@ -1,0 +1,121 @@
+"""The dated sessions of a board, and what a secretary does to them."""
+
+from datetime import UTC, date, time
+
+import pytest
+from icalendar import Calendar
+
+from care.boards.rules.rhythm import clean_rhythm
+from care.boards.services import sessions
+from care.entries.services.changes import propose
+from cms.backoffice.errors import Refusal
+from cms.outbox.models import Message
+from tests.care import making
+from tests.care.making import at, days_held, session
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("clock")]
+
+
+@pytest.fixture
+def board(clock):
+    return making.board()
+
+
+def change(board, **values):
+    propose(entry=board, values=values, checked=True)
+
+
+def events(client, board):
+    return Calendar.from_ical(client.get(f"/annuaires/agendas/rcp/{board.slug}.ics").content).walk("VEVENT")
+
+
+def test_every_thursday_but_ascension_day_and_at_the_same_hour_after_the_clocks_change(board, site, client):
+    assert days_held(board, 2027, 5) == [13, 20, 27]
+    found = events(client, board)
+    hours = {one.start.date(): one.start.astimezone(UTC).time() for one in found}
+    assert (hours[date(2027, 3, 25)], hours[date(2027, 4, 1)]) == (time(16, 30), time(15, 30))
+    assert date(2027, 5, 6) not in hours
+    assert not any("RRULE" in one for one in found)
+
+
+def test_a_calendar_keeps_its_event_when_it_is_moved_and_marks_it_when_cancelled(board, site, client):
+    uids = {one.start.date(): one["UID"] for one in events(client, board)}
+    sessions.move_session(session=session(board, 2027, 3, 11), day=date(2027, 3, 12), hour=time(8))
+    sessions.cancel_sessions(session=session(board, 2027, 3, 18))
+    now = {one["UID"]: one for one in events(client, board)}
+    assert now[uids[date(2027, 3, 11)]].start == at(2027, 3, 12, 8)
+    assert now[uids[date(2027, 3, 18)]]["STATUS"] == "CANCELLED"
+
+
+def test_what_was_done_by_hand_outlives_a_new_hour_then_a_new_day(board):
+    sessions.move_session(session=session(board, 2027, 5, 6), day=date(2027, 5, 5), hour=time(17, 30))
+    sessions.cancel_sessions(session=session(board, 2027, 5, 20))
+    kept = session(board, 2027, 5, 13).pk
+    change(board, rhythm=clean_rhythm("jeudi 18 h"))
+    assert days_held(board, 2027, 5) == [5, 13, 27]
+    assert board.sessions.get(pk=kept).starts_at == at(2027, 5, 13, 18)
+    change(board, rhythm=clean_rhythm("mercredi 18 h"))
+    assert days_held(board, 2027, 5) == [5, 12, 26]
+
+
+def test_sessions_that_were_held_stay_and_a_year_lies_ahead_each_day(board, clock):
+    clock.move_to(at(2027, 3, 11, 18).timestamp())
+    change(board, rhythm=clean_rhythm("lundi 8 h"), cutoff_hours=24)
+    assert days_held(board, 2027, 3) == [4, 11, 15, 22]  # the 29th is Easter Monday
+    assert session(board, 2027, 3, 11).closes_at == at(2027, 3, 9, 17, 30)
+    clock.move_to(at(2027, 6, 1, 3).timestamp())
+    sessions.plan_all_sessions()
+    assert board.sessions.last().day == date(2028, 5, 29)
+
+
+def test_august_is_handed_over_the_other_secretary_is_told_and_it_can_be_undone(board):
+    other = making.board("RCP voisine", rhythm="mardi 8 h")
+    making.secretary(other.organisation, "voisine@3c.invalid")
+    count = sessions.cancel_sessions(
+        session=session(board, 2027, 8, 5), until=date(2027, 8, 19), taken_by=other
+    )
+    assert (count, days_held(board, 2027, 8)) == (3, [26])
+    assert "19 août" in Message.objects.get(address="voisine@3c.invalid").text
+    sessions.restore_session(session=session(board, 2027, 8, 12))
+    assert days_held(board, 2027, 8) == [12, 26]
+    assert Message.objects.filter(kind="care.taken_back").count() == 1
+
+
+def test_a_board_that_does_not_meet_in_august_takes_nothing_over(board):
+    away = making.board("RCP voisine", rhythm="mardi 8 h sauf en août")
+    with pytest.raises(Refusal, match="pas de séance"):
+        sessions.cancel_sessions(session=session(board, 2027, 8, 12), taken_by=away)
+
+
+def test_a_session_added_by_mistake_goes(board):
+    sessions.add_session(board=board, day=date(2027, 3, 2), hour=time(8))
+    sessions.restore_session(session=board.sessions.get(planned_on=None))
+    assert days_held(board, 2027, 3) == [4, 11, 18, 25]
+
+
+@pytest.mark.parametrize(
+    ("day", "said"),
+    [(date(2027, 3, 18), "déjà une séance"), (date(2027, 2, 26), "à venir"), (date(2029, 1, 4), "un an")],
+)
+def test_where_a_session_cannot_go(board, day, said):
+    with pytest.raises(Refusal, match=said):
+        sessions.move_session(session=session(board, 2027, 3, 11), day=day, hour=time(8))
+
+
+def test_a_session_does_not_come_back_where_another_took_its_place(board):
+    sessions.cancel_sessions(session=session(board, 2027, 3, 11))
+    sessions.move_session(session=session(board, 2027, 3, 18), day=date(2027, 3, 11), hour=time(8))
+    with pytest.raises(Refusal, match="a pris sa place"):
+        sessions.restore_session(session=session(board, 2027, 3, 11))
+
+
+def test_a_suspension_and_the_closing_of_the_facility_pause_sessions_and_delete_nothing(board):
+    change(board, suspended_from="2027-03-11", suspended_until="2027-03-25", suspension_reason="Travaux")
+    assert days_held(board, 2027, 3) == [4, 25]
+    change(board, suspended_from=None, suspended_until=None)
+    assert days_held(board, 2027, 3) == [4, 11, 18, 25]
+    board.organisation.closed_on = date(2027, 3, 15)
+    board.organisation.save()
+    sessions.plan_all_sessions()
+    assert days_held(board, 2027, 3) == [4, 11]
+    assert session(board, 2027, 3, 18).remark == "Suspendue"

@@ -1,0 +1,210 @@
+"""From a secretary to the public: the network checks, the authority validates."""
+
+from datetime import timedelta
+from io import BytesIO
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from openpyxl import load_workbook
+
+from association.merging.services.merging import merge
+from association.privacy.services.erasure import erase_person
+from care.entries.services import batches, changes
+from care.models import Change, DirectorySettings, TumorBoard, ValidationBatch
+from cms.backoffice.errors import Refusal
+from cms.backoffice.roles import Role
+from cms.outbox.models import Message
+from tests import factories
+from tests.backoffice.forms import shown
+from tests.care import making
+from tests.care.making import fresh
+from tests.documents.reading import read as read_pdf
+from tests.racing import at_once, without_locks
+
+pytestmark = pytest.mark.django_db
+
+
+def ask(board, **values):
+    changes.propose(entry=board, values=values, checked=False)
+
+
+def check(board, **refusals):
+    lines = {line.field: line.pk for line in board.changes.filter(state="proposed")}
+    refusals = {lines[name]: reason for name, reason in refusals.items()}
+    changes.check_proposals(entry=board, read=lines.values(), refusals=refusals)
+
+
+def link_of(batch):
+    batches.send_link(batch=batch, to="ars@exemple.invalid")
+    return reverse("care_validation", args=[batches.token_of(fresh(batch))])
+
+
+def test_the_public_reads_standard_until_the_batch_but_the_new_room_at_once(site, client):
+    board = making.board(place="Salle A")
+    ask(board, kind="recours", place="Salle B", phone="05 36 49 00 01")
+    assert "Salle A" in shown(client.get(f"/rcp/{board.slug}/"))
+    check(board)
+    page = shown(client.get(f"/rcp/{board.slug}/"))
+    assert "Salle B" in page and "05 36 49 00 01" in page and "Modification en cours" in page
+    assert fresh(board).kind == "standard" and ">Recours<" not in page
+    making.validate()
+    page = shown(client.get(f"/rcp/{board.slug}/"))
+    assert ">Recours<" in page and "Modification en cours" not in page
+
+
+def test_in_strict_mode_a_telephone_waits_too():
+    DirectorySettings.objects.create(strict=True)
+    board = making.board()
+    changes.propose(entry=board, values={"phone": "05 36 49 00 01", "notes": "Rappeler"}, checked=True)
+    assert (fresh(board).phone, fresh(board).notes) == ("", "Rappeler")
+    making.validate()
+    assert fresh(board).phone == "05 36 49 00 01"
+
+
+def test_a_new_board_is_nowhere_until_validated_and_needs_its_radiotherapist(site, client):
+    board = making.draft(quorum="oncologie, chirurgie, radiologie")
+    assert batches.why_no_batch() == "Aucune modification n’attend l’autorité."
+    ask(board, quorum=making.values()["quorum"])
+    check(board)
+    addresses = (
+        f"/rcp/{board.slug}/",
+        f"/annuaires/agendas/rcp/{board.slug}.ics",
+        f"/annuaires/erreur/fiche/{board.slug}/",
+    )
+    assert {client.get(address).status_code for address in addresses} == {404}
+    making.validate()
+    assert {client.get(address).status_code for address in addresses} == {200}
+
+
+def test_the_authority_validates_what_it_read_and_nothing_typed_since():
+    board = making.draft()
+    batch = batches.make_batch()
+    ask(board, kind="recours")
+    batches.record_answer(batch=batch, refusals={}, signatory="ARS")
+    assert fresh(board).kind == "standard"
+    assert board.changes.get(field="kind").state == "proposed"
+
+
+def test_a_refused_opening_is_corrected_and_asked_for_again():
+    board = making.draft()
+    making.secretary(board.organisation)
+    making.validate({board.changes.get().pk: "Code inexact"})
+    assert fresh(board).validated_on is None
+    assert "Code inexact" in Message.objects.get(address="maryse@3c.invalid").text
+    ask(board, title="RCP foie")
+    assert [line.state for line in board.changes.all()] == ["refused", "proposed"]
+
+
+def test_asking_for_what_the_public_reads_takes_a_request_back():
+    board = making.board()
+    ask(board, kind="recours")
+    ask(board, kind="standard")
+    assert not board.changes.exists()
+
+
+def test_the_network_passes_only_what_it_read():
+    board = making.board()
+    ask(board, place="Salle B")
+    read = [board.changes.get().pk]
+    ask(board, place="Tout autre chose")
+    with pytest.raises(Refusal, match="relisez"):
+        changes.check_proposals(entry=board, read=read, refusals={})
+
+
+def test_of_312_lines_300_are_public_and_12_go_back_the_same_on_page_sheet_and_paper(site, client):
+    batch, boards = making.batch_of_312()
+    address = link_of(batch)
+    refused = list(batch.lines.filter(field="place")[:12])
+    answer = {f"line_{line.pk}": f"Salle inconnue {line.pk}" for line in refused} | {"signatory": "A. Durand"}
+    totals = "300 acceptées + 12 refusées = 312 lignes"
+    assert totals in shown(client.post(address, answer))
+    assert fresh(batch).decided_on is None
+    for _ in range(2):
+        page = client.post(address, answer | {"confirm": "oui"}, follow=True)
+    sheet = load_workbook(BytesIO(client.get(address, {"format": "xlsx"}).content)).active
+    paper = read_pdf(client.get(address, {"format": "pdf"}).content)
+    assert totals in shown(page) and totals in sheet.cell(314, 1).value and totals in paper.words
+    assert TumorBoard.objects.filter(place="").count() == 12
+    assert TumorBoard.objects.filter(cost="Nouveau").count() == len(boards)
+    told = Message.objects.get(kind="care.refused").text
+    assert all(f"Salle inconnue {line.pk}" in told for line in refused)
+
+
+def test_a_link_closes_when_sent_again_withdrawn_or_old(site, client, clock):
+    making.draft()
+    batch = batches.make_batch()
+    first, second = link_of(batch), link_of(batch)
+    assert [client.get(one).status_code for one in (first, second)] == [410, 200]
+    assert Message.objects.filter(kind="care.batch").first().secret
+    clock.shift(timedelta(days=91))
+    assert client.get(second).status_code == 410
+    third = link_of(batch)
+    batches.withdraw_batch(batch=batch)
+    assert client.post(third, {"signatory": "x", "confirm": "oui"}).status_code == 410
+    assert batches.make_batch().lines.count() == 1
+
+
+def test_a_withdrawn_line_gives_way_to_a_newer_wish():
+    board = making.board()
+    changes.propose(entry=board, values={"kind": "recours"}, checked=True)
+    batch = batches.make_batch()
+    changes.propose(entry=board, values={"kind": "rares"}, checked=True)
+    batches.withdraw_batch(batch=batch)
+    line = batches.make_batch().lines.get()
+    assert (line.before, line.after) == ("Standard", "Cancers rares")
+
+
+def test_staff_copy_the_answer_from_a_letter(staff_client, clock):
+    board, client = making.draft(), staff_client(Role.DIRECTORY_MANAGER)
+    client.post(reverse("validationbatch:add"))
+    batch = ValidationBatch.objects.get()
+    clock.shift(timedelta(hours=1))
+
+    def copy(day):
+        letter = SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")
+        return client.post(
+            reverse("validationbatch:reponse", args=[batch.pk]),
+            {"on": day, "signatory": "A. Durand", "file": letter},
+        )
+
+    assert "datée entre" in shown(copy("2027-04-01"))
+    copy("2027-03-01")
+    assert str(fresh(board).validated_on) == "2027-03-01"
+    assert client.get(reverse("validationbatch:file", args=[batch.pk])).getvalue() == b"%PDF-1.4 lettre"
+
+
+def test_a_facility_merged_while_the_authority_reads_is_the_one_it_became():
+    board, kept, twin = making.board(), making.facility(), making.facility()
+    changes.propose(entry=board, values={"co_organisers": [twin.pk], "organisation": twin.pk}, checked=True)
+    merge(model="organisations.Organisation", kept_id=kept.pk, absorbed_id=twin.pk, user=None)
+    making.validate()
+    assert (fresh(board).organisation, list(board.co_organisers.all())) == (kept, [kept])
+
+
+def test_who_is_erased_coordinates_nothing_and_is_named_nowhere():
+    doctor = factories.person(first_name="Zoé", last_name="Vantard", email="zoe@ch.invalid")
+    board, other = making.board(), making.board()
+    changes.propose(entry=board, values={"coordinator": doctor.pk, "email": "zoe@ch.invalid"}, checked=True)
+    ask(other, coordinator=doctor.pk)
+    erase_person(person=doctor, user=None)
+    assert (fresh(board).coordinator, fresh(board).email) == (None, "")
+    assert not other.changes.exists()
+    kept = str(list(Change.objects.values()))
+    assert "Vantard" not in kept and "zoe@" not in kept
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+def test_the_link_and_a_letter_at_once_make_one_answer():
+    def race():
+        making.draft()
+        batch = batches.make_batch()
+        answers = [
+            lambda who=who: batches.record_answer(batch=batch, refusals={}, signatory=who) for who in "AB"
+        ]
+        return at_once(*answers, before=[(batches, "_locked_entries")])
+
+    assert race() == ["done", "refused"]
+    with without_locks():
+        assert race() == ["done", "done"]
