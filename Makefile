@@ -166,7 +166,7 @@ bench-quorum: $(VENV)/.dev ## One live quorum at 2,000 members and 400 proxies, 
 	.ci/with-postgres $(BIN)/python -m benchmarks.bench_quorum
 
 .PHONY: bench-care
-bench-care: $(VENV)/.dev ## Finder, list and map of the RCP at 400 and at 9,200 sessions, beside a bare view
+bench-care: $(VENV)/.dev ## The RCP at 400 and 9,200 sessions, the services at 100 and 1,500, beside a bare view
 	.ci/with-postgres $(BIN)/python -m benchmarks.bench_care
 
 .PHONY: bench-catalogue

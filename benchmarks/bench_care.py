@@ -5,6 +5,8 @@
 Each page is drawn anew for a visitor (the page cache is passed by), beside a bare view.
 The first ten boards are digestive, so that the finder shows ten at both sizes; of 230, 54 are. Medians, in
 milliseconds; finder_growth: its time at 9,200 sessions over that at 400; ratio_to_bare: its time at 9,200.
+
+Then the services, at 100 and at 1,500: search near a town, list, map, and the open data written anew.
 """
 
 from datetime import timedelta
@@ -23,6 +25,23 @@ PAGES = {
 }
 
 
+SERVICES = (100, 1500)
+CARES = (
+    "psychologique",
+    "douleur",
+    "social",
+    "dietetique-nutrition",
+    "activite-physique",
+    "socio-esthetique",
+)
+OF_SERVICES = {
+    "bare": "/robots.txt",
+    "search": "/aide/?besoin=parler&commune=Mende",
+    "list": "/aide/?type=soins-de-support",
+    "map": "/aide/carte/lieux/",
+}
+
+
 def lane():
     with lanes.scratch_database(serving=True):
         from django.db import connection
@@ -35,6 +54,7 @@ def lane():
         making.pages(make_site().home)
         make_territory()
         times = measuring.growth(measure, SIZES)
+        services, largest = measuring.growth(measure_services, SERVICES), str(SERVICES[1])
         finder, most = times["finder"], str(SIZES[1])
         return {
             "database": connection.vendor,
@@ -42,18 +62,38 @@ def lane():
             "finder_queries": finder["queries"],
             "finder_growth": finder["growth"],
             "ratio_to_bare": round(finder[most] / times["bare"][most], 1),
+            "services_ms": services,
+            "search_ratio_to_bare": round(services["search"][largest] / services["bare"][largest], 1),
         }
 
 
-def measure(size):
+def reading(pages):
     from django.test import Client
 
-    fill(size // SESSIONS)
     client = Client()
     client.cookies["mesure"] = "1"
-    acts = {name: measuring.page(client, path) for name, path in PAGES.items()}
+    return {name: measuring.page(client, path) for name, path in pages.items()}
+
+
+def measure(size):
+    fill(size // SESSIONS)
+    acts = reading(PAGES)
     queries = measuring.queries_of(acts)
     return measuring.medians(acts, RUNS), queries
+
+
+def measure_services(size):
+    from care.models import CareService, Entry
+    from care.sharing import open_data
+    from tests.care import making
+
+    places = [entry.organisation for entry in Entry.objects.filter(directory="tumorboard")]
+    for number in range(CareService.objects.count(), size):
+        making.service(f"Offre {number}", places[number % len(places)], care=CARES[number % len(CARES)])
+    measuring.vacuum()
+    acts = reading(OF_SERVICES) | {"export": lambda: open_data.rows("/aide/", None)}
+    queries = measuring.queries_of(acts)
+    return measuring.medians(acts, RUNS // 4), queries
 
 
 def fill(count):

@@ -9,7 +9,16 @@ from association.records.dated import today
 from care.entries.services import batches
 from care.entries.standing import standing
 from care.gaps import Gaps
-from care.models import Change, ErrorReport, TumorBoard, ValidationBatch
+from care.models import (
+    CareService,
+    Change,
+    Entry,
+    ErrorReport,
+    LeafletPrint,
+    RegionalNeed,
+    TumorBoard,
+    ValidationBatch,
+)
 from cms.backoffice import home_cards, reports
 from cms.backoffice.display import link_to_record
 from cms.backoffice.views.inspection import Facts, Listing
@@ -57,16 +66,37 @@ home_cards.register_quick_link("RCP", "tumorboard:index", icon="group", permissi
 
 
 @home_cards.register(permission=KEEPS)
-def proposals(user):
-    proposed = Change.objects.filter(state=Change.State.PROPOSED).values("entry")
-    boards = list(TumorBoard.objects.filter(pk__in=proposed).select_related("organisation"))
-    lines = [(str(board), reverse("tumorboard:verifier", args=[board.pk])) for board in boards[:FIRST]]
-    return home_cards.Card(
-        "RCP modifiées, à vérifier",
-        len(boards),
-        reverse("tumorboard:index", query={"state": "proposed"}),
-        lines,
+def proposed_boards(user):
+    return _proposals(TumorBoard, "RCP modifiées, à vérifier")
+
+
+@home_cards.register(permission="care.change_careservice")
+def proposed_services(user):
+    return _proposals(CareService, "Offres de soins à vérifier")
+
+
+def _proposals(model, title):
+    proposed, name = (
+        Change.objects.filter(state=Change.State.PROPOSED).values("entry"),
+        model._meta.model_name,
     )
+    entries = list(model.objects.filter(pk__in=proposed).select_related("organisation"))
+    lines = [(str(entry), reverse(f"{name}:verifier", args=[entry.pk])) for entry in entries[:FIRST]]
+    return home_cards.Card(title, len(entries), reverse(f"{name}:index", query={"state": "proposed"}), lines)
+
+
+@home_cards.register(permission="care.change_leafletprint")
+def outdated_prints(user):
+    prints = list(LeafletPrint.objects.exclude(changes=""))
+    lines = [(f"{one} ({one.changes})", one.get_backoffice_url()) for one in prints[:FIRST]]
+    return home_cards.Card("Dépliants à réimprimer", len(prints), reverse("leafletprint:index"), lines)
+
+
+@home_cards.register(permission="care.change_regionalneed")
+def needs_to_send(user):
+    needs = list(RegionalNeed.objects.filter(closed_on=None, sent_on=None))
+    lines = [(str(need), need.get_backoffice_url()) for need in needs[:FIRST]]
+    return home_cards.Card("Besoins à dire à l’autorité", len(needs), reverse("regionalneed:index"), lines)
 
 
 @home_cards.register(permission="care.manage_validationbatch")
@@ -99,7 +129,7 @@ def reported_errors(user):
 
 @home_cards.register(permission=KEEPS)
 def what_lacks(user):
-    if not TumorBoard.objects.exists():
+    if not Entry.objects.exists():
         return None
     url, found = reverse("care_gaps"), [gap for gap in Gaps().all() if gap.rows]
     lines = [(f"{gap.title} ({len(gap.rows)})", f"{url}#{slugify(gap.title)}") for gap in found]
@@ -115,3 +145,15 @@ def boards_of(organisation, user):
     )
     rows = [[link_to_record(board), board.rhythm, standing(board)] for board in boards]
     return Listing("RCP", ["RCP", "Rythme", "État"], rows) if rows else None
+
+
+@sections.register
+def services_of(organisation, user):
+    if not user.has_perm("care.view_careservice"):
+        return None
+    services = CareService.objects.filter(organisation=organisation).select_related("organisation")
+    rows = [
+        [link_to_record(one, one.title), one.get_kind_display(), standing(one)]
+        for one in services.prefetch_related("changes")
+    ]
+    return Listing("Offres de soins", ["Offre", "Nature", "État"], rows) if rows else None

@@ -3,6 +3,7 @@
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 
+from association.membership.espace_menu import represents
 from association.membership.models import Representative
 from association.people.espace.registry import Card, asked_once, register_card, register_entry
 from association.people.models import Person
@@ -40,4 +41,10 @@ def board_cards(request):
     return cards
 
 
+register_entry(
+    "Dire un besoin",
+    "espace_need",
+    order=45,
+    shown=lambda request: represents(request) or keeps_boards(request),
+)
 register_entry("Mes RCP", "espace_boards", order=44, shown=keeps_boards)

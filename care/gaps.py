@@ -10,7 +10,7 @@ from association.organisations.territory import department_codes
 from association.records.dated import today
 from association.records.names import folded
 from care.entries.rules import freshness
-from care.models import TumorBoard
+from care.models import CareService, Change, TumorBoard
 from cms.french import french_date
 
 
@@ -53,6 +53,28 @@ class Gaps:
             self._of_boards("Statuts de recours à revoir", _recourse_overdue),
             Gap("Localisations sans RCP de recours", self.sites_without_recourse()),
             Gap("RCP peut-être en double", self.duplicates()),
+            *self.of_services(),
+        ]
+
+    def of_services(self):
+        services = CareService.objects.running().with_last_confirmation().select_related("organisation")
+        services = list(services.order_by("organisation__search_text", "title", "pk"))
+        waiting = set(Change.objects.filter(state__in=Change.WAITING).values_list("entry", flat=True))
+        calls = [
+            (
+                one,
+                f"{one.professional_phone or one.telephone or 'Pas de numéro'}. Rien depuis le "
+                f"{french_date(one.known_on)}.",
+            )
+            for one in services
+            if one.validated_on and freshness.has_aged(one.known_on, freshness.CALL, today())
+        ]
+        drafts = [one for one in services if not (one.validated_on or one.awaits_proof or one.pk in waiting)]
+        overdue = [one for one in services if one.review_on and one.review_on <= today()]
+        return [
+            Gap(f"Offres à appeler\u00a0: sans confirmation depuis {freshness.CALL} mois", calls),
+            Gap("Offres à compléter pour être publiées", [(one, one.get_kind_display()) for one in drafts]),
+            Gap("Recours à revoir", [(one, f"Depuis le {french_date(one.review_on)}.") for one in overdue]),
         ]
 
     def _of_boards(self, title, lacks):

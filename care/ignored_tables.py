@@ -3,5 +3,12 @@
 from cms.page_cache.sql_statements import register_ignored_tables
 
 register_ignored_tables(
-    "care_entryconfirmation", "care_errorreport", "care_yearlyreview", "care_declaredactivity"
+    "care_entryconfirmation",
+    "care_errorreport",
+    "care_yearlyreview",
+    "care_declaredactivity",
+    "care_keeperlink",
+    "care_regionalneed",
+    "care_leafletprint",
+    "care_dccdeployment",
 )

@@ -1,6 +1,8 @@
 """The import formats of the directories, joined to the back office's registry."""
 
 from care.boards.imports.boards import BoardsFormat
+from care.care_services.imports import ServicesFormat
 from cms.backoffice.imports.formats import register
 
 register(BoardsFormat())
+register(ServicesFormat())

@@ -60,5 +60,7 @@ registry.register_relations(
         singular="activité déclarée",
         plural="activités déclarées",
     ),
+    Relation("care.RegionalNeed", "organisation", singular="besoin", plural="besoins"),
+    Relation("care.DccDeployment", "organisation", drop_duplicates(lambda row: None)),
     Relation("care.ErrorReport", "organisation"),
 )

@@ -2,27 +2,38 @@
 
 from care.boards.models import BoardCode, BoardSession, TumorBoard, YearlyReview
 from care.boards.public.pages import BoardsPage
+from care.care_services.models import CareService, CrisisDirectory, KeeperLink
+from care.care_services.public.pages import HelpPage
+from care.coverage.models import RegionalNeed
 from care.entries.models.changes import Change, ValidationBatch
 from care.entries.models.entries import DirectorySettings, Entry, EntryConfirmation
 from care.entries.models.error_reports import ErrorReport
 from care.entries.models.keepers import CentreAttachment, Keeper
-from care.facilities.models import AssociatedSite, DeclaredActivity
+from care.facilities.models import AssociatedSite, DccDeployment, DeclaredActivity
 from care.facilities.pages import FacilitiesPage
+from care.sharing.models import LeafletPrint
 
 __all__ = [
     "AssociatedSite",
     "BoardCode",
     "BoardSession",
     "BoardsPage",
+    "CareService",
     "CentreAttachment",
     "Change",
+    "CrisisDirectory",
+    "DccDeployment",
     "DeclaredActivity",
     "DirectorySettings",
     "Entry",
     "EntryConfirmation",
     "ErrorReport",
     "FacilitiesPage",
+    "HelpPage",
     "Keeper",
+    "KeeperLink",
+    "LeafletPrint",
+    "RegionalNeed",
     "TumorBoard",
     "ValidationBatch",
     "YearlyReview",

@@ -2,12 +2,16 @@
 
 from cms.backoffice.roles import Role, grant
 
-KEPT = ("tumorboard", "associatedsite", "boardcode", "centreattachment", "keeper", "declaredactivity")
+KEPT = (
+    "tumorboard", "careservice", "associatedsite", "boardcode", "centreattachment", "keeper",
+    "declaredactivity", "dccdeployment", "regionalneed", "leafletprint",
+)  # fmt: skip
 
 grant(
     Role.DIRECTORY_MANAGER,
     *(f"care.{verb}_{model}" for model in KEPT for verb in ("add", "change", "view")),
     *(f"care.{verb}_validationbatch" for verb in ("add", "view", "manage")),
+    "care.delete_leafletprint",
     "care.view_errorreport",
     "care.answer_errorreport",
     "care.add_yearlyreview",

@@ -1,5 +1,6 @@
 """What the directories hold of people: coordinators, secretaries, whoever reported an error."""
 
+from care.care_services.services.keeping import withdraw
 from care.entries.services.changes import new_slug
 from care.models import Change, Entry
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, until
@@ -12,8 +13,10 @@ ADDRESSES = ("email", "professional_email")
 
 
 def forget_in_entries(rows, subject):
-    """An address that was the person's is no address any more; texts lose the name."""
+    """Their practice in town is withdrawn; their address is no address any more; texts lose the name."""
     mentions, rows = Mentions(subject), Entry.objects.filter(pk__in=list(rows.values_list("pk", flat=True)))
+    for entry in mentions.rows(rows.filter(organisation=None), "title", *ADDRESSES):
+        withdraw(service=entry)
     for name in ADDRESSES:
         rows.filter(pk__in=mentions.rows(rows, name).values("pk")).update(**{name: ""})
     for entry in mentions.rows(rows, "title").select_related("organisation"):
@@ -38,6 +41,66 @@ declare_table(
     cleared={"coordinator": None},
     tie=until("closed_on"),
     describe={"RCP": "title", "Établissement": "organisation"},
+)
+
+
+SERVICE_TEXTS = (
+    "summary",
+    "hours",
+    "referral",
+    "crisis_access",
+    "techniques",
+    "delay",
+    "criteria",
+    "languages",
+)
+
+
+def forget_in_services(rows, subject):
+    """A professional in town is withdrawn; the service of an organisation loses its keeper and the name."""
+    mentions, rows = (
+        Mentions(subject),
+        rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True))),
+    )
+    kept = rows.filter(pk__in=mentions.rows(rows, "keeper_email", "rpps").values("pk"))
+    for service in kept.filter(organisation=None):
+        withdraw(service=service)
+    kept.update(keeper_email="", rpps="")
+    mentions.blank(rows, *SERVICE_TEXTS)
+
+
+declare_table(
+    "care.CareService",
+    "Offres de soins que la personne tient, ou qui la citent",
+    **OF_ENTRY,
+    texts=(*SERVICE_TEXTS, "keeper_email", "rpps"),
+    erase=forget_in_services,
+    describe={
+        "Offre": "title",
+        "Tenue par": "keeper_email",
+        "RPPS": "rpps",
+        "Rue": "street",
+        "Commune": "city",
+    },
+)
+declare_table(
+    "care.KeeperLink",
+    "Lien par lequel la personne tient des fiches d’annuaire",
+    why=WHY,
+    kept="Trois mois après son dernier envoi",
+    erasure=Erasure.DELETE,
+    address=("address",),
+    hidden=("link_key",),
+    describe={"Adresse": "address", "Envoyé le": "sent_on"},
+)
+declare_table(
+    "care.RegionalNeed",
+    "Besoins de la région dont le texte cite la personne",
+    why="Dire à l’autorité de tutelle ce qui manque à la région",
+    kept="Sans limite\u00a0: archives de l’association",
+    erasure=Erasure.ANONYMISE,
+    texts=("title", "description", "outcome"),
+    describe={"Besoin": "title", "Précisions": "description"},
 )
 declare_table(
     "care.Keeper",
@@ -110,4 +173,11 @@ declare_table(
     cleared={"email": ""},
     describe={"Reçu le": "received_on", "Sujet": "topic", "Message": "message", "Suite donnée": "answer"},
 )
-declare_without_people("care", BoardCode="a vocabulary", AssociatedSite="its texts are those of care.Entry")
+declare_without_people(
+    "care",
+    BoardCode="a vocabulary",
+    AssociatedSite="its texts are those of care.Entry",
+    CrisisDirectory="a sentence for the public",
+    DccDeployment="counts",
+    LeafletPrint="titles and hashes",
+)

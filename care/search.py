@@ -1,28 +1,25 @@
-"""The boards and the authorised facilities, in the search of the site, as their directories show them."""
+"""Boards, authorised facilities and services, in the search of the site, as their directories show them."""
 
 from association.membership.search import all_of_them, of_import
 from association.merging.models import Merge
 from association.organisations.models import Organisation, TreatmentLicence
+from care.addresses import address_of
+from care.care_services.search import listed
 from care.facilities.directory import Search
-from care.models import AssociatedSite, BoardsPage, FacilitiesPage, TumorBoard
+from care.models import AssociatedSite, BoardsPage, CareService, FacilitiesPage, HelpPage, TumorBoard
 from cms.backoffice.models import ImportBatch
 from cms.pages.audiences import Audience
-from cms.pages.navigation import open_to_all
 from cms.pages.search_kinds import SearchKind
 from cms.search import registry
 
 BOARDS = SearchKind("rcp", "RCP", order=55, icon="calendar")
 FACILITIES = SearchKind("etablissements", "Établissements autorisés", order=58, icon="building")
+SERVICES = SearchKind("aide", "Aide et soins", order=56, icon="pin")
 IN_BULK = ((ImportBatch, of_import), (Merge, all_of_them))
 
 
-def _address(model):
-    page = open_to_all(model.objects.all()).first()
-    return page.get_url() if page else None
-
-
 def board_entries(ids):
-    if not (address := _address(BoardsPage)):
+    if not (address := address_of(BoardsPage)):
         return
     for board in (
         TumorBoard.objects.public()
@@ -43,7 +40,7 @@ def board_entries(ids):
 
 
 def facility_entries(ids):
-    if not (address := _address(FacilitiesPage)):
+    if not (address := address_of(FacilitiesPage)):
         return
     for facility in Search({}).facilities():
         organisation = facility.organisation
@@ -57,6 +54,25 @@ def facility_entries(ids):
                 text=" · ".join(filter(None, (organisation.town, *facility.offer, *associated))),
                 keywords=f"{organisation.short_name} {organisation.finess or ''}",
             )
+
+
+def service_entries(ids):
+    if not (address := address_of(HelpPage)):
+        return
+    for service in listed().filter(pk__in=ids).prefetch_related("cares"):
+        said = (service.town, service.declared.label, *service.cares.all(), service.summary)
+        yield registry.Entry(
+            service.pk,
+            SERVICES,
+            title=str(service),
+            url=f"{address}{service.slug}/",
+            text=" · ".join(map(str, filter(None, said))),
+            keywords=service.trial_number,
+        )
+
+
+def its_services(organisation):
+    return CareService.objects.filter(organisation=organisation.pk).values_list("pk", flat=True)
 
 
 def its_boards(organisation):
@@ -85,5 +101,15 @@ registry.register(
         entries=facility_entries,
         follows=((TreatmentLicence, its_organisation), (AssociatedSite, its_organisation), *IN_BULK),
         shown_by=FacilitiesPage,
+    )
+)
+registry.register(
+    registry.Source(
+        "services",
+        model=CareService,
+        kinds=(SERVICES,),
+        entries=service_entries,
+        follows=((Organisation, its_services), *IN_BULK),
+        shown_by=HelpPage,
     )
 )

@@ -1,6 +1,6 @@
 """The directories among the sections of the site."""
 
-from care.models import BoardsPage, FacilitiesPage
+from care.models import BoardsPage, FacilitiesPage, HelpPage
 from cms.pages.site_sections import SiteSection, register
 
 register(
@@ -19,5 +19,15 @@ register(
         slug="etablissements",
         about="Qui est autorisé à traiter quel cancer, d’après les autorisations importées, et les 3C.",
         rank=14,
+    )
+)
+register(
+    SiteSection(
+        HelpPage,
+        title="Trouver de l’aide",
+        slug="aide",
+        about="Soins de support, domicile, fertilité, essais, associations\u00a0; leurs dépliants et "
+        "leurs données.",
+        rank=13,
     )
 )

@@ -4,8 +4,10 @@ from datetime import timedelta
 
 from care.boards.services.centres import follow_attachments
 from care.boards.services.sessions import plan_all_sessions
+from care.care_services.services.keeping import forget_old_requests
 from care.entries.services import confirmations, error_reports
-from care.models import TumorBoard
+from care.models import CareService, TumorBoard
+from care.sharing.services import compare_prints
 from cms.jobs.registry import periodic
 
 DAY = timedelta(days=1)
@@ -15,11 +17,18 @@ periodic("care.plan_sessions", label="Prévoir un an de séances de RCP", every=
 periodic("care.forget_reports", label="Effacer les anciens signalements d’erreur", every=DAY)(
     error_reports.forget_old_reports
 )
+periodic("care.forget_requests", label="Effacer les demandes d’annuaire sans suite", every=DAY)(
+    forget_old_requests
+)
+periodic("care.compare_prints", label="Comparer les dépliants imprimés aux annuaires", every=DAY)(
+    compare_prints
+)
 periodic(
     "care.show_confirmations", label="Montrer les confirmations des annuaires", every=timedelta(minutes=15)
 )(confirmations.show_confirmations)
 
 
-@periodic("care.remind_keepers", label="Rappeler les RCP à confirmer", every=DAY)
+@periodic("care.remind_keepers", label="Rappeler les fiches d’annuaire à confirmer", every=DAY)
 def remind_keepers():
     confirmations.remind_keepers(TumorBoard.objects.all())
+    confirmations.remind_keepers(CareService.objects.all())

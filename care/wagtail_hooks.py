@@ -6,10 +6,13 @@ from wagtail.admin.viewsets.model import ModelViewSetGroup
 from care import backoffice as backoffice
 from care.boards.backoffice.boards import boards, codes
 from care.boards.backoffice.reviews import yearly_reviews
+from care.care_services.backoffice.viewset import care_services
+from care.coverage.backoffice import needs
 from care.entries.backoffice.batches import validation_batches
 from care.entries.backoffice.error_reports import error_reports
 from care.entries.backoffice.keepers import attachments, keepers
-from care.facilities.backoffice import associated_sites, declared_activities
+from care.facilities.backoffice import associated_sites, dcc_deployments, declared_activities
+from care.sharing.backoffice import prints
 from cms.backoffice.menu import AllowedItem
 
 
@@ -20,21 +23,26 @@ class CareGroup(ModelViewSetGroup):
     menu_order = 265
     items = (
         boards,
+        care_services,
         validation_batches,
         error_reports,
+        needs,
+        prints,
         keepers,
         attachments,
         associated_sites,
         declared_activities,
+        dcc_deployments,
         yearly_reviews,
         codes,
     )
 
     def get_submenu_items(self):
-        lacks = {"permission": "care.view_tumorboard", "icon_name": "warning", "order": 2}
+        lacks = {"permission": "care.view_tumorboard", "icon_name": "warning", "order": 3}
         return [
             *super().get_submenu_items(),
-            AllowedItem("Ce qui manque", "care_gaps", name="care-lacks", **lacks),
+            AllowedItem("Ce qui manque aux annuaires", "care_gaps", name="care-lacks", **lacks),
+            AllowedItem("Ce qui manque à la région", "care_coverage", name="region-lacks", **lacks),
         ]
 
 

@@ -10,6 +10,7 @@ BEFORE_TOKENS = (
     "adherer/signer",
     "adherer/suivi",
     "admin/password_reset/confirm",
+    "annuaires/mes-fiches",
     "annuaires/validation",
     "avis-formation",
     "avis-partenaire",

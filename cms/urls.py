@@ -40,6 +40,7 @@ urlpatterns = [
     path("seances/", include("association.governance.meetings.convocation_link")),
     path("adherer/", include("association.membership.joining.public.urls")),
     path("annuaires/", include("care.urls")),
+    path("espace/besoins/", include("care.coverage.espace")),
     path("espace/rcp/", include("care.boards.espace.pages")),
     path("avis/", include("knowledge.urls")),
     path("espace/groupes/", include("association.groups.espace.urls")),

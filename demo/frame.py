@@ -14,6 +14,7 @@ MENU = [
         ("Vous venez d’apprendre un cancer", "apres-l-annonce"),
         ("Préparer son rendez-vous", "preparer-son-rendez-vous"),
         ("Où être soigné", "etablissements"),
+        ("Trouver de l’aide près de chez soi", "aide"),
         ("Se faire aider", "se-faire-aider"),
         ("Proches : tenir dans la durée", "proches-aidants"),
         ("Après les traitements", "apres-les-traitements"),
@@ -60,6 +61,7 @@ DOORS = {
         ("Par où commencer", "patients-et-proches"),
         ("Se faire aider", "se-faire-aider"),
         ("Comprendre son médicament", "medicaments"),
+        ("Trouver de l’aide près de chez soi", "aide"),
         ("Trouver un établissement autorisé", "etablissements"),
     ],
     "professionals_links": [

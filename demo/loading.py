@@ -19,6 +19,7 @@ from demo import (
     agreements,
     boards,
     care_pages,
+    care_services,
     confirmations,
     crisis,
     dues,
@@ -177,6 +178,7 @@ def _make(begin):
     other_networks.make()
     begin("Annuaires de soins")
     boards.make(directory_manager)
+    care_services.make(directory_manager)
     begin("Formations")
     trainings.make(posts, teacher, administrator, clerk)
     registrations.make(posts)

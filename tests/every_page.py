@@ -304,7 +304,7 @@ def members(site):
 
 
 def directories(site):
-    """A board with long texts and a suspension, its facility and its 3C."""
+    """A board with long texts and a suspension, its facility, its 3C, and services."""
     caring.pages(site.home)
     hospital = caring.facility(LONG[:150], "ME025", "ME030", "ME044", phone="0536490001")
     centre = caring.centre(hospital, phone="0536490002")
@@ -313,7 +313,12 @@ def directories(site):
         phone="0536490003", professional_phone="0536490004", suspended_from="2100-01-01",
         suspension_reason=LONG[:200],
     )  # fmt: skip
+    said = {"summary": LONG[:400], "hours": LONG[:200], "for_relatives": True, "referral": LONG}
+    *_, service = [caring.service(f"{LONG[:110]} {rank}", hospital, **said) for rank in range(3)]
+    caring.service("Essai", hospital, "essais", sites=caring.sites("digestif"), trial_number="NCT0")
     return [
+        "/aide/", "/aide/?besoin=angoisse&commune=Albi", "/aide/?type=essais", f"/aide/{service.slug}/",
+        f"/aide/depliants/?lieu={hospital.slug}", "/aide/donnees/", "/aide/nouveautes/",
         "/rcp/", "/rcp/trouver/?localisation=digestif&departement=30", f"/rcp/{board.slug}/",
         "/etablissements/?commune=Albi", f"/etablissements/{hospital.slug}/",
         "/etablissements/centres-de-coordination/",

@@ -10,8 +10,9 @@ MOST_QUERIES = 12
 #: Queries beyond the usual, for the addresses that begin with a pattern, and what they are for.
 MORE = {
     "/formations/": 5,  # half-days, who pays, the guidelines taught, what people say
-    "/etablissements/.": 3,  # licences, associated sites, boards
-    "/rcp/.": 1,  # the way to the facilities; in the finder, a second search over the whole region
+    "/etablissements/.": 4,  # licences, associated sites, boards, services
+    "/aide/.": 1,  # whether a crisis has opened the directory
+    "/rcp/.": 2,  # the ways to the facilities and to the DCC; in the finder, a second search
     "/adherents/[a-z]": 2,  # which of its sites the directory of facilities has, and where that is
 }
 #: The cache is a table here and Redis elsewhere; a savepoint asks nothing.

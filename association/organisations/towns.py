@@ -1,6 +1,7 @@
 """The towns of France, from the file shipped with the product: where they are, and how they are spelled."""
 
 import re
+from difflib import get_close_matches
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import NamedTuple
@@ -13,11 +14,14 @@ FILE = Path(__file__).parent / "reference/towns.csv"
 
 
 class Town(NamedTuple):
+    """A town under one of its postcodes. population: that of the whole town under the first, else 0."""
+
     postcode: str
     plain: str
     name: str
     latitude: float
     longitude: float
+    population: int
 
 
 @lru_cache(maxsize=4096)
@@ -34,13 +38,13 @@ def known_town(postcode, town, department=""):
         return None
     found = [
         one
-        for one in _towns(department)
+        for one in towns_of(department)
         if one.plain == name
         or (one.postcode == postcode and (one.plain.startswith(name) or name.startswith(one.plain)))
     ]
     if found:
         return min(found, key=lambda one: (one.postcode != postcode, one.plain != name))
-    return _new_town(postcode, name, _towns(department))
+    return _new_town(postcode, name, towns_of(department))
 
 
 def _new_town(postcode, name, towns):
@@ -80,9 +84,22 @@ def typed_town(text, departments):
         return known_town("", text, department) if department else None
     if name := text.replace(postcode[0], "").strip(" ,()"):
         return known_town(postcode[0], name)
-    towns = [one for one in _towns(department_of(postcode[0])) if one.postcode == postcode[0]]
+    towns = [one for one in towns_of(department_of(postcode[0])) if one.postcode == postcode[0]]
     # A postcode is that of a few neighbouring towns: the one in their middle.
     return min(towns, key=lambda one: sum(_apart(one, other) for other in towns), default=None)
+
+
+def towns_like(text, departments):
+    """Up to six Towns of these departments (their codes) that a text may mean, the likeliest first.
+
+    Those spelled nearly so, then those whose whole name it holds: « à côté de Mende ».
+    """
+    typed, by_name = f" {plain(text)} ", {}
+    for town in (town for code in departments for town in towns_of(code)):
+        by_name.setdefault(town.plain, {}).setdefault(department_of(town.postcode), town)
+    names = sorted((name for name in by_name if f" {name} " in typed), key=len, reverse=True)
+    names = list(dict.fromkeys([*get_close_matches(typed.strip(), by_name, 4, 0.78), *names]))
+    return [town for name in names for town in by_name[name].values()][:6]
 
 
 def _apart(town, other):
@@ -106,14 +123,14 @@ def _in_full(town):
 
 
 @cache
-def _towns(department):
-    """The towns of a department, by the code of it that their postcodes tell."""
+def towns_of(department):
+    """The Towns of a department, by the code of it that their postcodes tell."""
     beginning = "20" if department in ("2A", "2B") else department
     with FILE.open(encoding="utf-8") as file:
         next(file)  # the headings
         lines = [line.split(";") for line in file if line.startswith(beginning)]
     return [
-        Town(code, plain(name), name.replace("'", "’"), float(north), float(east))
-        for code, name, north, east in lines
+        Town(code, plain(name), name.replace("'", "’"), float(north), float(east), int(people))
+        for code, name, north, east, people in lines
         if department_of(code) == department
     ]

@@ -63,6 +63,7 @@ class TumorBoard(Entry):
         *Entry.PRACTICAL, "centre", "rhythm", "cutoff_hours", "papers", "quorum", "coordinator",
         "secretariat", "charter_version", "charter_signed_on", "uses_dcc",
     )  # fmt: skip
+    FOR_PROFESSIONALS = (*Entry.FOR_PROFESSIONALS, "coordinator")
 
     code = models.ForeignKey(
         BoardCode, models.PROTECT, null=True, blank=True, related_name="boards", verbose_name="code officiel"

@@ -98,10 +98,14 @@ class EntryForm(forms.Form):
             self.add_error("suspended_until", "La reprise vient après le début de la suspension.")
 
     def _check_whole(self, values):
-        """What lacked before does not keep a telephone from being corrected; staff may record half of it."""
-        if self.staff and not (self.entry and self.entry.validated_on):
+        """What a public entry lacked before does not keep a telephone from being corrected.
+
+        Staff may record half a draft. A keeper may not: it is its opening that has the network read it.
+        """
+        is_public = self.entry and self.entry.validated_on
+        if self.staff and not is_public:
             return
-        before = self.model.obstacles(self.wished) if self.entry else {}
+        before = self.model.obstacles(self.wished) if is_public else {}
         for name, sentence in self.model.obstacles(values).items():
             if before.get(name) != sentence:
                 self.add_error(name if name in self.fields else None, sentence)

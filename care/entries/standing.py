@@ -16,6 +16,8 @@ def standing(entry):
     if entry.is_closed:
         return "Fermée"
     waiting = [change for change in entry.changes.all() if change.state in Change.WAITING]
+    if entry.provisional:
+        return "Publiée en urgence, validation attendue"
     if entry.validated_on:
         return "Publiée, modification en cours" if waiting else "Publiée"
     opening = next((change for change in waiting if not change.field), None)

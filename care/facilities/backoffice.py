@@ -1,4 +1,4 @@
-"""« Sites associés » and « Activité déclarée »."""
+"""« Sites associés », « Activité déclarée » and « Déploiement du DCC »."""
 
 from wagtail.admin.panels import FieldPanel, FieldRowPanel
 from wagtail.admin.ui.tables import Column
@@ -7,7 +7,7 @@ from association.organisations.backoffice.organisations import organisation_choo
 from care.entries.backoffice.entries import ChangeView, ConfirmView, EntryViewSet
 from care.entries.forms import CONTACTS, SUSPENSION, EntryForm
 from care.entries.standing import standing
-from care.models import AssociatedSite, DeclaredActivity
+from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from cms.backoffice.columns import DayColumn
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -84,4 +84,30 @@ class DeclaredActivityViewSet(RecordViewSet):
     ]
 
 
+class DccViewSet(RecordViewSet):
+    model = DccDeployment
+    icon = "desktop"
+    add_label = "Suivre un établissement"
+    form_fields = ("organisation", "stage", "in_use_on", "trained", "accounts")
+    list_filter = ("stage",)
+    search_fields = ("organisation__search_text",)
+    select_related = ("organisation",)
+    list_display = [
+        "organisation",
+        Column("get_stage_display", label="Avancement", sort_key="stage"),
+        DayColumn("in_use_on", label="En service le", sort_key="in_use_on"),
+        Column("trained", label="Personnes formées", sort_key="trained"),
+        Column("accounts", label="Comptes", sort_key="accounts"),
+    ]
+    export = [
+        ("Établissement", "organisation"),
+        ("Avancement", "get_stage_display"),
+        ("En service le", "in_use_on"),
+        ("Personnes formées", "trained"),
+        ("Comptes ouverts", "accounts"),
+    ]
+    sections = [("Déploiement", form_fields)]
+
+
+dcc_deployments = DccViewSet()
 associated_sites, declared_activities = AssociatedSiteViewSet(), DeclaredActivityViewSet()

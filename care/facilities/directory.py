@@ -9,8 +9,9 @@ from django.db.models import Q
 
 from association.organisations.models import Organisation, TreatmentLicence
 from association.organisations.territory import network_departments
-from association.organisations.towns import typed_town
+from association.organisations.towns import towns_like, typed_town
 from care.boards.models import TumorBoard
+from care.care_services.models import CareService
 from care.entries.models.keepers import CentreAttachment
 from care.facilities.models import AssociatedSite
 from care.facilities.rules import licences
@@ -30,6 +31,7 @@ def with_a_page():
         boards.values("organisation"),
         boards.values("centre"),
         boards.values("co_organisers"),
+        CareService.objects.public().values("organisation"),
     )
     return Organisation.objects.filter(Q(*(Q(pk__in=keys) for keys in named), _connector=Q.OR))
 
@@ -75,6 +77,10 @@ class Search:
         self.typed = query.get("commune", "").strip()[:80]
         self.town = typed_town(self.typed, [one.code for one in self.departments])
 
+    @property
+    def towns_meant(self):
+        return towns_like(self.typed, [one.code for one in self.departments])
+
     def facilities(self):
         """The Facilities found: the nearest first where a town is given, else by department and name."""
         here = Organisation.objects.open()
@@ -117,4 +123,4 @@ class Search:
     def summary(self):
         """What was asked, in words."""
         asked = [one.label for one in (self.treatment, self.organ, self.age) if one]
-        return ", ".join([*asked, *([f"près de {self.town.name}"] if self.town else [])])
+        return ", ".join([*asked, *([f"depuis {self.town.name}"] if self.town else [])])

@@ -76,3 +76,36 @@ class DeclaredActivity(models.Model):
         if self.minimum is None:
             return "Seuil à indiquer"
         return f"Sous le seuil de {self.minimum}" if self.count < self.minimum else "Seuil atteint"
+
+
+class DccDeployment(models.Model):
+    """How far a facility is with the shared cancer record (DCC), which lives elsewhere. Counts only."""
+
+    class Stage(models.TextChoices):
+        PLANNED = "prevu", "Prévu"
+        TRAINING = "formation", "Équipes en formation"
+        IN_USE = "en-service", "En service"
+        DECLINED = "refuse", "Ne le déploie pas"
+
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, related_name="+", verbose_name="établissement"
+    )
+    stage = models.CharField("avancement", max_length=12, choices=Stage)
+    in_use_on = optional_day("mise en service le")
+    trained = models.PositiveSmallIntegerField("personnes formées", default=0)
+    accounts = models.PositiveSmallIntegerField("comptes ouverts", default=0)
+
+    class Meta:
+        verbose_name = "déploiement du DCC"
+        verbose_name_plural = "déploiement du DCC"
+        ordering = ["organisation__search_text", "pk"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["organisation"],
+                name="dcc_deployment_one_per_facility",
+                violation_error_message="Cet établissement a déjà sa ligne\u00a0: modifiez-la.",
+            )
+        ]
+
+    def __str__(self):
+        return f"DCC, {self.organisation}"

@@ -11,6 +11,7 @@ from association.membership.directory import maps, members
 from association.membership.directory.map_routes import MapRoutes
 from association.organisations.models import Organisation, OrganisationContact
 from care.boards.models import TumorBoard
+from care.care_services.search import listed
 from care.entries.models.keepers import CentreAttachment
 from care.entries.professionals import is_professional
 from care.facilities.directory import Search, with_a_page
@@ -90,6 +91,7 @@ class FacilitiesPage(MapRoutes, RoutablePageMixin, BasePage):
             "contacts": organisation.contacts.filter(public=True),
             "licences": organisation.licences.active().select_related("activity__parent"),
             "boards": TumorBoard.objects.public().involving(organisation).select_related("organisation"),
+            "services": listed().filter(organisation=organisation),
             "centres": [one.centre for one in attachments if one.facility_id == organisation.pk],
             "attached": [one.facility for one in attachments if one.centre_id == organisation.pk],
             "associated": associated.select_related("organisation", "partner"),

@@ -49,9 +49,11 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
         try:
             return compile_source(path, text, standards)
         except typst.TypstError as error:
-            undrawn = _undrawn(str(error))
-            if not undrawn:
+            if not (found := UNDRAWN.search(str(error))):
                 raise
+            # Of a letter of ours joined to a sign that is not, Typst names the letter.
+            if not (undrawn := _undrawn(found)):
+                break
             text = text.translate(dict.fromkeys(map(ord, undrawn), BOX))
     return compile_source(path, OURS.sub("?", text), standards)
 
@@ -119,9 +121,6 @@ def _readable(text):
     )
 
 
-def _undrawn(message):
-    found = UNDRAWN.search(message)
-    if found is None:
-        return set()
+def _undrawn(found):
     text = ESCAPED.sub(lambda match: chr(int(match[1], 16)), found["text"])
     return {letter for letter in text if ord(letter) > 127}

@@ -108,6 +108,19 @@ class AgendaBlock(blocks.StructBlock):
         )
 
 
+class DirectoryNewsBlock(blocks.StructBlock):
+    title = blocks.CharBlock(label="titre", max_length=120, default="Du nouveau dans les annuaires")
+    weeks = blocks.IntegerBlock(label="semaines passées", default=5, min_value=1, max_value=26)
+
+    class Meta:
+        label = "Annuaires"
+        icon = "site"
+        group = FROM_SITE
+        description = (
+            "Les RCP et les offres de soins ouvertes, modifiées ou fermées\u00a0: la liste se fait seule."
+        )
+
+
 class DividerBlock(blocks.StaticBlock):
     class Meta:
         label = "Séparation"
@@ -122,6 +135,7 @@ LETTER_BLOCKS = [
     ("picks", PicksBlock()),
     ("trainings", TrainingsBlock()),
     ("agenda", AgendaBlock()),
+    ("directories", DirectoryNewsBlock()),
     ("figures", KeyFiguresBlock(group=FIGURES)),
     ("documents", DocumentsBlock()),
     ("people", PeopleBlock(group=LINKS)),

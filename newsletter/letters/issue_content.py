@@ -15,12 +15,14 @@ from wagtail.models import Page
 from wagtail.rich_text import expand_db_html
 
 from association.records.meetings import day_in_words, when_in_words
+from care.sharing.links import directory_addresses, news_with_addresses
 from cms.french import enumeration
 from cms.pages import agenda
 from cms.pages.agenda.event_entries import entry_of
 from cms.pages.models import EventPage
 from cms.pages.navigation import public_keys
 from cms.pages.public_documents import readable
+from newsletter.letters.blocks import MOST_PICKS
 from training.catalogue import offer
 from training.catalogue.agenda_source import address_of_catalogue
 from training.catalogue.models import Course
@@ -160,6 +162,16 @@ def _agenda(value, now):
     return Part("items", value["title"], items=items)
 
 
+def _directories(value, now):
+    last = timezone.localdate(now)
+    first = last - timedelta(weeks=value["weeks"])
+    found = [(news, url) for news, url in news_with_addresses(first) if news.on <= last]
+    items = [Item(str(news.entry), url, about=news.what) for news, url in found[:MOST_PICKS]]
+    if len(found) > MOST_PICKS and (address := directory_addresses()["careservice"]):
+        items.append(Item(f"Voir les {len(found)} changements", f"{address}nouveautes/?depuis={first}"))
+    return Part("items", value["title"], items=tuple(items))
+
+
 def _when(dated):
     """The day and hours of a date of the agenda or of the catalogue, or each of its days."""
     if getattr(dated, "all_day", False):
@@ -206,6 +218,7 @@ MAKERS: dict[str, Callable] = {
     "picks": _picks,
     "trainings": _trainings,
     "agenda": _agenda,
+    "directories": _directories,
     "figures": _figures,
     "documents": _documents,
     "people": _people,

@@ -45,6 +45,7 @@ OWN_BUDGETS = {
     "/": HOME,
     "/donnees-personnelles/": PERSONAL_DATA,
     "/adherents/": MAP,
+    "/aide/": MAP,
     "/adherents/hopital-de-la-garonne/": MAP,
 }
 #: Beside the pages of tests/every_page.py.

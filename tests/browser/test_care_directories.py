@@ -124,7 +124,7 @@ def test_breast_surgery_near_rodez_by_the_keyboard_alone_and_without_scripts(ope
     page.keyboard.type("Rodez")
     page.keyboard.press("Enter")
     expect(
-        page.get_by_role("heading", name="2 établissements pour Chirurgie, Sein, près de Rodez")
+        page.get_by_role("heading", name="2 établissements pour Chirurgie, Sein, depuis Rodez")
     ).to_be_focused()
     page.keyboard.press("Tab")
     expect(page.get_by_role("link", name="Hôpital du Rouergue")).to_be_focused()

@@ -4,7 +4,13 @@ from datetime import date, datetime
 
 from django.utils import timezone
 
-from association.organisations.models import CancerActivity, OrganisationType, TreatmentLicence, TumourSite
+from association.organisations.models import (
+    CancerActivity,
+    OrganisationType,
+    SupportiveCare,
+    TreatmentLicence,
+    TumourSite,
+)
 from care.boards.rules.quorum import read_quorum
 from care.boards.rules.rhythm import clean_rhythm
 from care.entries.services import batches, changes
@@ -12,10 +18,12 @@ from care.entries.values import label_of
 from care.models import (
     BoardCode,
     BoardsPage,
+    CareService,
     CentreAttachment,
     Change,
     DirectorySettings,
     FacilitiesPage,
+    HelpPage,
     Keeper,
     TumorBoard,
 )
@@ -24,6 +32,7 @@ from tests.public_site import add
 
 TRIO = "oncologie, radiotherapie, chirurgie"
 LONG_AGO = date(2024, 1, 8)
+MENDE = {"city": "Mende", "postcode": "48000", "department_id": "48"}
 
 
 def at(*when):
@@ -34,6 +43,7 @@ def at(*when):
 def pages(home):
     add(home, BoardsPage(title="Trouver une RCP", slug="rcp"))
     add(home, FacilitiesPage(title="Établissements autorisés", slug="etablissements"))
+    add(home, HelpPage(title="Trouver de l’aide", slug="aide"))
 
 
 def facility(name=None, *licences, **fields):
@@ -90,7 +100,40 @@ def draft(*args, **said):
 
 def board(*args, **said):
     """A public board: every Thursday at 17:30, for digestive cases, unless said otherwise."""
-    made = draft(*args, **said)
+    return _published(draft(*args, **said))
+
+
+def cares(*codes):
+    return sorted(SupportiveCare.objects.filter(code__in=codes).values_list("pk", flat=True))
+
+
+def service_draft(
+    title="Psychologue", organisation=None, kind="soins-de-support", care="psychologique", **said
+):
+    """A service that staff typed, which waits for the next batch."""
+    usual = {"cares": cares(care), "price": "gratuit"} if kind == "soins-de-support" else {}
+    named = {"title": title, "kind": kind, "organisation": (organisation or facility()).pk}
+    return changes.open_entry(model=CareService, values=named | usual | said, checked=True)
+
+
+def service(*args, **said):
+    """A public service: a psychologist, free, in a facility of Toulouse, unless said otherwise."""
+    return _published(service_draft(*args, **said))
+
+
+def in_town(title="Claire Fabre, psychologue", **said):
+    """A public professional in town, in Mende."""
+    at = {"postcode": "48000", "city": "Mende", "phone": "04 65 71 00 42", "price": "payant"}
+    usual = {
+        "kind": "soins-de-support",
+        "cares": cares("psychologique"),
+        "keeper_email": "claire@ville.invalid",
+    }
+    values = {"title": title, "organisation": None} | usual | at | said
+    return _published(changes.open_entry(model=CareService, values=values, checked=True))
+
+
+def _published(made):
     made.changes.all().delete()
     made.validated_on = factories.today()
     made.save()

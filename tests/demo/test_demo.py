@@ -22,6 +22,8 @@ from association.membership.rules.lifecycle import SOURCES, EventKind, Fact, Sta
 from association.membership.services.memberships import refresh_standing
 from association.organisations.models import Organisation, OrganisationContact, Partnership
 from association.people.models import User
+from care.care_services.kinds import KINDS
+from care.models import CareService, Entry, TumorBoard
 from cms.backoffice.first_steps import steps_for
 from cms.backoffice.roles import Role
 from cms.pages.models import NetworkSettings, NewsPage
@@ -134,6 +136,11 @@ class TestHistories(Demonstrated):
 
 
 class TestRealAndInvented(Demonstrated):
+    def test_boards_and_services_of_every_kind_are_those_of_invented_places(self):
+        assert (TumorBoard.objects.count(), CareService.objects.count()) == (230, 650)
+        assert set(CareService.objects.values_list("kind", flat=True)) == set(KINDS)
+        assert all("(démonstration)" in str(one) for one in Entry.objects.select_related("organisation"))
+
     def real(self):
         return Organisation.objects.exclude(name__endswith=MARK)
 

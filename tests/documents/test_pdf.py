@@ -6,7 +6,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from cms.documents import pdf
@@ -101,6 +101,7 @@ def test_what_no_font_draws_becomes_a_box_and_the_rest_stays():
 
 
 @few_examples
+@example(text="0\u0e33")
 @given(text=st.text(max_size=200))
 def test_whatever_is_typed_a_document_comes_out(text):
     assert read(pdf.compile("minutes", minutes(title=text or "Titre", summary=text))).tagged

@@ -18,6 +18,7 @@ PARTS = {
     "act",
     "account/not_you",
     "groups/facts",
+    "care/includes/otherwise",
     "groups/answers",
     "governance/facts",
     "registration/facts",

@@ -197,7 +197,8 @@ class Rows:
         to = field.related_model
         if to is ContentType:
             return ContentType.objects.get_for_model(Person)
-        if field.remote_field.parent_link or (field.null and to not in (Person, User)):
+        optional = field.null and to not in (Person, User) and str(field) != "care.Entry.organisation"
+        if field.remote_field.parent_link or optional:
             return None
         return self.of(to)
 

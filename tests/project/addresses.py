@@ -27,7 +27,7 @@ from association.merging.models import Merge, Suspicion
 from association.organisations.models import Organisation
 from association.people.models import Invitation, Person, PublicProfile, RoleHolding, User
 from association.people.services.declaration_requests import token_of as declaration_token
-from care.models import BoardsPage, FacilitiesPage
+from care.models import BoardsPage, FacilitiesPage, HelpPage
 from cms.backoffice.models import ImportBatch, ImportRow
 from cms.editorial.models import Crisis
 from cms.outbox.models import Attachment, Message
@@ -278,6 +278,8 @@ def inside_page(path, page):
         return path.replace(
             "<slug:slug>", (board if isinstance(page, BoardsPage) else board.organisation).slug
         )
+    if isinstance(page, HelpPage):
+        return path.replace("<slug:slug>", care_world.service().slug)
     if isinstance(page, LettersPage):
         return path.replace("<slug:slug>", Letter.objects.get().slug)
     organisation = Organisation.objects.members().first()

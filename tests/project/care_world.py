@@ -4,8 +4,20 @@ from django.core.files.base import ContentFile
 
 from association.organisations.models import CancerActivity
 from care.boards.services.reviews import answer_review
+from care.care_services.services import links
 from care.entries.services import batches, changes
-from care.models import AssociatedSite, DeclaredActivity, ErrorReport, TumorBoard, ValidationBatch
+from care.models import (
+    AssociatedSite,
+    CareService,
+    DccDeployment,
+    DeclaredActivity,
+    ErrorReport,
+    KeeperLink,
+    RegionalNeed,
+    TumorBoard,
+    ValidationBatch,
+)
+from care.sharing.services import note_print
 from cms.pages.models import HomePage
 from tests.care import making
 
@@ -22,6 +34,7 @@ def build(canary):
     answer_review(board=made, quorum_met="always", rhythm_kept="always", guidelines=canary)
     values = {"title": "Chimio", "organisation": small.pk, "partner": hospital.pk, "agreed_on": "2025-01-06"}
     changes.open_entry(model=AssociatedSite, values=values | secrets, checked=True)
+    services(hospital, secrets | {"referral": canary, "keeper_email": f"{canary}@exemple.invalid"}, canary)
     batches.send_link(batch=batches.make_batch(), to="ars@exemple.invalid")
     ValidationBatch.objects.get().file.save("lettre.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
     ErrorReport.objects.create(organisation=hospital, entry=made, topic="other", message=canary)
@@ -30,8 +43,30 @@ def build(canary):
     )
 
 
+def services(hospital, secrets, canary):
+    """A service with a request to check, a professional in town, a need, a print."""
+    made = making.service(organisation=hospital, **secrets)
+    changes.propose(entry=made, values={"hours": canary}, checked=False)
+    links.link_for(making.in_town().keeper_email)
+    RegionalNeed.objects.create(topic="visio", title=canary, organisation=hospital)
+    DccDeployment.objects.create(organisation=hospital, stage="prevu")
+    note_print(name="usagers", where=canary)
+
+
+def service():
+    return CareService.objects.get(organisation__isnull=False)
+
+
+def in_town():
+    return CareService.objects.get(organisation=None)
+
+
 def board():
     return TumorBoard.objects.get()
+
+
+def keeper_token():
+    return links.path_of(KeeperLink.objects.get()).split("/")[-2]
 
 
 def token():
@@ -43,6 +78,12 @@ ADDRESSES = {
     ("/annuaires/agendas/", "kind"): lambda: "rcp",
     ("/annuaires/erreur/", "kind"): lambda: "fiche",
     ("/annuaires/validation/", "token"): token,
+    ("/annuaires/mes-fiches/", "token"): keeper_token,
+    ("/annuaires/mes-fiches/", "pk"): lambda: in_town().pk,
+    ("/annuaires/depliants/", "name"): lambda: "usagers",
+    ("/annuaires/liste/", "slug"): lambda: service().organisation.slug,
+    ("/admin/careservice/", "pk"): lambda: service().pk,
+    ("/admin/careservice/retirer/", "pk"): lambda: in_town().pk,
     ("/espace/rcp/", "pk"): lambda: board().pk,
     ("/espace/rcp/", "act"): lambda: "annuler",
 }

@@ -100,6 +100,8 @@ OF_THE_LETTERS = [
 OF_THE_DIRECTORIES = [
     care.Entry,
     care.TumorBoard,
+    care.RegionalNeed,
+    care.CrisisDirectory,
     care.BoardSession,
     care.Change,
     care.Keeper,

@@ -64,6 +64,7 @@ def sent():
         "letters_stop": (letters.token_of(speaking, letter), speaking),
         # These know an address, and nobody's record.
         "care_validation": (care_world.token(), None),
+        "care_keep": (care_world.keeper_token(), None),
         "follow_application": application,
         "correct_application": application,
         "training_sheet": registration_world.sheet(),
@@ -75,7 +76,8 @@ def sent():
 #: What else takes a token: acts of the pages above, their files, and what is opened while signed in.
 ELSEWHERE = {
     "governance_paper", "governance_papers", "governance_receipts", "confirm_application",
-    "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm",
+    "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm", "care_correct",
+    "care_withdraw",
 }  # fmt: skip
 
 

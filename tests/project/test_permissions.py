@@ -45,6 +45,7 @@ NOT_THERE = {
     "/compte/second-facteur/totp/deactivate/": "wants an application set up before",
     "/compte/second-facteur/webauthn/keys/<int:pk>/edit/": "wants a key of one’s own",
     "/compte/second-facteur/webauthn/keys/<int:pk>/remove/": "wants a key of one’s own",
+    "/espace/besoins/": "wants an organisation one speaks for",
     "/espace/formation/<int:pk>/": "wants a registration of one’s own",
     "/espace/formation/<int:pk>/certificat.pdf": "wants a registration of one’s own",
     "/espace/formation/<int:pk>/remplacer/": "wants somebody sent by an organisation one represents",

@@ -6,8 +6,8 @@ from django.contrib import messages
 from django.urls import reverse
 from django.utils import timezone
 
-from association.governance.meetings.qr_codes import qr_code_data_url
 from cms.backoffice.errors import Refusal
+from cms.documents.qr_codes import qr_code_data_url
 from training.catalogue.agenda_source import address_of_catalogue
 from training.registration.forms import ColleagueForm, WelcomeForm
 from training.registration.models import Registration

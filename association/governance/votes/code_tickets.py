@@ -3,9 +3,9 @@
 from django.conf import settings
 from django.urls import reverse
 
-from association.governance.meetings.qr_codes import qr_code_svg
 from association.governance.meetings.services.badge_codes import in_groups
 from cms.documents import pdf
+from cms.documents.qr_codes import qr_code_svg
 
 
 def code_tickets(meeting, codes):

@@ -7,6 +7,7 @@ from import_export import resources
 from association.organisations.models import TumourSite
 from association.people.imports.shared_columns import organisation_columns
 from care.boards.rules.quorum import quorum_in_words, read_quorum
+from care.entries.imports import EntryReference
 from care.models import BoardCode, TumorBoard
 from cms.backoffice.imports.columns import Column
 from cms.backoffice.imports.widgets import (
@@ -21,16 +22,6 @@ from cms.backoffice.imports.widgets import (
     YesNo,
 )
 from cms.cleaners import clean_email, clean_phone
-
-
-class BoardReference(CellWidget):
-    def clean(self, value, row=None, **kwargs):
-        if not re.fullmatch(r"[Rr][0-9]{1,9}", value):
-            raise ValueError("Une référence de RCP s’écrit R00012.")
-        return int(value[1:])
-
-    def render(self, value, obj=None, **kwargs):
-        return f"R{value:05d}" if value else ""
 
 
 class Hours(CellWidget):
@@ -56,9 +47,9 @@ class Quorum(CellWidget):
 
 
 class BoardResource(resources.Resource):
-    board = Column(
+    entry = Column(
         "Référence",
-        widget=BoardReference(),
+        widget=EntryReference("R"),
         help="R00012\u00a0; à défaut, son nom et son établissement la retrouvent.",
     )
     title = Column(

@@ -61,6 +61,11 @@ class OpenView(EntryFormPage, ActView):
 class ChangeView(EntryFormPage, TransitionView):
     slug, label, icon, main = "modifier", "Modifier", "edit", True
 
+    @classmethod
+    def possible(cls, entry):
+        """Of somebody who has withdrawn, nothing is written again."""
+        return not (entry.is_closed and entry.organisation_id is None)
+
 
 class CheckForm(LinesForm):
     read = forms.CharField(widget=forms.HiddenInput)
@@ -155,7 +160,10 @@ class EntrySheet(RecordInspectView):
                 "Confirmée le",
                 f"{french_date(confirmed.on)} ({confirmed.get_way_display()})" if confirmed else "Jamais",
             ),
-            ("Validée par l’autorité le", french_date(entry.validated_on) or "Pas encore"),
+            (
+                "Validée par l’autorité le",
+                (not entry.provisional and french_date(entry.validated_on)) or "Pas encore",
+            ),
         ]
         return [
             *([_listing(Listing, "Modifications en cours", current)] if current else []),

@@ -46,13 +46,16 @@ class Entry(models.Model):
         "professional_email", *SUSPENSION,
     )  # fmt: skip
     STAFF = ("notes",)
+    #: Among the practical ones, what neither the public nor the authority reads.
+    FOR_PROFESSIONALS = ("professional_phone", "professional_email")
 
     #: The name of the model of its directory.
     directory = models.CharField(max_length=30, editable=False)
     slug = models.SlugField("adresse", max_length=220, unique=True, editable=False)
     title = models.CharField("nom", max_length=120)
+    #: None for a professional in town.
     organisation = models.ForeignKey(
-        Organisation, models.PROTECT, related_name="care_entries", verbose_name="établissement"
+        Organisation, models.PROTECT, null=True, related_name="care_entries", verbose_name="établissement"
     )
     modality = models.CharField("modalité", max_length=10, choices=Modality, default=Modality.ON_SITE)
     place = models.CharField(
@@ -77,6 +80,8 @@ class Entry(models.Model):
     #: Copied from the confirmations every quarter of an hour: each write here empties the page cache.
     confirmed_on = models.DateField("confirmée par l’établissement le", null=True, editable=False)
     validated_on = models.DateField("validée par l’autorité le", null=True, editable=False)
+    #: Published during a crisis, on validated_on, and the authority has not answered yet.
+    provisional = models.BooleanField("publiée en urgence", default=False, editable=False)
     updated_at = models.DateTimeField(auto_now=True)
 
     objects = EntryQuerySet.as_manager()
@@ -85,9 +90,19 @@ class Entry(models.Model):
         verbose_name = "fiche d’annuaire"
         verbose_name_plural = "fiches d’annuaire"
         default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=models.Q(organisation__isnull=False) | models.Q(directory="careservice"),
+                name="entry_has_an_organisation",
+            )
+        ]
 
     def __str__(self):
-        return f"{self.title} – {self.organisation}"
+        return f"{self.title} – {self.organisation}" if self.organisation_id else self.title
+
+    def has_field(self, name):
+        """Whether a field of its directory means something for this entry."""
+        return True
 
     @property
     def specific(self):
@@ -97,7 +112,7 @@ class Entry(models.Model):
     @property
     def holders(self):
         """The keys of the organisations whose people keep it."""
-        return {self.organisation_id, self.organisation.parent_id} - {None}
+        return {self.organisation_id, self.organisation.parent_id} - {None} if self.organisation_id else set()
 
     @property
     def is_closed(self):
@@ -105,7 +120,8 @@ class Entry(models.Model):
 
     def is_paused(self, day):
         """Whether nothing takes place that day: it is suspended or closed, or its facility has closed."""
-        if any(end and end <= day for end in (self.closed_on, self.organisation.closed_on)):
+        ends = (self.closed_on, self.organisation_id and self.organisation.closed_on)
+        if any(end and end <= day for end in ends):
             return True
         return bool(self.suspended_from) and self.suspended_from <= day < (self.suspended_until or date.max)
 
@@ -138,6 +154,7 @@ class EntryConfirmation(models.Model):
 
     class Way(models.TextChoices):
         SPACE = "space", "dans Mon espace"
+        LINK = "link", "par son lien"
         YEARLY = "yearly", "par la confirmation annuelle des adhérents"
         TOLD = "told", "par téléphone ou par écrit"
 
@@ -167,10 +184,16 @@ class DirectorySettings(BaseGenericSetting):
         "dès que le réseau les a vérifiés. Une séance déplacée ou annulée paraît toujours aussitôt.",
     )
 
-    panels = [FieldPanel("strict")]
+    dcc_url = models.URLField(
+        "adresse du dossier communicant (DCC)",
+        blank=True,
+        help_text="Un bouton y mène depuis les RCP qui s’y tiennent.",
+    )
+
+    panels = [FieldPanel("strict"), FieldPanel("dcc_url")]
 
     class Meta:
-        verbose_name = "validation des annuaires"
+        verbose_name = "annuaires"
 
     @classmethod
     def is_strict(cls):

@@ -19,7 +19,7 @@ class ErrorReport(models.Model):
         OTHER = "other", "Autre chose"
 
     organisation = models.ForeignKey(
-        Organisation, models.PROTECT, related_name="+", verbose_name="établissement"
+        Organisation, models.PROTECT, null=True, related_name="+", verbose_name="établissement"
     )
     entry = models.ForeignKey(
         Entry, models.CASCADE, null=True, blank=True, related_name="error_reports", verbose_name="fiche"

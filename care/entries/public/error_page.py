@@ -41,7 +41,9 @@ class ErrorView(VisitorFormView):
 
     def find(self, kind, slug):
         if kind == "fiche":
-            self.entry = get_object_or_404(Entry.objects.validated(), slug=slug)
+            self.entry = get_object_or_404(
+                Entry.objects.validated().exclude(careservice__withdrawn_on__isnull=False), slug=slug
+            )
             self.organisation = self.entry.organisation
         elif kind == "etablissement":
             self.entry, self.organisation = None, get_object_or_404(with_a_page(), slug=slug)

@@ -12,7 +12,7 @@ from association.records.dated import today
 from care.entries.services import changes
 from care.entries.services.keepers import tell_of_refusals, write_to_keepers
 from care.entries.values import values_of
-from care.models import Change, Entry, TumorBoard, ValidationBatch
+from care.models import AssociatedSite, Change, Entry, ValidationBatch
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.french import french_date
@@ -105,7 +105,7 @@ def record_answer(*, batch, refusals, signatory, on=None, file=None, user=None):
     audit.record(batch, "care.answer_batch", user=user)
     tell_of_refusals([line for line in lines if line.reason], by="L’autorité de tutelle")
     opened = [line.entry for line in lines if line.field == Change.OPENING and not line.reason]
-    write_to_keepers([entry for entry in opened if isinstance(entry, TumorBoard)], "published")
+    write_to_keepers([entry for entry in opened if not isinstance(entry, AssociatedSite)], "published")
     return batch
 
 
@@ -130,9 +130,8 @@ def _locked_entries(lines):
     """{key: entry} of the entries of some lines, locked always in the same order."""
     keys = {line.entry_id for line in lines}
     rows = Entry.objects.select_for_update(of=("self",), no_key=True).filter(pk__in=keys).order_by("pk")
-    return {
-        entry.pk: entry.specific for entry in rows.prefetch_related("tumorboard__sites", "associatedsite")
-    }
+    rows = rows.prefetch_related("tumorboard__sites", "associatedsite", "careservice")
+    return {entry.pk: entry.specific for entry in rows}
 
 
 def _locked_open(batch):

@@ -18,8 +18,6 @@ from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 
 State = Change.State
-#: The network reads these; the authority only where it validates everything.
-NOT_FOR_THE_AUTHORITY = ("professional_phone", "professional_email", "coordinator")
 MOVED = "Ces modifications ont changé depuis que vous avez ouvert la page\u00a0: relisez-les."
 
 
@@ -29,9 +27,10 @@ def locked(entry):
 
 
 def new_slug(title, organisation):
-    """An address that no entry has."""
+    """An address that no entry has; that of a professional in town does not name them."""
+    name = f"{title} {organisation.town}" if organisation else "professionnel de ville"
     while True:
-        slug = slug_for(f"{title} {organisation.town}", get_random_string(4, "23456789bcdfghjk"))
+        slug = slug_for(name, get_random_string(4, "23456789bcdfghjk"))
         if not Entry.objects.filter(slug=slug).exists():
             return slug
 
@@ -49,15 +48,15 @@ def open_entry(*, model, values, checked, user=None):
     values: {field: value}, as entries/values.py writes them. checked: staff typed it themselves. Raises
     Refusal where its organisation has a running entry of that name.
     """
-    organisation = Organisation.objects.select_for_update(of=("self",), no_key=True).get(
-        pk=values["organisation"]
-    )
-    if model.objects.running().filter(organisation=organisation, title__iexact=values["title"]).exists():
+    organisations = Organisation.objects.select_for_update(of=("self",), no_key=True)
+    organisation = organisations.get(pk=values["organisation"]) if values["organisation"] else None
+    namesakes = model.objects.running().filter(organisation=organisation, title__iexact=values["title"])
+    if organisation and namesakes.exists():
         raise Refusal(f"«\u00a0{values['title']}\u00a0» existe déjà pour {organisation}.")
     entry = model(directory=model._meta.model_name, slug=new_slug(values["title"], organisation))
     _write(entry, values)
     audit.record(entry, "care.open", user=user)
-    _ask_for_opening(entry, checked, user)
+    ask_for_opening(entry, checked, user)
     return entry
 
 
@@ -66,9 +65,12 @@ def propose(*, entry, values, checked, user=None):
     """Ask that an entry say these values. Returns the entry; nothing is asked for what it says already.
 
     checked: staff typed them themselves, so that what is practical is public at once. Asking for the value
-    the public reads takes back what waited for that field, unless the authority has it.
+    the public reads takes back what waited for that field, unless the authority has it. Raises Refusal for
+    a professional in town who has withdrawn.
     """
     entry = locked(entry)
+    if entry.is_closed and entry.organisation_id is None:
+        raise Refusal("Cette personne s’est retirée de l’annuaire.")
     wished = wished_values(entry)
     values = {name: value for name, value in values.items() if value != wished[name]}
     said = {
@@ -83,7 +85,7 @@ def propose(*, entry, values, checked, user=None):
         if values.keys() - set(entry.STAFF):
             # Staff who correct one field have not read all that a secretary typed.
             last = entry.changes.filter(field=Change.OPENING).last()
-            _ask_for_opening(entry, checked and (last is None or last.state == State.CHECKED), user)
+            ask_for_opening(entry, checked and (last is None or last.state == State.CHECKED), user)
         return entry
     standing, at_once = values_of(entry) | sent, {}
     entry.changes.filter(field__in=values, state__in=Change.UNSENT).delete()
@@ -143,10 +145,11 @@ def check_proposals(*, entry, read, refusals, user=None):
 def apply_decisions(entry, lines, on):
     """Write to a locked entry what the authority decided of it on a day. lines: its Changes in the batch."""
     accepted = [line for line in lines if line.state == State.ACCEPTED]
-    if accepted:
-        entry.validated_on = on
+    is_refused = any(line.field == Change.OPENING and line not in accepted for line in lines)
+    if accepted or (is_refused and entry.provisional):
+        entry.validated_on, entry.provisional = None if is_refused else on, False
         _write(entry, {line.field: line.value for line in accepted if line.field})
-    elif entry.validated_on is None:
+    if entry.validated_on is None:
         back_to_draft(entry)
 
 
@@ -157,7 +160,7 @@ def back_to_draft(entry):
     if values := {change.field: change.value for change in asked}:
         asked.delete()
         _write(entry, values)
-        _ask_for_opening(entry, not unchecked, None)
+        ask_for_opening(entry, not unchecked, None)
 
 
 def describe(change, entry, standing):
@@ -168,9 +171,9 @@ def describe(change, entry, standing):
         change.after = in_words(entry, change.field, change.value)
         return
     change.label = "Ouverture"
-    shown = (*entry.PRACTICAL[:1], *entry.SUPPLY, *entry.PRACTICAL[1:])
+    shown = list(filter(entry.has_field, (*entry.PRACTICAL[:1], *entry.SUPPLY, *entry.PRACTICAL[1:])))
     if change.state != State.PROPOSED and not DirectorySettings.is_strict():
-        shown = [name for name in shown if name not in NOT_FOR_THE_AUTHORITY]
+        shown = [name for name in shown if name not in entry.FOR_PROFESSIONALS]
     said = [(label_of(entry, name), in_words(entry, name, standing[name])) for name in shown]
     change.after = "\n".join(f"{label}\u00a0: {words}" for label, words in said if words)
 
@@ -185,7 +188,8 @@ def _pass(change, entry, sent):
     return {change.field: change.value}
 
 
-def _ask_for_opening(entry, checked, user):
+def ask_for_opening(entry, checked, user):
+    """Ask anew for the opening of a locked draft, unless it lacks something."""
     entry.changes.filter(field=Change.OPENING, state__in=Change.UNSENT).delete()
     values = values_of(entry)
     if not (entry.obstacles(values) or entry.is_closed):

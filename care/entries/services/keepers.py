@@ -2,26 +2,32 @@
 
 from collections import defaultdict
 
+from django.urls import reverse
+
 from association.membership.representatives.services.recipients import Recipient, recipients
 from association.records.dated import today
-from care.models import Keeper
+from care.care_services.services import links
+from care.models import CareService, Keeper
 from cms.outbox.services import write
 
 
 def keepers_of(entries):
-    """{address: (Recipient, [its entries])}: the secretaries named for them, else whoever the network writes
-    to for their organisations. An entry nobody can be written to for is in no list.
+    """{address: (Recipient, [its entries])}: whoever is named for them, else whoever the network writes to
+    for their organisations. An entry nobody can be written to for is in no list.
     """
-    holders = {entry: entry.specific.holders for entry in entries}
-    keys = set().union(*holders.values())
-    named, otherwise, found = defaultdict(list), recipients(keys), {}
+    entries = [entry.specific for entry in entries]
+    keys = set().union(*(entry.holders for entry in entries))
+    secretaries, otherwise, found = defaultdict(list), recipients(keys), {}
     rows = Keeper.objects.active().filter(organisation__in=keys, person__gone_on=None)
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if address := row.person.preferred_email:
-            named[row.organisation_id].append(Recipient(address, row.person.formal_name, row.person))
-    for entry, its in holders.items():
-        secretaries = [one for key in its for one in named[key]]
-        readers = secretaries or [otherwise[key] for key in its if key in otherwise]
+            secretaries[row.organisation_id].append(Recipient(address, row.person.formal_name, row.person))
+    for entry in entries:
+        if isinstance(entry, CareService):
+            named = [Recipient(entry.keeper_email.lower(), "", None)] if entry.keeper_email else []
+        else:
+            named = [one for key in entry.holders for one in secretaries[key]]
+        readers = named or [otherwise[key] for key in entry.holders if key in otherwise]
         for address, reader in {one.address: one for one in readers}.items():
             found.setdefault(address, (reader, []))[1].append(entry)
     return found
@@ -30,19 +36,26 @@ def keepers_of(entries):
 def write_to_keepers(entries, name, context=lambda entries: {}, key=None):
     """Write the message care/<name> once to each keeper, about all their entries. Returns to how many.
 
-    context(their entries): what its template reads besides `entries` and `name`. key: what is written once.
+    context(their entries): what its template reads besides `entries`, `name`, `by_link` and the `path` where
+    they are kept: services by a link, the others in Mon espace. key: what is written once.
     """
-    found = keepers_of(entries)
-    for address, (reader, theirs) in found.items():
-        write(
-            kind=f"care.{name}",
-            to=address,
-            template=f"care/{name}",
-            context={"name": reader.name, "entries": theirs, **context(theirs)},
-            recipient=reader.record,
-            key=key and f"care.{name}:{key}:{reader.record._meta.model_name}{reader.record.pk}",
-        )
-    return len(found)
+    written = 0
+    for by_link in (False, True):
+        found = keepers_of([one for one in entries if isinstance(one.specific, CareService) == by_link])
+        for address, (reader, theirs) in found.items():
+            to = links.link_for(address) if by_link else reader.record
+            path = links.path_of(to) if by_link else reverse("espace_boards")
+            write(
+                kind=f"care.{name}",
+                to=address,
+                template=f"care/{name}",
+                context={"name": reader.name, "entries": theirs, "by_link": by_link, "path": path}
+                | context(theirs),
+                recipient=reader.record,
+                key=key and f"care.{name}:{key}:{to._meta.model_name}{to.pk}",
+            )
+        written += len(found)
+    return written
 
 
 def tell_of_refusals(changes, *, by):

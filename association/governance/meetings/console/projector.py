@@ -7,10 +7,10 @@ from django.views.generic import TemplateView
 
 from association.governance.meetings.console.live_state import Sitting
 from association.governance.meetings.console.pages import OfSitting
-from association.governance.meetings.qr_codes import qr_code_data_url
 from association.governance.meetings.services.arrival_code import arrival_code
 from association.governance.models import Ballot
 from association.records.meetings import when_in_words
+from cms.documents.qr_codes import qr_code_data_url
 
 
 class Projected(OfSitting, TemplateView):

@@ -1,0 +1,1 @@
+"""The directories of services: supportive care, home care, fertility, trials… One table, many kinds."""

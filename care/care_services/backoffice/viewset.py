@@ -1,0 +1,147 @@
+"""« Offres de soins »: the list of the services, the sheet of one, and what staff do with it."""
+
+import django_filters
+from django.shortcuts import render
+from wagtail.admin.ui.tables import Column
+
+from association.organisations.backoffice.organisations import organisation_chooser
+from care.care_services.backoffice.crises import CrisisView
+from care.care_services.facts import facts_of
+from care.care_services.forms import ServiceForm
+from care.care_services.kinds import KINDS, SUPPORT, kind_choices
+from care.care_services.services import keeping
+from care.entries.backoffice.entries import EntryFilterSet, EntrySheet, EntryViewSet, OpenView
+from care.entries.standing import standing
+from care.models import CareService
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import display_value
+from cms.backoffice.long_choice import LongChoice
+from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.inspection import Facts
+
+
+class StaffServiceForm(ServiceForm):
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        for name in {"cares", "sites"} & self.fields.keys():
+            self.fields[name].widget = LongChoice(choices=self.fields[name].choices)
+        if "organisation" in self.fields:
+            self.fields["organisation"].widget = organisation_chooser.widget_class()
+            if self.kind.code == SUPPORT:
+                self.fields[
+                    "organisation"
+                ].help_text = "Un professionnel de ville s’inscrit lui-même, sur le site."
+
+    def get_parts(self, entry):
+        (legend, names), *others = super().get_parts(entry)
+        in_town = entry and entry.is_in_town
+        own = ("Pour l’équipe du réseau", ("keeper_email", *(["rpps"] if in_town else []), "notes"))
+        return [(legend, names if in_town else ("organisation", *names)), *others, own]
+
+
+class AddView(OpenView):
+    """The kind is asked first: the form depends on it."""
+
+    def dispatch(self, request, *args, **kwargs):
+        self.kind = KINDS.get(request.GET.get("nature"))
+        if self.kind is None and self.user_has_permission(self.permission_required):
+            return render(
+                request, "backoffice/care/which_kind.html", {"kinds": KINDS.values(), "label": self.label}
+            )
+        return super().dispatch(request, *args, **kwargs)
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"kind": self.kind.code}
+
+    def get_page_subtitle(self):
+        return self.kind.label
+
+
+class AskView(TransitionView):
+    slug, label, icon = "ecrire", "Demander une confirmation", "mail"
+    service, subject = staticmethod(keeping.ask_to_confirm), "service"
+    done_message = "le message est écrit."
+    outcome = ("Qui tient la fiche reçoit un lien pour la confirmer ou la corriger, sans compte.",)
+
+    @classmethod
+    def possible(cls, service):
+        return not (service.is_closed or service.awaits_proof)
+
+
+class WithdrawView(TransitionView):
+    slug, label, icon, serious = "retirer", "Noter son retrait", "cross", True
+    service, subject = staticmethod(keeping.withdraw), "service"
+    done_message = "la fiche est retirée."
+    outcome = (
+        "La fiche quitte aussitôt le site, la recherche, les données ouvertes et les prochains dépliants.",
+        "Son nom et ses coordonnées sont effacés pour de bon\u00a0: seule la date du retrait reste.",
+    )
+
+    @classmethod
+    def possible(cls, service):
+        return service.is_in_town and not service.withdrawn_on
+
+    def perform(self, data):
+        super().perform(data)
+
+
+class ServiceSheet(EntrySheet):
+    def own_sections(self):
+        facts = [] if self.object.withdrawn_on else facts_of(self.object, professional=True)
+        return [
+            Facts("Ce que lit un professionnel", [(label, display_value(text)) for label, text, _ in facts])
+        ]
+
+
+class ServiceFilterSet(EntryFilterSet):
+    kind = django_filters.ChoiceFilter(label="Nature", choices=kind_choices, empty_label="Toutes")
+
+
+class ServiceViewSet(EntryViewSet):
+    model = CareService
+    icon = "help"
+    add_label = "Ajouter une offre"
+    entry_form = StaffServiceForm
+    add_view_class, inspect_view_class = AddView, ServiceSheet
+    filterset_class = ServiceFilterSet
+    search_fields = (*EntryViewSet.search_fields, "city", "trial_number")
+    select_related = ("organisation",)
+    list_display = [
+        "title",
+        Column("organisation", label="Établissement", sort_key="organisation__search_text"),
+        Column("get_kind_display", label="Nature", sort_key="kind"),
+        Column("standing", label="État", accessor=standing),
+        DayColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
+    ]
+    export = [
+        ("Référence", "reference"),
+        ("Nom", "title"),
+        ("Établissement", "organisation"),
+        ("Nature", "get_kind_display"),
+        ("Commune", "town"),
+        ("Téléphone", "telephone"),
+        ("Prix", "get_price_display"),
+        ("État", standing),
+        ("Confirmée le", "confirmed_on"),
+        ("Validée le", "validated_on"),
+    ]
+    sections = [
+        (
+            "Fiche",
+            [
+                "kind",
+                "organisation",
+                "summary",
+                "website",
+                "crisis_access",
+                *CareService.SUSPENSION,
+                "closed_on",
+            ],
+        ),
+        ("Pour l’équipe du réseau", ["keeper_email", "rpps", "withdrawn_on", "notes"]),
+    ]
+    transitions = (*EntryViewSet.transitions, AskView, WithdrawView)
+    screens = (("crise/", CrisisView, "crisis"),)
+
+
+care_services = ServiceViewSet()

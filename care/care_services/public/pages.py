@@ -1,0 +1,168 @@
+"""« Trouver de l’aide »: the search and its map, one service, and what is made from the directories."""
+
+from datetime import date, timedelta
+
+from django.db import models
+from django.db.models import prefetch_related_objects
+from django.http import JsonResponse
+from django.shortcuts import get_object_or_404
+from wagtail.admin.panels import FieldPanel
+from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+from wagtail.fields import RichTextField
+
+from association.membership.directory import maps
+from association.membership.directory.map_routes import MapRoutes
+from association.organisations.territory import network_departments
+from association.records.dated import today
+from care.care_services.facts import chemotherapy, facts_of
+from care.care_services.models import CareService, CrisisDirectory
+from care.care_services.search import Search, alike, listed, ranked
+from care.entries.professionals import is_professional
+from care.sharing import open_data
+from care.sharing.news import changes_since
+from cms.pages.models import BasePage
+from cms.pages.pagination import paginate
+
+PER_PAGE = 12
+INSTEAD = 3
+MISSIONS = (
+    "Le réseau régional de cancérologie ne soigne personne lui-même. Il réunit les établissements, les "
+    "professionnels et les associations de la région, pour que chacun reçoive des soins de même qualité, où "
+    "qu’il habite.\n"
+    "Il diffuse les recommandations de soins, organise le partage des dossiers entre soignants, forme les "
+    "professionnels, tient les annuaires de l’offre de soins et évalue les pratiques."
+)
+FOR_USERS = (
+    "Vous choisissez librement votre médecin et votre établissement. Votre dossier est discuté par plusieurs "
+    "spécialistes en réunion de concertation, puis un programme personnalisé de soins vous est remis. Vous "
+    "pouvez demander un second avis et des soins de support. Vous n’avez rien à payer au réseau."
+)
+FOR_PROFESSIONALS = (
+    "Le site donne les référentiels de la région, la réunion de concertation qui prend encore un "
+    "dossier, les "
+    "recours et les formations. Les groupes de travail sont ouverts aux professionnels de la région."
+)
+
+
+class HelpPage(MapRoutes, RoutablePageMixin, BasePage):
+    intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
+    missions = models.TextField("documents d’information\u00a0: le réseau", max_length=2000, default=MISSIONS)
+    for_users = models.TextField(
+        "document des usagers\u00a0: ce qu’ils doivent savoir", max_length=2000, default=FOR_USERS
+    )
+    for_professionals = models.TextField(
+        "document des professionnels\u00a0: ce qu’ils y trouvent", max_length=2000, default=FOR_PROFESSIONALS
+    )
+
+    template = "care/help.html"
+    searched_fields = ("intro", "also_holds")
+    also_holds = (
+        "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes."
+    )
+    # Neither « besoin » nor « commune »: what anybody types would fill the cache.
+    shared_query = ("pour", "type", "departement", "localisation", "gratuit", "domicile", "page", "v")
+    max_count = 1
+    subpage_types = []
+    content_panels = [
+        *BasePage.content_panels,
+        *map(FieldPanel, ("intro", "missions", "for_users", "for_professionals")),
+    ]
+
+    class Meta:
+        verbose_name = "annuaire de l’aide et des soins"
+
+    @path("", name="list")
+    def list_services(self, request):
+        search = Search(request.GET, professional=is_professional(request.user))
+        page_obj = paginate(search.found() if search.is_asked else [], request.GET.get("page"), PER_PAGE)
+        in_crisis = {one.kind: one for one in CrisisDirectory.open_now()}
+        context = {
+            "search": search,
+            "page_obj": page_obj,
+            "rows": _rows(page_obj, search.professional, in_crisis),
+            "in_crisis": list(in_crisis.values()),
+            "outlines_version": maps.version(maps.land(search.departments)),
+        }
+        return self.render(request, context_overrides=context)
+
+    @path("carte/lieux/", name="points")
+    def points(self, request):
+        url, search = self.get_url(request), Search(request.GET, professional=is_professional(request.user))
+        points = [
+            maps.point(one, one.title, str(one.organisation or ""), f"{url}{one.slug}/")
+            for one in (found.service for found in search.found())
+            if one.map_position
+        ]
+        return JsonResponse({"points": points})
+
+    def mapped(self):
+        return list({one.map_position[::-1] for one in listed() if one.map_position})
+
+    @path("depliants/", name="leaflets")
+    def leaflets(self, request):
+        """What to print, and the list that a facility puts in its own site."""
+        places = {one.organisation for one in listed().exclude(organisation=None)}
+        places = sorted(places, key=lambda one: one.search_text)
+        context = {
+            "departments": network_departments(),
+            "needs": Search.everyday_needs,
+            "places": places,
+            "place": next((one for one in places if one.slug == request.GET.get("lieu")), None),
+            "breadcrumbs": self.trail(request, "Dépliants et affiches"),
+        }
+        return self.render(request, template="care/leaflets.html", context_overrides=context)
+
+    @path("donnees/", name="data")
+    def data(self, request):
+        context = {
+            "fields": open_data.FIELDS,
+            "licence": open_data.LICENCE,
+            "breadcrumbs": self.trail(request, "Données ouvertes"),
+        }
+        return self.render(request, template="care/data.html", context_overrides=context)
+
+    @path("nouveautes/", name="news")
+    def news(self, request):
+        try:
+            since = date.fromisoformat(request.GET.get("depuis", ""))
+        except ValueError:
+            since = today() - timedelta(days=31)
+        context = {
+            "since": since,
+            "page_obj": paginate(changes_since(since), request.GET.get("page"), 30),
+            "breadcrumbs": self.trail(request, "Ce qui a changé"),
+        }
+        return self.render(request, template="care/news.html", context_overrides=context)
+
+    @path("<slug:slug>/", name="service")
+    def service(self, request, slug):
+        """One service; one that is no more says so, and shows others."""
+        service = get_object_or_404(CareService.objects.validated().select_related("organisation"), slug=slug)
+        professional = is_professional(request.user)
+        is_gone = service.is_gone
+        others = alike(service) if is_gone else ()
+        in_crisis = service.crisis_access and CrisisDirectory.open_now().filter(kind=service.kind).exists()
+        context = {
+            "service": service,
+            "facts": [] if is_gone else facts_of(service, professional=professional),
+            "instead": _rows(ranked(others, service.known_town)[:INSTEAD], professional),
+            "crisis_access": service.crisis_access if in_crisis else "",
+            "hidden_contacts": not professional
+            and bool(service.referral or service.professional_phone or service.professional_email),
+            "breadcrumbs": self.trail(request, service.title),
+        }
+        return self.render(request, template="care/service.html", context_overrides=context)
+
+
+def _rows(founds, professional, in_crisis=()):
+    """What the lines of a list show; in_crisis: the codes of the kinds that a crisis has opened."""
+    prefetch_related_objects([one.service for one in founds], "cares")
+    return [
+        {
+            "found": one,
+            "chemotherapy": chemotherapy(one.service, professional=professional),
+            "crisis_access": one.service.crisis_access if one.service.kind in in_crisis else "",
+            "professional": professional,
+        }
+        for one in founds
+    ]

@@ -1,0 +1,1 @@
+"""What the region lacks: who lives far from which care, and the register of needs put to the authority."""

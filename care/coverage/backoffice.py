@@ -1,0 +1,179 @@
+"""« Ce qui manque à la région », and the register of needs that follows from it."""
+
+from django import forms
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.views.generic import View
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic import PermissionCheckedMixin
+from wagtail.admin.widgets.button import HeaderButton
+
+from care.coverage import papers
+from care.coverage.measures import FAR, NEAR, Coverage
+from care.coverage.services import NOTHING, send_needs
+from care.models import RegionalNeed, ValidationBatch
+from cms.backoffice import reports
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import link, link_to_record
+from cms.backoffice.private_files import made_file
+from cms.backoffice.transitions import ActView
+from cms.backoffice.views.editing import RecordCreateView
+from cms.backoffice.views.inspection import Listing
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.french import counted
+
+
+class CoverageReport(reports.Report):
+    model = RegionalNeed
+    page_title = "Ce qui manque à la région"
+    header_icon = "site"
+    url_name = "care_coverage"
+    template_name = "backoffice/care/coverage.html"
+
+    @cached_property
+    def coverage(self):
+        return Coverage()
+
+    def table(self):
+        found = self.coverage
+        rows = [
+            [one.label, at.name, one.counts[at.code], found.population[at.code]]
+            + [one.beyond[limit][at.code] for limit in (NEAR, FAR)]
+            for one in found.measures
+            for at in found.departments
+        ]
+        far = [f"À plus de {limit} km, ou non desservis" for limit in (NEAR, FAR)]
+        return self.page_title, ["Soin", "Département", "Offres", "Habitants", *far], rows
+
+    def findings(self):
+        noted, add = {one.title: one for one in papers.open_needs()}, reverse("regionalneed:add")
+        return [
+            (
+                one.label,
+                said,
+                link_to_record(noted[one.label], "Au registre")
+                if one.label in noted
+                else link("Inscrire au registre", f"{add}?manque={one.code}"),
+            )
+            for one in self.coverage.measures
+            if (said := self.coverage.finding(one))
+        ]
+
+    def get_context_data(self, **kwargs):
+        headings, rows = self.coverage.grid()
+        return super().get_context_data(**kwargs) | {
+            "findings": self.findings(),
+            "distances": Listing("Qui habite loin", *self.coverage.distances()),
+            "grid": Listing(
+                "Offres par département", headings, [[cell or "–" for cell in row] for row in rows]
+            ),
+            "departments": self.coverage.departments,
+            "method": papers.METHOD,
+        }
+
+
+reports.register(CoverageReport, "region", order=261)
+
+
+class NoteView(RecordCreateView):
+    def get_initial(self):
+        """?manque=fertilite: with what the report says of it."""
+        if "manque" not in self.request.GET:
+            return {}
+        coverage = Coverage()
+        for one in coverage.measures:
+            if one.code == self.request.GET["manque"]:
+                return {
+                    "topic": RegionalNeed.Topic.CARE,
+                    "title": one.label,
+                    "description": coverage.finding(one),
+                }
+        return {}
+
+
+class SendForm(forms.Form):
+    to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
+    word = forms.CharField(
+        label="Un mot", max_length=1000, required=False, widget=forms.Textarea({"rows": 3})
+    )
+
+
+class SendView(ActView):
+    label, icon = "Envoyer à l’autorité", "mail"
+    permission_required = "change"
+    form_class = SendForm
+    template_name = "backoffice/care/send_needs.html"
+    done_message = "le message à l’autorité est écrit."
+
+    @cached_property
+    def count(self):
+        return papers.open_needs().count()
+
+    def get_initial(self):
+        return {"to": ValidationBatch.objects.exclude(sent_to="").values_list("sent_to", flat=True).first()}
+
+    def consequences(self):
+        if not self.count:
+            return [NOTHING]
+        return [
+            f"Elle reçoit {counted(self.count, 'besoin ouvert')}, en PDF et en tableur.",
+            "Le PDF donne aussi le bilan par année, et la part des habitants loin de chaque soin.",
+        ]
+
+    def perform(self, data):
+        send_needs(user=self.request.user, **data)
+
+
+class PaperView(PermissionCheckedMixin, View):
+    model = None
+    permission_required = "view"
+
+    def get(self, request):
+        paper = papers.document(papers.open_needs())
+        return made_file(paper.content, paper.name)
+
+
+class NeedList(RecordIndexView):
+    @property
+    def header_buttons(self):
+        may_send = self.user_has_permission("change") and papers.open_needs().exists()
+        send = HeaderButton(SendView.label, url=reverse("regionalneed:send"), icon_name=SendView.icon)
+        return [*super().header_buttons, *([send] if may_send else [])]
+
+
+class NeedViewSet(RecordViewSet):
+    model = RegionalNeed
+    icon = "clipboard-list"
+    menu_label = "Registre des besoins"
+    add_label = "Noter un besoin"
+    index_view_class, add_view_class = NeedList, NoteView
+    form_fields = ("topic", "title", "description", "organisation", "noted_on", "closed_on", "outcome")
+    list_filter = ("topic",)
+    search_fields = ("title", "description", "organisation__search_text")
+    select_related = ("organisation",)
+    list_display = [
+        "title",
+        Column("get_topic_display", label="Sujet"),
+        Column("organisation", label="Demandé par"),
+        DayColumn("sent_on", label="Envoyé le", sort_key="sent_on"),
+        DayColumn("closed_on", label="Clos le", sort_key="closed_on"),
+    ]
+    export = [
+        ("Sujet", "get_topic_display"),
+        ("Besoin", "title"),
+        ("Précisions", "description"),
+        ("Demandé par", "organisation"),
+        ("Noté le", "noted_on"),
+        ("Envoyé le", "sent_on"),
+        ("Clos le", "closed_on"),
+        ("Suite donnée", "outcome"),
+    ]
+    sections = [
+        ("Besoin", ["topic", "description", "organisation", "noted_on"]),
+        ("Suite", ["sent_on", "closed_on", "outcome"]),
+    ]
+    screens = (("envoyer/", SendView, "send"), ("document/", PaperView, "paper"))
+
+
+needs = NeedViewSet()

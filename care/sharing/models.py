@@ -1,0 +1,28 @@
+"""What the office has printed."""
+
+from django.db import models
+from django.urls import reverse
+
+from association.records.dated import today
+
+
+class LeafletPrint(models.Model):
+    """The last print of a leaflet. marks: Leaflet.marks() of that day."""
+
+    name = models.CharField(max_length=250, unique=True, editable=False)
+    title = models.CharField("dépliant", max_length=300, editable=False)
+    printed_on = models.DateField("imprimé le", default=today)
+    where = models.CharField("exemplaires, et où ils sont", max_length=200, blank=True)
+    marks = models.JSONField(default=dict, editable=False)
+    changes = models.CharField("ce qui a changé depuis", max_length=200, blank=True, editable=False)
+
+    class Meta:
+        verbose_name = "dépliant imprimé"
+        verbose_name_plural = "dépliants imprimés"
+        ordering = ["title", "pk"]
+
+    def __str__(self):
+        return self.title
+
+    def get_backoffice_url(self):
+        return reverse("leafletprint:inspect", args=[self.pk])

@@ -1,0 +1,292 @@
+"""650 services of all kinds, at invented facilities and associations; a few things that wait for staff."""
+
+from datetime import date, timedelta
+from itertools import cycle, islice
+
+from association.organisations.models import Organisation, SupportiveCare, TumourSite
+from association.records.dated import today
+from association.records.names import slug_for
+from care.care_services.kinds import HOME_CARE, SUPPORT, TRIAL
+from care.entries.services import changes
+from care.models import (
+    CareService,
+    CentreAttachment,
+    DccDeployment,
+    EntryConfirmation,
+    HelpPage,
+    RegionalNeed,
+)
+from care.sharing.services import compare_prints, note_print
+from cms.pages.models import HomePage
+from demo.care_facilities import TOWNS
+from demo.chance import lots_of
+from demo.organisations import MARK, Builder
+
+COUNT, KEEPER = 650, "psychologue@demo.invalid"
+LARGE = ("Toulouse", "Montpellier", "Nîmes", "Perpignan")
+#: Title, cares, summary: the first ones are found nearly everywhere.
+SUPPORTS = [
+    (
+        "Consultation de psychologie",
+        "psychologique soutien-proches",
+        "Pour parler de ce que vous vivez, seul ou en famille.",
+    ),
+    (
+        "Service social",
+        "social reprise-emploi",
+        "Droits, aides à la maison, garde des enfants, retour au travail.",
+    ),
+    (
+        "Consultation de diététique",
+        "dietetique-nutrition",
+        "Des conseils pour manger malgré la fatigue et les nausées.",
+    ),
+    ("Consultation de la douleur", "douleur", "Un médecin et une infirmière cherchent ce qui vous soulage."),
+    (
+        "Activité physique adaptée",
+        "activite-physique hygiene-de-vie",
+        "En petit groupe, à votre rythme, après un bilan.",
+    ),
+    ("Soins de socio-esthétique", "socio-esthetique", "Peau, ongles, foulards et perruques."),
+    ("Consultation de sexologie", "sexualite", "Seul ou en couple."),
+    (
+        "Équipe de soins palliatifs",
+        "soins-palliatifs douleur",
+        "Pour le confort de chaque jour, à l’hôpital ou chez soi.",
+    ),
+]
+IN_TOWN = [
+    ("psychologue", "psychologique"),
+    ("diététicienne", "dietetique-nutrition"),
+    ("enseignante en activité physique adaptée", "activite-physique"),
+]
+NAMES = (
+    "Claire Exemple",
+    "Inès Modèle",
+    "Lise Spécimen",
+    "Maud Témoin",
+    "Nora Fictive",
+    "Odile Essai",
+    "Rose Démo",
+)
+ORGANS = {
+    "digestif": "côlon",
+    "senologie": "sein",
+    "thorax": "poumon",
+    "urologie": "prostate",
+    "gynecologie": "ovaire",
+}
+HOURS = (
+    "Du lundi au vendredi, de 9 h à 17 h",
+    "Mardi et jeudi, sur rendez-vous",
+    "Lundi, mercredi et vendredi matin",
+)
+
+
+def make(staff):
+    intro = "<p>Dites ce qu’il vous faut, et où vous habitez. Rien de ce que vous écrivez n’est gardé.</p>"
+    HomePage.objects.get().add_child(instance=HelpPage(title="Trouver de l’aide", slug="aide", intro=intro))
+    facilities = list(
+        Organisation.objects.filter(pk__in=CentreAttachment.objects.values("facility")).order_by("pk")
+    )
+    firsts = {one.city: one for one in reversed(facilities)}
+    wanted = [*_of_towns(firsts), *_of_large_towns(firsts), *_in_town(firsts), *_supports(facilities)]
+    services = _record(islice(wanted, COUNT))
+    DccDeployment.objects.bulk_create(
+        DccDeployment(
+            organisation=one,
+            stage=stage,
+            trained=4 + rank % 9,
+            accounts=(10 + rank) * (stage == "en-service"),
+        )
+        for rank, (one, stage) in enumerate(
+            zip(facilities, cycle(["en-service"] * 8 + ["formation", "prevu"]))
+        )
+    )
+    RegionalNeed.objects.create(
+        topic=RegionalNeed.Topic.VIDEO,
+        title="Une salle de visioconférence pour les RCP (démonstration)",
+        organisation=firsts["Mende"],
+    )
+    note_print(name="departement-48", where="200 exemplaires, aux cabinets de médecine générale")
+    moved = next(one for one in services if one.organisation == firsts["Mende"] and "douleur" in one.title)
+    changes.propose(entry=moved, values={"phone": "04 65 71 99 99"}, checked=True, user=staff)
+    changes.propose(entry=services[-1], values={"hours": "Le jeudi seulement"}, checked=False)
+    compare_prints()
+
+
+def _of_towns(firsts):
+    """A house of information and an association in each town; home care in each department but one."""
+    builder, served = Builder(), {"32"}
+    made = Organisation.objects.bulk_create(
+        builder.organisation(f"Maison des patients, {town}{MARK}", "association-patients", town)
+        for town in TOWNS
+    )
+    for rank, house in enumerate(made):
+        free = {"price": "gratuit", "for_relatives": True}
+        yield (
+            house,
+            "associations",
+            "Accueil et groupe de parole",
+            free
+            | {
+                "cares": "groupe-parole",
+                "summary": "Des bénévoles qui ont connu la maladie vous accueillent.",
+            },
+        )
+        yield (
+            house,
+            SUPPORT,
+            "Écoute par une psychologue",
+            free
+            | {
+                "cares": "psychologique soutien-proches",
+                "summary": "Jusqu’à six entretiens, sans ordonnance.",
+            },
+        )
+        yield firsts[house.city], "information", "Espace de rencontre et d’information (ERI)", free
+        if house.department_id not in served:
+            served.add(house.department_id)
+            yield (
+                firsts[house.city],
+                HOME_CARE,
+                "Hospitalisation à domicile",
+                {
+                    "price": "rembourse",
+                    "modality": "domicile",
+                    "towns_served": house.department_id,
+                    "chemo_trained_on": date(2025, 3, 3) if rank % 4 else None,
+                    "chemo_authorised_on": date(2025, 9, 1) if rank % 2 else None,
+                    "access": "Votre médecin fait la demande.",
+                },
+            )
+
+
+def _of_large_towns(firsts):
+    numbers = iter(range(1, 999))
+    for town in LARGE:
+        at, covered = firsts[town], {"price": "rembourse"}
+        if town != "Perpignan":
+            yield (
+                at,
+                "fertilite",
+                "Centre de préservation de la fertilité",
+                covered
+                | {
+                    "delay": "48 heures",
+                    "techniques": "Ovocytes, spermatozoïdes, tissu ovarien.",
+                    "for_children": town != "Nîmes",
+                    "crisis_access": "Urgences seulement\u00a0: appelez avant de venir.",
+                },
+            )
+            yield (
+                at,
+                "plateformes",
+                "Plateforme de génétique moléculaire",
+                {"techniques": "Panel de gènes.", "delay": "Dix jours"},
+            )
+            yield at, "tumorotheques", "Tumorothèque", {"criteria": "Fragment congelé dans la demi-heure."}
+        yield at, "genetique", "Consultation d’oncogénétique", covered | {"delay": "Trois mois"}
+        yield at, "education", "Bien prendre son traitement par comprimés", {"price": "gratuit"}
+        for site, organ in ORGANS.items():
+            yield (
+                at,
+                "recours",
+                f"Second avis, {organ}",
+                covered
+                | {
+                    "sites": site,
+                    "recourse": "second-avis",
+                    "review_on": today() + timedelta(days=300),
+                    "access": "Votre médecin envoie le dossier au secrétariat, qui vous rappelle.",
+                },
+            )
+            for phase in ("II", "III"):
+                number = next(numbers)
+                yield (
+                    at,
+                    TRIAL,
+                    f"Essai inventé {number}, {organ}",
+                    {
+                        "sites": site,
+                        "trial_number": f"DEMO-{number:04}",
+                        "trial_phase": phase,
+                        "recruiting": bool(number % 5),
+                        "summary": "Démonstration\u00a0: ne pas utiliser pour soigner.",
+                    },
+                )
+
+
+def _in_town(firsts):
+    for rank, (town, name, (work, care)) in enumerate(zip(TOWNS, cycle(NAMES), cycle(IN_TOWN))):
+        at = firsts[town]
+        yield (
+            None,
+            SUPPORT,
+            f"{name}, {work}{MARK}",
+            {
+                "cares": care,
+                "price": "payant",
+                "cost": "45\u00a0€ la séance",
+                "street": "2 place de l’Exemple",
+                "postcode": at.postcode,
+                "city": town,
+                "phone": f"{at.phone[:8]} 98 {rank:02}",
+                "keeper_email": f"cabinet{rank}@demo.invalid" if rank else KEEPER,
+            },
+        )
+
+
+def _supports(facilities):
+    """Care after care, so that it is the rarest that the count cuts short."""
+    for rank, (title, cares, summary) in enumerate(SUPPORTS):
+        for facility in facilities:
+            chance = lots_of(f"{title} {facility.name}")
+            if chance.random() < (0.9, 0.85, 0.8, 0.7, 0.55, 0.5, 0.25, 1)[rank] or (
+                rank == 3 and facility.city == "Mende"
+            ):
+                yield (
+                    facility,
+                    SUPPORT,
+                    title,
+                    {
+                        "cares": cares,
+                        "summary": summary,
+                        "open_to_all": chance.random() < 0.7,
+                        "price": chance.choice(("gratuit", "gratuit", "rembourse")),
+                        "for_relatives": rank < 2,
+                    },
+                )
+
+
+def _record(wanted):
+    lists = {"cares": SupportiveCare, "sites": TumourSite}
+    keys = {name: dict(model.objects.values_list("code", "pk")) for name, model in lists.items()}
+    services, links = [], {name: [] for name in lists}
+    for rank, (organisation, kind, title, said) in enumerate(wanted):
+        said, chance = dict(said), lots_of(f"{title} {rank}")
+        codes = {name: said.pop(name, "").split() for name in lists}
+        age = chance.choices((chance.randint(5, 300), chance.randint(370, 410)), (12, 1))[0]
+        confirmed_on = today() - timedelta(days=age)
+        name = f"{title} {organisation.town}" if organisation else "professionnel de ville"
+        contacts = organisation and {
+            "phone": f"{organisation.phone[:8]} 97 {rank % 100:02}",
+            "professional_email": organisation.email.replace("contact@", "soins@"),
+            "referral": "Un courrier et le dernier compte rendu suffisent.",
+        }
+        service = CareService.objects.create(
+            directory="careservice", slug=slug_for(name, str(rank)), title=title, organisation=organisation,
+            kind=kind, hours=chance.choice(HOURS), opened_on=date(2025, 1, 20),
+            validated_on=date(2025, 3, 13),
+            changed_on=confirmed_on, confirmed_on=confirmed_on, **(contacts or {}) | said,
+        )  # fmt: skip
+        services.append(service)
+        for name in lists:
+            links[name] += [(service.pk, keys[name][code]) for code in codes[name]]
+    for name, pairs in links.items():
+        through = getattr(CareService, name).through
+        through.objects.bulk_create(through(None, *pair) for pair in pairs)
+    EntryConfirmation.objects.bulk_create(
+        EntryConfirmation(entry=one, on=one.confirmed_on, way=EntryConfirmation.Way.LINK) for one in services
+    )
+    return services

@@ -1,0 +1,164 @@
+"""The directories of services as their people use them: a patient, a nurse, a psychologist, the office."""
+
+import re
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from threading import Thread
+
+import pytest
+from playwright.sync_api import expect
+
+from care.models import CareService
+from cms.backoffice.roles import Role
+from cms.outbox.models import Message
+from tests.browser.conftest import NARROW
+from tests.care import making
+from tests.care.making import MENDE
+from tests.documents.reading import read
+from tests.public_site import make_territory
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+
+
+@pytest.fixture
+def hospital(site):
+    make_territory()
+    making.pages(site.home)
+    made = making.facility("Hôpital du Gévaudan", **MENDE)
+    making.service("Écoute gratuite", made, phone="04 65 71 00 01")
+    return made
+
+
+@contextmanager
+def site_of_the_clinic(html):
+    """The address of another site, whose one page is this."""
+
+    class Page(BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response(200)
+            self.send_header("Content-Type", "text/html; charset=utf-8")
+            self.end_headers()
+            self.wfile.write(html.encode())
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Page) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}/"
+        server.shutdown()
+
+
+def link_in(kind):
+    return re.search(r"/annuaires/mes-fiches/[^/]+/", Message.objects.get(kind=kind).text)[0]
+
+
+def test_somebody_on_a_telephone_near_mende_finds_free_psychological_help_and_calls(open_page, hospital):
+    making.in_town()
+    making.service("À Toulouse")
+    page = open_page(NARROW)
+    page.goto("/aide/")
+    page.get_by_label("De quoi avez-vous besoin").fill("parler à quelqu'un")
+    page.get_by_label("Votre commune").fill("Chanac")
+    page.keyboard.press("Enter")
+    first = page.locator(".offer").first
+    expect(first).to_contain_text(re.compile(r"Écoute gratuite.*à\s1\d\skm.*Gratuit", re.DOTALL))
+    call = first.get_by_role("link", name=re.compile(r"04\s65\s71\s00\s01"))
+    expect(call).to_have_attribute("href", "tel:+33465710001")
+    expect(call).to_be_in_viewport()
+
+
+def test_from_dietetics_in_lozere_to_a_telephone_by_keyboard_without_scripts(open_page, hospital):
+    making.service("Diététicienne", hospital, care="dietetique-nutrition", phone="04 65 71 00 02")
+    page = open_page(javascript=False)
+    page.goto("/aide/")
+    page.get_by_label("De quoi avez-vous besoin").press_sequentially("diététique")
+    for key in ("Tab", "Tab", "Tab", "Enter", "Tab", "Tab"):
+        page.keyboard.press(key)
+    page.keyboard.type("Loz")
+    page.get_by_role("button", name="Chercher", exact=True).last.press("Enter")
+    expect(page.get_by_role("heading", name=re.compile("1 adresse.*Lozère"))).to_be_visible()
+    for _ in range(2):
+        page.keyboard.press("Tab")
+    expect(page.locator(":focus")).to_have_attribute("href", "tel:+33465710002")
+
+
+def test_a_nurse_prints_the_poster_of_her_ward_and_her_clinic_embeds_its_list(
+    page, hospital, chromium, sound
+):
+    page.goto("/aide/")
+    page.get_by_role("link", name="Dépliants et affiches").click()
+    page.get_by_label("Votre établissement").select_option(label="Hôpital du Gévaudan, Mende")
+    page.get_by_role("button", name="Voir", exact=True).click()
+    poster = page.request.get(page.get_by_role("link", name="Son affiche").get_attribute("href"))
+    assert "Écoute gratuite" in read(poster.body()).words
+
+    code = page.get_by_label("le code à coller").input_value()
+    with site_of_the_clinic(code) as address, chromium.new_context() as context:
+        theirs = context.new_page()
+        theirs.goto(address)
+        expect(theirs.frame_locator("iframe").get_by_role("link", name="Écoute gratuite")).to_be_visible()
+        assert context.cookies() == []
+    page.get_by_role("link", name="Voir cette liste").click()
+    sound(page, fits=True)
+
+
+def test_a_town_psychologist_joins_confirms_and_withdraws(open_page, enter, hospital, sound):
+    page = open_page(NARROW)
+    page.goto("/aide/")
+    page.get_by_role("link", name="Figurer dans l’annuaire").click()
+    sound(page, fits=True)
+    typed = {
+        "Votre nom et votre profession": "Claire Fabre, psychologue",
+        "Votre adresse e-mail": "claire@ville.invalid",
+        "Code postal": "48000", "Commune": "Mende", "Téléphone public": "04 65 71 00 42",
+    }  # fmt: skip
+    for label, text in typed.items():
+        page.get_by_label(label, exact=True).fill(text)
+    page.get_by_label("Prise en charge psychologique").check()
+    page.get_by_label("Prix").select_option(label="Payant")
+    page.get_by_label("J’accepte").check()
+    page.get_by_role("button", name="Envoyer ma demande").click()
+    expect(page.get_by_role("heading", name="Ouvrez votre boîte e-mail")).to_be_visible()
+    page.goto(link_in("care.join"))
+    page.get_by_role("button", name="Confirmer ma demande").click()
+    expect(page.get_by_text("À vérifier par le réseau")).to_be_visible()
+
+    staff = enter(Role.DIRECTORY_MANAGER)
+    staff.goto("/admin/")
+    staff.get_by_role("link", name="Claire Fabre, psychologue").click()
+    staff.get_by_role("button", name="Enregistrer la vérification").click()
+    expect(staff.get_by_text("Attend le prochain lot").first).to_be_visible()
+    making.validate()
+
+    page.goto(link_in("care.published"))
+    sound(page, fits=True)
+    page.get_by_role("button", name="Tout est exact").click()
+    expect(page.get_by_text("Merci, c’est confirmé")).to_be_visible()
+    page.get_by_role("link", name="Me retirer de l’annuaire").click()
+    page.get_by_role("button", name="Oui, me retirer").click()
+    expect(page.get_by_text("Votre fiche est retirée")).to_be_visible()
+    assert CareService.objects.get(organisation=None).withdrawn_on
+    page.goto("/aide/?pour=parler")
+    expect(page.get_by_text("Fabre")).to_have_count(0)
+
+
+def test_the_office_reads_that_two_departments_have_no_fertility_centre_and_tells_the_authority(
+    enter, hospital, sound
+):
+    towns = {"Toulouse": "31000", "Montpellier": "34000", "Perpignan": "66000", "Carcassonne": "11000",
+             "Tarbes": "65000", "Rodez": "12000", "Foix": "09000", "Auch": "32000"}  # fmt: skip
+    for city, postcode in towns.items():
+        making.service(f"Centre, {city}", hospital, "fertilite", city=city, postcode=postcode)
+    page = enter(Role.DIRECTORY_MANAGER)
+    page.goto("/admin/reports/region/")
+    sound(page, fits=True)
+    row = page.locator(".bo-fact").filter(has_text="Centres de préservation de la fertilité").first
+    expect(row).to_contain_text(re.compile(r"à moins de 60\skm\s: Lot \([^)]+\) et Lozère \([^)]+\)\."))
+    row.get_by_role("link", name="Inscrire au registre").click()
+    page.get_by_role("button", name="Enregistrer").click()
+    expect(page.get_by_text("Ajout enregistré")).to_be_visible()
+    page.goto("/admin/regionalneed/")
+    page.get_by_role("link", name="Envoyer à l’autorité").click()
+    page.get_by_label("Adresse e-mail").fill("ars@exemple.invalid")
+    page.get_by_role("button", name="Envoyer à l’autorité").click()
+    expect(page.get_by_text("Le message à l’autorité est écrit")).to_be_visible()
+    paper = Message.objects.get(kind="care.needs").attachments.first()
+    assert "Lozère" in read(bytes(paper.content)).words

@@ -1,0 +1,267 @@
+"""« Trouver de l’aide », and what is made from it: leaflets, data, a list for other sites, what changed."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from care.care_services.needs import NEEDS
+from care.entries.services import changes
+from care.models import DirectorySettings, LeafletPrint
+from care.sharing import leaflets
+from care.sharing.services import compare_prints
+from cms.backoffice.roles import Role
+from newsletter.letters.issue_content import MAKERS
+from tests import factories
+from tests.backoffice.forms import shown
+from tests.care import making
+from tests.care.making import MENDE
+from tests.documents.reading import read
+from tests.public_site import add_member
+from tests.queries import queries_of
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("clock", "site")]
+MARVEJOLS = {"city": "Marvejols", "postcode": "48100", "department_id": "48"}
+NEW = {"place": "Salle 2", "professional_phone": "05 36 49 00 77"}
+
+
+def found(client, query):
+    return re.findall(r'<h3><a href="/aide/[^"]+">([^<]+)', client.get(f"/aide/?{query}").text)
+
+
+def paper(client, name):
+    return read(client.get(reverse("care_leaflet", args=[name])).content)
+
+
+def outputs(client, service):
+    """{address: text} of all that the public reads."""
+    slug = service.organisation.slug if service.organisation else ""
+    paths = [
+        "/aide/?besoin=psy", "/aide/?type=domicile", "/aide/carte/lieux/", f"/aide/{service.slug}/",
+        "/aide/nouveautes/", "/recherche/?q=psychologue",
+        *map(reverse, ("care_csv", "care_json", "care_feed")),
+        *([reverse("care_embedded", args=[slug]), f"/etablissements/{slug}/"] if slug else []),
+    ]  # fmt: skip
+    answers = {path: client.get(path) for path in paths}
+    assert {answer.status_code for answer in answers.values()} == {200}
+    papers = ["departement-48", "theme-parler", *([f"affiche-{slug}"] if slug else [])]
+    texts = {path: shown(answer) for path, answer in answers.items()}
+    return texts | {name: paper(client, name).words for name in papers}
+
+
+def test_near_home_the_free_come_first_then_the_nearest(client):
+    making.service("Loin et gratuit")
+    making.service("Payant ici", making.facility(**MENDE), price="payant")
+    making.service("Gratuit à côté", making.facility(**MARVEJOLS))
+    making.service("Réservé ici", making.facility(**MENDE), open_to_all=False)
+    making.service("Diététicienne", making.facility(**MENDE), care="dietetique-nutrition")
+    pause = {"suspended_from": "2027-02-01", "suspension_reason": "Congé"}
+    making.service("Suspendu ici", making.facility(**MENDE), **pause)
+    making.service_draft("Pas validé", making.facility(**MENDE))
+    assert found(client, "besoin=parler+à+quelqu’un&commune=mende") == [
+        "Gratuit à côté", "Payant ici", "Réservé ici", "Loin et gratuit", "Suspendu ici",
+    ]  # fmt: skip
+    page = shown(client.get("/aide/?pour=parler&commune=48000"))
+    assert "à vol d’oiseau" in page and re.search(r"à&nbsp;1\d&nbsp;km", page)
+    assert found(client, "pour=parler&departement=48&gratuit=oui")[0] == "Gratuit à côté"
+    assert "Loin et gratuit" not in found(client, "pour=parler&commune=lozere")
+    assert found(client, "besoin=suspendu") == ["Suspendu ici"], "words that name no need are looked for"
+    assert len(found(client, "pour=x&type=x&departement=x&page=x&commune=x")) == 6
+
+
+def test_who_speaks_of_dying_reads_the_number_first_and_a_fever_gets_no_list(client):
+    making.service()
+    page = client.get("/aide/?besoin=épuisé,+envie+de+mourir").text
+    assert page.index("3114") < page.index("Bouger un peu") < page.index('class="offer"')
+    assert not found(client, "besoin=fièvre") and "ou le 15" in client.get("/aide/?besoin=fièvre").text
+
+
+def test_the_search_of_the_site_gives_the_number_too_and_leads_to_help(client):
+    assert 'href="tel:3114"' in client.get("/recherche/?q=je+veux+mourir").text
+    assert 'href="/aide/?pour=image"' in client.get("/recherche/?q=je+perd+mes+cheveux").text
+
+
+@pytest.mark.parametrize(
+    ("typed", "offered"),
+    [("mande", "Mende (48000)"), ("a coté de mende", "Mende (48000)"), ("barjac", "Barjac (48000)")],
+)
+def test_a_town_typed_carelessly_is_asked_for_with_names_to_choose_from(client, typed, offered):
+    for path in ("/aide/", "/etablissements/"):
+        assert offered in client.get(path, {"commune": typed}).text
+
+
+def test_home_care_is_found_by_the_town_it_serves_and_trained_is_not_authorised(client):
+    trained = {"kind": "domicile", "chemo_trained_on": "2026-01-05"}
+    making.service("Formée", towns_served="48", **trained)
+    making.service("Autorisée", towns_served="Mende (48000), 12", chemo_authorised_on="2026-06-01", **trained)
+    assert found(client, "type=domicile&commune=Marvejols") == ["Formée"]
+    assert found(client, "besoin=chimio+à+domicile&commune=Mende") == ["Autorisée"]
+    assert "autorisation attendue" not in client.get("/aide/?type=domicile").text
+    client.force_login(making.secretary(making.facility()))
+    assert found(client, "besoin=chimio+à+domicile&commune=Mende") == ["Autorisée", "Formée"]
+    assert "formée, autorisation attendue" in client.get("/aide/?type=domicile").text
+
+
+def test_trials_by_tumour_site_the_open_ones_first(client):
+    for title, site, is_open in (
+        ("A clos", "thorax", False),
+        ("B ouvert", "thorax", True),
+        ("C", "os", True),
+    ):
+        making.service(
+            title, kind="essais", sites=making.sites(site), recruiting=is_open, trial_number=f"NCT{title[0]}"
+        )
+    assert found(client, "type=essais&localisation=thorax") == ["B ouvert", "A clos"]
+    assert found(client, "besoin=nctc") == ["C"]
+
+
+def test_what_is_for_professionals_or_for_staff_is_in_no_public_output(
+    client, django_capture_on_commit_callbacks
+):
+    secrets = {
+        "professional_phone": "05 36 49 00 66", "professional_email": "secret@x.invalid",
+        "referral": "secret",
+        "notes": "secret", "keeper_email": "secret@y.invalid", "crisis_access": "secret",
+    }  # fmt: skip
+    with django_capture_on_commit_callbacks(execute=True):
+        service = making.service(organisation=making.facility(**MENDE), **secrets)
+        making.service(
+            "HAD", service.organisation, "domicile", towns_served="48", chemo_trained_on="2026-01-05"
+        )
+        changes.propose(entry=service, values={"hours": "Le lundi", "referral": "secret 2"}, checked=True)
+    for path, text in outputs(client, service).items():
+        assert not re.search(r"secret|00.?66|formée|Pour adresser :", text), path
+        assert "Psychologue" in text or "domicile" in path, path
+    client.force_login(making.secretary(making.facility()))
+    assert "secret 2" in client.get(f"/aide/{service.slug}/").text
+
+
+def test_a_closed_service_leads_to_others(client):
+    closed = making.service("Fermé", closed_on="2027-02-01")
+    making.service("Ouvert")
+    making.service("Autre soin", care="douleur")
+    page = client.get(f"/aide/{closed.slug}/").text
+    assert "n’est plus dans l’annuaire" in page and "Ouvert" in page and "Autre soin" not in page
+
+
+def test_nothing_asks_more_of_more_services(client, staff):
+    hospital = making.facility(**MENDE)
+    service = making.service(organisation=hospital)
+    manager = type(client)()
+    manager.force_login(staff(Role.DIRECTORY_MANAGER))
+    public = (
+        "/aide/?pour=parler&commune=Mende", "/aide/carte/lieux/", f"/aide/{service.slug}/",
+        "/aide/depliants/",
+        "/aide/nouveautes/", reverse("care_csv"), reverse("care_feed"),
+        reverse("care_embedded", args=[hospital.slug]),
+        reverse("care_leaflet", args=[f"affiche-{hospital.slug}"]),
+    )  # fmt: skip
+    own = map(reverse, ("careservice:index", "care_coverage", "care_gaps", "wagtailadmin_home"))
+    asked = [*((client, path) for path in public), *((manager, path) for path in own)]
+    costs = []
+    for count in (2, 8):
+        for rank in range(count):
+            made = making.service(f"Autre {count} {rank}", hospital if rank % 2 else None)
+            changes.propose(entry=made, values={"hours": "Lundi"}, checked=True)
+        costs.append({path: queries_of(who, path) for who, path in asked})
+    assert costs[0] == costs[1]
+
+
+def test_the_data_are_dated_licensed_and_described(client):
+    service = making.service(organisation=making.facility("Hôpital des Essais", **MENDE), summary="=1+1")
+    making.board(organisation=making.facility(latitude=43.1, longitude=-0.059))
+    whole = client.get(reverse("care_json")).json()
+    assert (whole["date"], whole["licence"]["name"]) == ("2027-03-01", "Licence Ouverte 2.0")
+    first, board = whole["services"]
+    assert list(first) == list(board) == list(whole["fields"])
+    assert (first["id"], first["city"], board["x-kind"]) == (service.reference, "Mende", "rcp")
+    table = client.get(reverse("care_csv"))
+    assert "2027-03-01.csv" in table["Content-Disposition"] and ";'=1+1;" in table.text
+    assert ";43.1;-0.059;" in table.text
+    assert 'itemtype="https://schema.org/MedicalClinic"' in client.get(f"/aide/{service.slug}/").text
+
+
+def test_only_the_embedded_list_may_be_framed_and_it_knows_nobody(client, admin_client):
+    service = making.service(referral="Pour les professionnels")
+    making.service("D’un autre")
+    answer = admin_client.get(reverse("care_embedded", args=[service.organisation.slug]))
+    assert "frame-ancestors *" in answer["Content-Security-Policy"] and "X-Frame-Options" not in answer
+    assert not client.get(answer.request["PATH_INFO"]).cookies
+    assert not re.search("<script|professionnels|D’un autre", answer.text)
+    assert "frame-ancestors 'self'" in client.get("/aide/")["Content-Security-Policy"]
+
+
+def test_what_changed_is_a_page_a_feed_and_a_part_of_a_letter(client, clock):
+    old, board = making.service("Ancien"), making.board()
+    changes.propose(entry=old, values={"hours": "Lundi"}, checked=True)
+    clock.shift(timedelta(days=60))
+    making.service_draft("Neuf")
+    changes.propose(entry=board, values=NEW, checked=True)
+    changes.propose(entry=making.in_town(), values={"hours": "Lundi"}, checked=True)
+    changes.propose(entry=making.service("Attend"), values={"hours": "Lundi"}, checked=False)
+    making.validate()
+    part = MAKERS["directories"]({"title": "Annuaires", "weeks": 5}, making.at(2027, 5, 1))
+    assert sorted((one.title.split(" – ")[0], one.about) for one in part.items) == [
+        ("Neuf", "Nouveau"),
+        ("RCP digestive", "Modifié\u00a0: lieu"),
+    ]
+    assert "Ancien" not in client.get("/aide/nouveautes/").text
+    assert "Ancien" in client.get("/aide/nouveautes/?depuis=2027-03-01").text
+    assert client.get(reverse("care_feed")).text.count("<item>") == 3
+
+
+def test_a_poster_holds_one_page_whatever_the_names_and_borrows_what_the_house_lacks(client):
+    long = "Anticonstitutionnellement pluridisciplinaire " * 4
+    house = making.facility(long[:150], **MENDE, phone="04 65 71 00 01")
+    making.service("Notre psychologue", house, open_to_all=False)
+    other = making.facility(long[1:150], **MARVEJOLS, phone="04 65 71 00 02")
+    every = making.cares(*{code for need in NEEDS.values() for code in need.cares} - {"soins-palliatifs"})
+    for care in every:
+        making.service(f"{care} {long}"[:120], other, cares=[care], price="rembourse")
+    making.service(long[1:120], other, "information")
+    making.service("Chez eux seulement", making.facility(**MENDE), care="douleur", open_to_all=False)
+    poster = paper(client, f"affiche-{house.slug}")
+    page = poster.words
+    assert poster.tagged and poster.pages == 1
+    assert (
+        "Notre psychologue" in page and "Soulager une douleur" in page and "À jour le 1er mars 2027" in page
+    )
+    assert "Chez eux" not in page and paper(client, "departement-48").pages == 1
+    for name in ("affiche-nulle-part", "departement-75", "theme-urgence", "autre"):
+        assert client.get(reverse("care_leaflet", args=[name])).status_code == 404
+
+
+def test_the_two_documents_name_members_and_groups_as_they_are_today(client):
+    add_member("Clinique des Essais")
+    factories.working_group(name="Groupe sein", published=True)
+    users, professionals = (paper(client, name).words for name in leaflets.DOCUMENTS)
+    assert "Clinique des Essais" in users and "second avis" in users
+    assert "Groupe sein" in professionals and "Groupe sein" not in users
+
+
+def test_the_office_is_told_when_what_it_printed_has_changed(staff_client):
+    service, office = (
+        making.service(organisation=making.facility(**MENDE)),
+        staff_client(Role.DIRECTORY_MANAGER),
+    )
+    office.post(reverse("leafletprint:add"), {"name": "departement-48", "where": "Accueil"})
+    changes.propose(entry=service, values={"access": "Pas sur le papier"}, checked=True)
+    compare_prints()
+    assert "à réimprimer" not in office.get("/admin/").text
+    changes.propose(entry=service, values={"phone": "04 65 71 00 09"}, checked=True)
+    compare_prints()
+    assert "Lozère (1 ligne modifiée)" in shown(office.get("/admin/"))
+    assert str(service) in office.get(LeafletPrint.objects.get().get_backoffice_url()).text
+    office.post(reverse("leafletprint:reimprime", args=[LeafletPrint.objects.get().pk]))
+    assert "à réimprimer" not in office.get("/admin/").text
+
+
+def test_a_board_held_in_the_dcc_leads_there(client):
+    DirectorySettings.objects.create(dcc_url="https://dcc.invalid/")
+    inside, outside = making.board(uses_dcc=True), making.board()
+    assert client.get("/rcp/trouver/?localisation=digestif").text.count("dcc.invalid") == 1
+    assert ["dcc.invalid" in client.get(f"/rcp/{one.slug}/").text for one in (inside, outside)] == [
+        True,
+        False,
+    ]

@@ -1,0 +1,95 @@
+"""What patients type, and what is understood of it."""
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from association.organisations.models import SupportiveCare
+from care.care_services.areas import clean_area, departments_of
+from care.care_services.kinds import KINDS
+from care.care_services.needs import NEEDS, needs_in
+from care.coverage.rules import left_out, within
+from care.facilities.rules.distances import kilometres
+from care.models import CareService
+
+PHRASES = {
+    "parler": (
+        "parler à quelqu'un", "j'ai besoin d'un psy", "psycologue",
+        "sicologue", "je dors pas",
+        "psychologe gratuit",
+        "je n'ai pas le moral",
+        "je suis angoissée", "je pleure tout le temps", "je me sens seule", "je n'arrive plus à dormir",
+        "déprimé",
+    ),
+    "fatigue": ("je suis épuisé", "EPUISEE", "très fatiguée", "fatige", "je n'ai plus de force", "crevé"),
+    "douleur": ("j'ai mal", "douleurs", "douleure", "je souffre", "mal aux dents"),
+    "manger": ("je n'ai plus d'appétit", "dieteticiene", "je perds du poids", "nutritioniste"),
+    "bouger": ("faire du sport", "activité physique", "activite phisique", "yoga"),
+    "image": ("perruque", "peruque", "je perds mes cheveux", "mes ongles"),
+    "demarches": ("problèmes d'argent", "assistante sociale", "je ne peux plus payer mon loyer",
+                  "un taxi", "assurence"),
+    "quotidien": ("crèche pendant la chimio", "garder mes enfants", "aide à domicile", "le ménage"),
+    "travail": ("reprendre le travail", "mi-temps thérapeutique", "le dire à mon employeur"),
+    "proches": ("mon mari est malade", "je suis aidante", "comment en parler aux enfants"),
+    "rencontrer": ("groupe de parole", "assosiation", "rencontrer d'autres malades"),
+    "intimite": ("sexualité", "plus de libido"),
+    "fertilite": (
+        "préservation de la fertilité", "preservation fertilite", "fertilitée", "fertillité",
+        "avoir un enfant après", "congeler mes ovocytes",
+    ),
+    "domicile": ("HAD", "rester à la maison"),
+    "chimio-domicile": ("chimio à domicile", "faire ma chimio chez moi", "chimiotherapie a la maison"),
+    "heredite": ("est-ce héréditaire", "BRCA", "oncogenetique"),
+    "second-avis": ("deuxième avis", "cancer rare"),
+    "essai": ("essais cliniques", "un nouveau traitement"),
+    "detresse": ("j'ai envie de mourir", "idées noires", "je veux mourir", "je veux en finir"),
+    "urgence": ("j'ai de la fièvre", "je saigne", "j ai 39"),
+    "effets": ("envie de vomir", "nausées", "des aphtes", "fourmis dans les pieds"),
+    "": ("présentation", "chimio", "bonjour", "couleur", "", "?"),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("need", "typed"), [(need, one) for need, its in PHRASES.items() for one in its])
+def test_everyday_words_mistyped_or_not(need, typed):
+    assert [one.code for one in needs_in(typed)] == ([need] if need else [])
+
+
+def test_two_needs_in_one_sentence():
+    assert [one.code for one in needs_in("épuisée et j'ai peur")] == ["parler", "fatigue"]
+
+
+@given(st.text(max_size=120))
+def test_any_text_is_read(text):
+    assert set(needs_in(text)) <= set(NEEDS.values())
+
+
+def test_needs_and_kinds_name_what_exists(db):
+    cares = set(SupportiveCare.objects.values_list("code", flat=True))
+    assert {code for need in NEEDS.values() for code in need.cares} == cares
+    assert {code for need in NEEDS.values() for code in need.kinds} <= set(KINDS)
+    named = {name for kind in KINDS.values() for name in (*kind.fields, *kind.required)}
+    assert named <= {*CareService.SUPPLY, *CareService.PRACTICAL}
+
+
+def test_an_area_is_written_as_the_site_reads_it():
+    area = clean_area("48 ; 12100,\nmeyrueis 48150, 2a, 48")
+    assert area == clean_area(area) == "48, 12100, Meyrueis (48150), 2A"
+    assert departments_of(area) == {"48", "12", "2A"}
+
+
+@pytest.mark.parametrize("typed", ["Mende", "99", "00000", "Nulle-Part 48000"])
+def test_what_is_no_place_is_asked_again(typed):
+    with pytest.raises(ValueError, match="n’est pas reconnu"):
+        clean_area(typed)
+
+
+def test_of_four_towns_at_20_59_60_and_75_one_is_beyond_60_with_40_per_cent_of_the_people():
+    towns = [(44 + far / 111.1951, 3) for far in (20, 59, 60, 75)]
+    assert left_out(dict(enumerate((1000, 2000, 3000, 4000))), within(towns, (44, 3), 60)) == (1, 4000)
+
+
+@given(st.floats(41, 51), st.floats(-1, 1), st.floats(-1, 1))
+def test_the_flat_map_agrees_with_the_sphere(north, up, across):
+    place, town = (north, 3), (north + up, 3 + across)
+    far = kilometres(place, town)
+    assert bool(within([town], place, 60)) == (far <= 60) or abs(far - 60) < 0.3

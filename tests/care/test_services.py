@@ -1,0 +1,290 @@
+"""Services kept by a link, imported, opened in a crisis; a professional in town; what the region lacks."""
+
+import re
+from datetime import timedelta
+from io import BytesIO
+
+import pytest
+from django.urls import reverse
+from openpyxl import load_workbook
+
+from association.privacy.services.erasure import erase_person
+from care.care_services.imports import ServicesFormat
+from care.care_services.kinds import KINDS
+from care.care_services.services import keeping, links
+from care.coverage.measures import Coverage
+from care.entries.services import batches, changes
+from care.entries.services.error_reports import report_error
+from care.models import CareService, Change, KeeperLink, RegionalNeed
+from care.tasks import remind_keepers
+from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.undo import undo
+from cms.backoffice.models import AuditEntry
+from cms.backoffice.roles import Role
+from cms.editorial.models import Crisis, CrisisPage
+from cms.outbox.models import Message
+from tests import factories
+from tests.backoffice.forms import edit_data, shown
+from tests.care import making
+from tests.care.making import MENDE, at, fresh
+from tests.care.test_help import found, outputs
+from tests.imports.files import csv_bytes, imported, said_of, staged, states, upload
+from tests.public_site import add
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("clock", "site")]
+
+
+def link_in(kind):
+    return re.search(r"/annuaires/mes-fiches/[^/]+/", Message.objects.filter(kind=kind).latest("pk").text)[0]
+
+
+def join(client, **typed):
+    said = {
+        "title": "Claire Fabre, psychologue", "keeper_email": "Claire@ville.invalid", "price": "payant",
+        "cares": making.cares("psychologique"), "modality": "sur-place", "postcode": "48000", "city": "mende",
+        "phone": "0465710042", "agrees": "on",
+    }  # fmt: skip
+    return client.post(reverse("care_join"), said | typed)
+
+
+@pytest.fixture
+def office(staff, client):
+    other = type(client)()
+    other.force_login(staff(Role.DIRECTORY_MANAGER))
+    return other
+
+
+def test_a_request_reaches_the_network_once_its_link_is_used_and_is_forgotten_otherwise(client, clock):
+    for _ in range(2):
+        assert join(client).status_code == 302
+    service = CareService.objects.get()
+    assert not Change.objects.exists() and "fabre" not in service.slug
+    assert "Fabre" not in Message.objects.first().text, "a stranger writes nothing to that mailbox"
+    for _ in range(2):
+        client.post(link_in("care.join"), {"demande": service.pk})
+    opening = Change.objects.get()
+    assert opening.state == "proposed" and not re.search("hommes|inclusions|ville.invalid", opening.after)
+    join(client, keeper_email="autre@ville.invalid")
+    clock.shift(timedelta(days=8))
+    keeping.forget_old_requests()
+    assert list(CareService.objects.all()) == [service]
+
+
+@pytest.mark.parametrize(
+    ("typed", "said"),
+    [
+        ({"agrees": ""}, "id_agrees_error"),
+        ({"city": "Nulle-Part"}, "pas reconnue"),
+        ({"postcode": "20"}, "5 chiffres"),
+        ({"rpps": "123"}, "11 chiffres"),
+        ({"title": "Voir https://x.invalid"}, "sans adresse de site"),
+    ],
+)
+def test_a_request_that_cannot_be_is_asked_again(client, typed, said):
+    assert said in join(client, **typed).text and not CareService.objects.exists()
+
+
+def test_who_withdraws_is_gone_at_once_from_everything_but_the_date(
+    client, django_capture_on_commit_callbacks
+):
+    with django_capture_on_commit_callbacks(execute=True):
+        service = making.in_town()
+        changes.propose(entry=service, values={"title": "Claire Fabre-Roux, psychologue"}, checked=True)
+        changes.propose(
+            entry=service, values={"cares": making.cares("psychologique", "social")}, checked=True
+        )
+    making.validate({service.changes.get(field="cares").pk: "Mme Fabre n’est pas assistante sociale"})
+    changes.propose(entry=service, values={"cares": making.cares("sexualite", "psychologique")}, checked=True)
+    batch = batches.make_batch()
+    report_error(organisation=None, entry=service, topic="other", message="Fabre a déménagé", email="")
+    named = [path for path, text in outputs(client, service).items() if "Fabre" in text]
+    assert len(named) == 8
+    client.post(reverse("care_link"), {"email": "CLAIRE@ville.invalid"})
+    url = f"{link_in('care.link')}{service.pk}/retrait/"
+    with django_capture_on_commit_callbacks(execute=True):
+        assert [client.post(url, {"retrait": ""}).status_code for _ in range(2)] == [302, 410]
+    assert not [path for path, text in outputs(client, service).items() if re.search("Fabre|00.?42", text)]
+    kept = [list(model.objects.values()) for model in (CareService, Change, AuditEntry, KeeperLink, Message)]
+    assert not re.search("Fabre|ville.invalid|00 42", repr(kept)) and not batch.lines.exists()
+    assert fresh(service).withdrawn_on == factories.today()
+    with pytest.raises(Refusal, match="retirée"):
+        changes.propose(entry=service, values={"title": "Claire Fabre"}, checked=False)
+
+
+def test_erasing_a_person_withdraws_their_practice_and_spares_the_service_they_kept():
+    own, kept = (
+        making.in_town(keeper_email="cabinet@ville.invalid"),
+        making.service(keeper_email="claire@ville.invalid"),
+    )
+    erase_person(
+        person=factories.person(first_name="Claire", last_name="Fabre", email="claire@ville.invalid")
+    )
+    assert fresh(own).withdrawn_on and (fresh(kept).keeper_email, fresh(kept).closed_on) == ("", None)
+
+
+def test_one_link_confirms_and_corrects_all_that_an_address_keeps_and_nothing_else(client, clock):
+    hospital = making.facility(email="direction@hopital.invalid")
+    making.secretary(hospital)
+    ours = [making.service(title, hospital) for title in ("Un", "Deux")]
+    other = making.service("Trois", hospital, keeper_email="autre@hopital.invalid")
+    clock.move_to(at(2028, 2, 2, 6).timestamp())
+    remind_keepers()
+    remind_keepers()
+    messages = Message.objects.filter(kind="care.reminder")
+    assert sorted(one.address for one in messages) == ["autre@hopital.invalid", "direction@hopital.invalid"]
+    link = links.path_of(links.link_for("direction@hopital.invalid"))
+    assert link in messages.get(address="direction@hopital.invalid").text
+    client.post(link, {"fiche": [one.pk for one in (*ours, other)]})
+    assert [one.confirmations.count() for one in (*ours, other)] == [1, 1, 0]
+    url = f"{link}{ours[0].pk}/"
+    client.post(url, edit_data(client, url, hours="Le lundi", notes="x", keeper_email="x@x.invalid"))
+    assert [(one.field, one.state) for one in Change.objects.all()] == [("hours", "proposed")]
+    assert client.get(f"{link}{other.pk}/").status_code == client.get(f"{url}retrait/").status_code == 404
+    with pytest.raises(Refusal, match="fermeture"):
+        keeping.withdraw(service=other)
+    hospital.email = "nouvelle@hopital.invalid"
+    hospital.save()
+    assert "ne tient plus aucune fiche" in client.get(link).text
+    clock.shift(timedelta(days=91))
+    assert client.get(link).status_code == client.get(link[:-3] + "/").status_code == 410
+
+
+def test_a_stranger_displaces_no_request_and_keeps_no_old_link_open(client, clock):
+    join(client)
+    hers, link = CareService.objects.get(), link_in("care.join")
+    join(client, phone="04 65 71 00 66")
+    his = CareService.objects.exclude(pk=hers.pk).get()
+    client.post(link, {"demande": hers.pk})
+    assert list(CareService.objects.values_list("phone", "awaits_proof")) == [("04 65 71 00 42", False)]
+    assert "rien n’est transmis" in client.post(link, {"demande": his.pk}, follow=True).text
+    for _ in range(2):
+        clock.shift(timedelta(days=60))
+        keeping.send_link(address=hers.keeper_email)
+    assert (client.get(link).status_code, client.get(link_in("care.link")).status_code) == (410, 200)
+
+
+def test_a_refused_request_is_forgotten_after_three_months(client, clock):
+    join(client)
+    service = CareService.objects.get()
+    keeping.prove_request(service=service)
+    opening = service.changes.get().pk
+    changes.check_proposals(entry=service, read=[opening], refusals={opening: "Pas de diplôme"})
+    for days, is_forgotten in ((89, False), (2, True)):
+        clock.shift(timedelta(days=days))
+        keeping.forget_old_requests()
+        assert bool(fresh(service).withdrawn_on) == is_forgotten
+
+
+def test_a_keeper_writes_nothing_to_a_draft_that_the_network_would_not_read(client):
+    draft = making.service_draft(price="", keeper_email="a@hopital.invalid")
+    url = f"{links.path_of(links.link_for('a@hopital.invalid'))}{draft.pk}/"
+    assert "Il manque" in client.post(url, edit_data(client, url, summary="Non relu")).text
+    client.post(url, edit_data(client, url, summary="Non relu", price="gratuit"))
+    assert draft.changes.get().state == "proposed"
+
+
+def test_an_address_that_keeps_nothing_is_not_written_to(client):
+    assert client.post(reverse("care_link"), {"email": "x@x.invalid"}).status_code == 302
+    assert not Message.objects.exists()
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_each_kind_is_typed_validated_read_and_sent_back_unchanged(kind, office, client):
+    given = {
+        "cares": making.cares("douleur"), "price": "gratuit", "towns_served": "48", "delay": "48 heures",
+        "techniques": "Panel", "trial_number": "NCT1", "sites": making.sites("os"), "summary": "En bref",
+        "recourse": "avis", "access": "Appeler", "review_on": "2028-01-01",
+    }  # fmt: skip
+    url = f"{reverse('careservice:add')}?nature={kind}"
+    typed = {name: given[name] for name in KINDS[kind].required}
+    office.post(url, edit_data(office, url, title="Offre", organisation=making.facility().pk, **typed))
+    making.validate()
+    service = CareService.objects.public().get()
+    assert found(client, f"type={kind}") == ["Offre"]
+    assert (
+        client.get(f"/aide/{service.slug}/").status_code
+        == office.get(service.get_backoffice_url()).status_code
+    )
+    url = reverse("careservice:modifier", args=[service.pk])
+    assert office.post(url, edit_data(office, url)).status_code == 302 and service.changes.count() == 1
+    headings, rows = ServicesFormat().exported()
+    assert set(states(upload("services", csv_bytes([headings, *rows])))) == {"unchanged"}
+
+
+def test_a_line_of_a_spreadsheet_waits_for_the_authority_and_is_undone():
+    making.facility("Hôpital des Essais")
+    line = {"Nom": "HAD", "Établissement": "Hôpital des Essais", "Commune": "Toulouse", "Nature": "domicile"}
+    own = {"Commune de l’offre": "Mende", "Code postal de l’offre": "48000", "Téléphone": "0465710001"}
+    batch = imported("services", line | own | {"Communes desservies": "48, meyrueis 48150"})
+    service = CareService.objects.get()
+    assert (service.towns_served, service.town, service.phone) == ("48, Meyrueis (48150)", "Mende", "")
+    assert service.changes.get().state == "checked"
+    for cells, said in (
+        ({"Communes desservies": "Mende"}, "n’est pas reconnu"),
+        ({"Nature": "essais"}, "ne change pas"),
+        ({"Numéro de l’essai": "NCT1"}, "ne concerne pas"),
+        ({"Nom": "Autre", "Nature": ""}, "sa nature"),
+    ):
+        assert said in said_of(staged("services", line | cells).rows.get())
+    undo(batch=batch, user=None)
+    assert not CareService.objects.exists()
+
+
+def test_a_crisis_opens_a_directory_at_once_and_the_authority_still_answers(office, client, site):
+    said = {"kind": "fertilite", "delay": "48 h", "crisis_access": "Urgences seulement"}
+    known, silent = making.service("Connu", **said), making.service("Muet", **said)
+    good, bad = making.service_draft("Bon", **said), making.service_draft("Mauvais", **said)
+    url = f"{reverse('careservice:crisis')}?nature=fertilite"
+    assert "Aucune crise" in office.get(url, follow=True).text
+    page = add(site.home, CrisisPage(title="Épidémie", slug="epidemie"))
+    crisis = Crisis.objects.create(title="Épidémie", page=page, state="on", begun_at=at(2027, 3, 1))
+    assert "Crise en cours" in office.get("/admin/").text
+    for _ in range(2):
+        office.post(url, {"note": "Appelez avant", "services": [known.pk, good.pk, bad.pk]})
+    assert "/aide/?type=fertilite" in client.get(page.url).text
+    listing = shown(client.get("/aide/?type=fertilite"))
+    assert (listing.count("onfirmée le 1 mars 2027") + listing.count("onfirmée le 1er mars 2027")) == 3
+    assert listing.count("Publiée en urgence") == 2 and listing.count("Urgences seulement") == 4
+    assert "Appelez avant" in listing and fresh(silent).confirmed_on is None
+    making.validate({bad.changes.get().pk: "Pas autorisé"})
+    assert found(client, "type=fertilite") == ["Bon", "Connu", "Muet"]
+    Crisis.objects.filter(pk=crisis.pk).update(state="over", ended_at=at(2027, 3, 1, 8))
+    assert not re.search(
+        "urgence,|Urgences seulement|Appelez avant", client.get("/aide/?type=fertilite").text
+    )
+
+
+def test_the_region_lacks_what_most_people_of_a_department_live_far_from():
+    making.service(kind="fertilite", organisation=making.facility(**MENDE))
+    making.service(kind="domicile", towns_served="48", chemo_trained_on="2026-01-05")
+    coverage = Coverage()
+    fertility, home, chemo = (
+        next(one for one in coverage.measures if one.code == code)
+        for code in ("fertilite", "domicile", "chimio-domicile")
+    )
+    assert 76_000 < coverage.population["48"] < 77_000 and 6.0e6 < sum(coverage.population.values()) < 6.3e6
+    assert fertility.beyond[60]["48"] == 0 < fertility.beyond[30]["48"] and fertility.counts == {"48": 1}
+    assert "Gers (100,0\u00a0%)" in coverage.finding(fertility) and "Lozère" not in coverage.finding(
+        fertility
+    )
+    assert home.beyond[60]["48"] < 1000 and home.beyond[60]["31"] == coverage.population["31"]
+    assert coverage.finding(chemo).startswith("Dans tous les départements")
+
+
+def test_a_member_tells_a_need_which_goes_to_the_authority_once(office, client):
+    url, hospital = reverse("regionalneed:send"), making.facility("Hôpital des Essais")
+    assert "aucun besoin ouvert" in office.post(url, {"to": "ars@x.invalid"}).text
+    client.force_login(making.secretary(hospital))
+    for organisation in (hospital, hospital, making.facility()):
+        client.post(
+            reverse("espace_need"), {"organisation": organisation.pk, "topic": "visio", "title": "Caméra"}
+        )
+    RegionalNeed.objects.create(topic="appui", title="Réglé", closed_on=factories.today())
+    assert "Besoins à dire" in office.get("/admin/").text
+    for _ in range(2):
+        office.post(url, {"to": "ars@x.invalid"})
+    paper, table = Message.objects.get(kind="care.needs").attachments.all()
+    rows = list(load_workbook(BytesIO(table.content)).active.values)
+    assert [row[1:4:2] for row in rows[1:]] == [("Caméra", "Hôpital des Essais")]
+    assert bytes(paper.content).startswith(b"%PDF")
+    assert "transmis à l’autorité" in client.get(reverse("espace_need")).text
