@@ -76,10 +76,8 @@ def proposed_services(user):
 
 
 def _proposals(model, title):
-    proposed, name = (
-        Change.objects.filter(state=Change.State.PROPOSED).values("entry"),
-        model._meta.model_name,
-    )
+    proposed = Change.objects.filter(state=Change.State.PROPOSED).values("entry")
+    name = model._meta.model_name
     entries = list(model.objects.filter(pk__in=proposed).select_related("organisation"))
     lines = [(str(entry), reverse(f"{name}:verifier", args=[entry.pk])) for entry in entries[:FIRST]]
     return home_cards.Card(title, len(entries), reverse(f"{name}:index", query={"state": "proposed"}), lines)

@@ -5,6 +5,7 @@ from association.merging.registry import Relation
 from association.merging.steps import Obstacle, drop_duplicates, merge_periods, steps_for
 
 KEEPERS = {"singular": "accès aux RCP", "plural": "accès aux RCP"}
+DCC_KEPT = "Les deux fiches ont un suivi du DCC\u00a0: celui de la fiche gardée reste."
 ATTACHMENTS = {"singular": "rattachement à un 3C", "plural": "rattachements à un 3C"}
 
 
@@ -61,6 +62,6 @@ registry.register_relations(
         plural="activités déclarées",
     ),
     Relation("care.RegionalNeed", "organisation", singular="besoin", plural="besoins"),
-    Relation("care.DccDeployment", "organisation", drop_duplicates(lambda row: None)),
+    Relation("care.DccDeployment", "organisation", drop_duplicates(lambda row: None, lambda row: DCC_KEPT)),
     Relation("care.ErrorReport", "organisation"),
 )

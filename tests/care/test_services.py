@@ -1,13 +1,16 @@
 """Services kept by a link, imported, opened in a crisis; a professional in town; what the region lacks."""
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 from io import BytesIO
 
 import pytest
 from django.urls import reverse
 from openpyxl import load_workbook
 
+from association.membership.confirmations.services import confirmations as yearly
+from association.merging.services.merging import merge
+from association.organisations.models import Organisation
 from association.privacy.services.erasure import erase_person
 from care.care_services.imports import ServicesFormat
 from care.care_services.kinds import KINDS
@@ -15,7 +18,7 @@ from care.care_services.services import keeping, links
 from care.coverage.measures import Coverage
 from care.entries.services import batches, changes
 from care.entries.services.error_reports import report_error
-from care.models import CareService, Change, KeeperLink, RegionalNeed
+from care.models import CareService, Change, DccDeployment, KeeperLink, RegionalNeed
 from care.tasks import remind_keepers
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.undo import undo
@@ -181,6 +184,28 @@ def test_a_keeper_writes_nothing_to_a_draft_that_the_network_would_not_read(clie
     assert "Il manque" in client.post(url, edit_data(client, url, summary="Non relu")).text
     client.post(url, edit_data(client, url, summary="Non relu", price="gratuit"))
     assert draft.changes.get().state == "proposed"
+
+
+def test_the_yearly_confirmation_of_a_member_shows_and_confirms_its_services(client):
+    service = making.service(hours="Le mardi matin")
+    factories.member(service.organisation)
+    speaker = factories.representative(organisation=service.organisation).person
+    asked = yearly.open_campaign(year=2027, deadline=date(2027, 4, 1)).confirmations.get()
+    link = reverse("confirm_organisation", args=[yearly.token_of(asked, speaker)])
+    assert "Le mardi matin" in client.get(link).text
+    client.post(link, {"exact": "oui"})
+    assert service.confirmations.get().way == "yearly"
+
+
+def test_two_records_of_a_facility_become_one_with_its_services_needs_and_one_line_of_dcc():
+    kept, twin = making.facility(), making.facility()
+    service = making.service(organisation=twin)
+    RegionalNeed.objects.create(topic="visio", title="Caméra", organisation=twin)
+    for organisation, stage in ((kept, "en-service"), (twin, "prevu")):
+        DccDeployment.objects.create(organisation=organisation, stage=stage)
+    merge(model=Organisation, kept_id=kept.pk, absorbed_id=twin.pk, user=None)
+    assert fresh(service).organisation == RegionalNeed.objects.get().organisation == kept
+    assert DccDeployment.objects.get().stage == "en-service"
 
 
 def test_an_address_that_keeps_nothing_is_not_written_to(client):
