@@ -42,7 +42,7 @@ def board_cards(request):
 
 
 register_entry(
-    "Dire un besoin",
+    "Ce qui nous manque",
     "espace_need",
     order=45,
     shown=lambda request: represents(request) or keeps_boards(request),

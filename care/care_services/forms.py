@@ -37,6 +37,8 @@ class ServiceForm(EntryForm):
             self.initial["modality"] = CareService.Modality.AT_HOME
         if entry.organisation_id if entry else self.staff:
             self.fields["phone"].help_text = "Vide\u00a0: le site donne le standard de l’établissement."
+        for name in self.kind.required:
+            self.fields[name].required = not self.staff
         self.fields["cost"].label = "Tarif, conditions"
         if "place" in self.fields:
             self.fields["place"].help_text = "Bâtiment, étage, accès sans marche."

@@ -64,7 +64,7 @@ class CoverageReport(reports.Report):
         headings, rows = self.coverage.grid()
         return super().get_context_data(**kwargs) | {
             "findings": self.findings(),
-            "distances": Listing("Qui habite loin", *self.coverage.distances()),
+            "distances": Listing("Part des habitants loin de chaque soin", *self.coverage.distances()),
             "grid": Listing(
                 "Offres par département", headings, [[cell or "–" for cell in row] for row in rows]
             ),

@@ -1,4 +1,4 @@
-"""« Dire un besoin »: a member asks for video equipment, or for something its patients lack."""
+"""« Ce qui nous manque »: a member asks for video equipment, or for something its patients lack."""
 
 from django import forms
 from django.contrib import messages
@@ -29,7 +29,7 @@ class NeedForm(forms.ModelForm):
 
 
 class NeedView(SpacePage, FormView):
-    title = "Dire un besoin"
+    title = "Ce qui nous manque"
     template_name = "care/espace/need.html"
     form_class = NeedForm
 

@@ -91,7 +91,7 @@ class Coverage:
             else [one.label, f"Non desservis\u00a0: {self.share_beyond(one, FAR)}", ""]
             for one in self.measures
         ]
-        return ["Soin", f"Habitants à plus de {NEAR}\u00a0km", f"À plus de {FAR}\u00a0km"], rows
+        return ["Soin", f"À plus de {NEAR}\u00a0km", f"À plus de {FAR}\u00a0km"], rows
 
     def grid(self):
         """(headings, rows): how many services each department has of each."""

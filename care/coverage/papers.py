@@ -44,7 +44,7 @@ def document(needs):
     parts = [
         ("Besoins recensés", "", HEADINGS, [[*row[:-1], french_date(row[-1])] for row in _rows(needs)]),
         ("Bilan par année", "", ["Année", "Sujet", "Notés", "Clos depuis"], by_year()),
-        ("Qui habite loin", METHOD, headings, rows),
+        ("Part des habitants loin de chaque soin", METHOD, headings, rows),
     ]
     content = {
         "title": "Ce qui manque à la région",

@@ -20,13 +20,10 @@ set text(size: if part.text.len() > 2000 { 8.5pt } else { 10.5pt })
 lines(part.text)
 }
 
-#if data.lines.len() > 0 {
-// Fewer lines are read from farther away.
-let scale = if data.lines.len() <= 8 { 1.15 } else { 1 }
-show heading.where(level: 2): it => block(below: 5pt, text(size: scale * 11.5pt, weight: "bold", fill: teal, it.body))
+#let addresses(scale) = {
+show heading.where(level: 2): it => block(below: 5pt, text(size: scale * 11pt, weight: "bold", fill: teal, it.body))
 set text(size: scale * 9pt)
 set par(leading: 0.45em)
-v(4pt)
 grid(
 columns: (1fr, 1fr),
 column-gutter: 16pt,
@@ -35,9 +32,18 @@ row-gutter: scale * 12pt,
 #heading(level: 2, one.heading)
 #one.title \
 #if one.where != "" [#text(fill: soft, one.where) \ ]
-#text(size: scale * 12pt, strong(one.reach))
+#text(size: scale * 11.5pt, strong(one.reach))
 ]),
 )
+}
+
+// As large as the rest of the page allows: it is read from a chair, on a wall.
+#if data.lines.len() > 0 {
+block(height: 1fr, inset: (top: 4pt), layout(room => {
+let fits(scale) = measure(addresses(scale), width: room.width).height <= room.height
+let scale = (1.5, 1.35, 1.25, 1.15, 1.05, 0.95, 0.85).find(fits)
+addresses(if scale == none { 0.75 } else { scale })
+}))
 } else if data.parts.len() == 0 [
 L’annuaire ne connaît encore rien ici. Demandez à l’équipe qui vous soigne.
 ]

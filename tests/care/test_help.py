@@ -87,6 +87,7 @@ def test_the_search_of_the_site_gives_the_number_too_and_leads_to_help(client):
     [("mande", "Mende (48000)"), ("a coté de mende", "Mende (48000)"), ("barjac", "Barjac (48000)")],
 )
 def test_a_town_typed_carelessly_is_asked_for_with_names_to_choose_from(client, typed, offered):
+    making.service()
     for path in ("/aide/", "/etablissements/"):
         assert offered in client.get(path, {"commune": typed}).text
 

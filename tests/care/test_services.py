@@ -181,7 +181,7 @@ def test_a_refused_request_is_forgotten_after_three_months(client, clock):
 def test_a_keeper_writes_nothing_to_a_draft_that_the_network_would_not_read(client):
     draft = making.service_draft(price="", keeper_email="a@hopital.invalid")
     url = f"{links.path_of(links.link_for('a@hopital.invalid'))}{draft.pk}/"
-    assert "Il manque" in client.post(url, edit_data(client, url, summary="Non relu")).text
+    assert "id_price_error" in client.post(url, edit_data(client, url, summary="Non relu")).text
     client.post(url, edit_data(client, url, summary="Non relu", price="gratuit"))
     assert draft.changes.get().state == "proposed"
 

@@ -15,6 +15,7 @@ from cms.backoffice.record_filters import RecordsField
 from cms.backoffice.transitions import ActView
 from cms.editorial.models import Crisis
 from cms.french import counted
+from cms.pages.templatetags.typography import phone
 
 LABEL, PERMISSION = "Ouvrir un annuaire de crise", "care.change_careservice"
 
@@ -36,7 +37,7 @@ class CrisisForm(forms.Form):
         field = self.fields["services"]
         field.queryset, self.initial["services"] = lines, list(lines)
         field.label_from_instance = lambda one: " · ".join(
-            filter(None, (str(one), one.telephone, "" if one.validated_on else "pas encore publiée"))
+            filter(None, (str(one), phone(one.telephone), "" if one.validated_on else "pas encore publiée"))
         )
 
 
