@@ -3,11 +3,15 @@
 Who sends it, and what it means in the words of each relay, is django-anymail’s work.
 """
 
+import hashlib
+import json
+import time
 from importlib import import_module
 
 from anymail.exceptions import AnymailConfigurationError, AnymailError
 from anymail.signals import EventType, RejectReason
 from django.conf import settings
+from django.core.cache import cache
 from django.http import Http404, HttpResponse, HttpResponseBadRequest
 from django.urls import path
 from django.utils.decorators import method_decorator
@@ -25,6 +29,9 @@ RELAYS = {
     "mailjet": ("mailjet", "MailjetTrackingWebhookView", "webhook_secret"),
     "mailgun": ("mailgun", "MailgunTrackingWebhookView", "webhook_signing_key"),
 }
+
+#: Seconds; Mailgun tries a notice again for eight hours.
+SIGNATURE_LASTS = 24 * 3600
 
 #: Mailjet gives no answer of the server, but words of its own.
 NOBODY_THERE = {"user unknown", "invalid domain", "no mail host"}
@@ -58,12 +65,28 @@ class NoticeView(View):
         try:
             relay.run_validators(request)
             events = relay.parse_events(request)
+            if settings.LETTERS_RELAY == "mailgun":
+                refuse_replay(request)
         except UNREADABLE:
             return HttpResponseBadRequest("Avis refusé.", content_type="text/plain; charset=utf-8")
         for event in events:
             if (kind := kind_of_event(event)) and (letter := letter_of(event)):
                 note(delivery=letter, kind=kind)
         return HttpResponse("Reçu.", content_type="text/plain; charset=utf-8")
+
+
+def refuse_replay(request):
+    """Mailgun signs a moment and a token, not the notice: a signature serves for one notice, within a day.
+
+    The same notice may come again. Raises ValueError.
+    """
+    is_json = request.content_type == "application/json"
+    signed = json.loads(request.body)["signature"] if is_json else request.POST
+    notice = hashlib.sha256(request.body if is_json else repr(signed).encode()).hexdigest()
+    if abs(time.time() - int(signed["timestamp"])) > SIGNATURE_LASTS:
+        raise ValueError("too old")
+    if cache.get_or_set(f"mailgun:{signed['signature']}", notice, 2 * SIGNATURE_LASTS) != notice:
+        raise ValueError("the signature of another notice")
 
 
 def kind_of_event(event):

@@ -241,14 +241,18 @@ def test_without_a_relay_there_is_nobody_there(client):
 def test_a_signed_notice_is_believed_and_a_forged_one_is_not(sent, client, settings):
     settings.LETTERS_RELAY, settings.LETTERS_RELAY_SECRET = "mailgun", "key-1"
 
-    def told(key):
-        signature = hmac.new(key.encode(), b"1772000000token", hashlib.sha256).hexdigest()
-        event = {"event": "complained", "timestamp": 1772000000.0, "user-variables": {LETTER: str(sent.pk)}}
-        said = {"timestamp": "1772000000", "token": "token", "signature": signature}
+    now = int(time.time())
+
+    def told(key, what="complained", at=now, token="token"):
+        signature = hmac.new(key.encode(), f"{at}{token}".encode(), hashlib.sha256).hexdigest()
+        event = {"event": what, "timestamp": at, "user-variables": {LETTER: str(sent.pk)}}
+        said = {"timestamp": str(at), "token": token, "signature": signature}
         data = json.dumps({"signature": said, "event-data": event})
         return client.post(reverse("letters_notices"), data, content_type="application/json").status_code
 
-    assert told("key-2") == 400
+    assert told("key-2") == told("key-1", at=now - 25 * 3600) == 400
+    # Whoever saw the signature of one notice writes no other with it.
+    assert [told("key-1", what, token="vu") for what in ("opened", "opened", "complained")] == [200, 200, 400]
     # Nor is nonsense an error of ours, whoever sends it.
     assert client.post(reverse("letters_notices"), "[]", content_type="application/json").status_code == 400
     assert not Return.objects.exists()
