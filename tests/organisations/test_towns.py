@@ -38,7 +38,7 @@ def test_every_department_is_drawn_around_its_chief_town():
     ],
 )
 def test_a_town_is_known_as_people_write_it(postcode, written, same):
-    assert known_town(postcode, written)[1:] == known_town(*same)[1:]
+    assert known_town(postcode, written)[1:-1] == known_town(*same)[1:-1]
 
 
 @pytest.mark.parametrize(

@@ -31,6 +31,10 @@ UNSEARCHED = {
         "knowledge.GuidelinePage",
         "authors",
     ): "a person is found by the profile they agreed to",
+    **{
+        ("care.HelpPage", name): "read on paper alone"
+        for name in ("missions", "for_users", "for_professionals")
+    },
     ("knowledge.DrugSheetPage", "version"): "a number of version finds nothing",
     ("knowledge.DrugSheetPage", "guidelines"): "pages it leads to: each is found by its own words",
 }
