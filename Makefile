@@ -40,7 +40,7 @@ run: $(VENV)/.run prepare ## Install, load the demonstration (DEMO=0: an empty s
 
 # What the last preparation said: it is done again only for newer sources, or another database than SQLite's.
 PREPARED := $(DATA_DIR)/prepared-$(DEMO)
-SOURCES := requirements.txt cms association care knowledge training newsletter demo
+SOURCES := requirements.txt cms association care knowledge training newsletter observatory demo
 
 .PHONY: prepare
 prepare: $(VENV)/.run
@@ -144,6 +144,14 @@ drill-outbox: $(VENV)/.dev ## Kill senders of mail a hundred times, and count wh
 .PHONY: drill-letters
 drill-letters: $(VENV)/.dev ## Kill senders of letters a hundred times, and count what became of 5,000 letters
 	.ci/with-postgres $(MANAGE) mailing_drill --recipients 5000 --kills 100
+
+.PHONY: drill-gate
+drill-gate: $(VENV)/.dev ## Send hundreds of files with hidden patients and 100 honest ones, then look for traces
+	$(TEST_ENV) $(BIN)/python -m benchmarks.drill_gate
+
+.PHONY: bench-observatory
+bench-observatory: $(VENV)/.dev ## The activity at 7,000 and 70,000 meetings; their import beside a bare bulk_create
+	.ci/with-postgres $(BIN)/python -m benchmarks.bench_observatory
 
 .PHONY: bench-newsletter
 bench-newsletter: $(VENV)/.dev ## 10,000 letters to a fast mail server, beside a bare smtplib loop; segments beside SQL

@@ -33,6 +33,7 @@ BEFORE_TOKENS = (
     "prevenir",
     "reunions/reponse",
     "seances",
+    "sentinelle",
     "vote/recus",
 )
 #: An address may be quoted inside another: /compte/login/?next=%2Fseances%2F…

@@ -42,6 +42,8 @@ urlpatterns = [
     path("annuaires/", include("care.urls")),
     path("espace/besoins/", include("care.coverage.espace")),
     path("espace/rcp/", include("care.boards.espace.pages")),
+    path("espace/activite/", include("observatory.deposits.espace")),
+    path("sentinelle/", include("observatory.sentinels.link_pages")),
     path("avis/", include("knowledge.urls")),
     path("espace/groupes/", include("association.groups.espace.urls")),
     path("espace/instances/", include("association.governance.espace.urls")),

@@ -38,6 +38,7 @@ MENU = [
         ("Gouvernance", "gouvernance"),
         ("Qui dirige le réseau", "instances"),
         ("Qui paie les formations", "financement-formations"),
+        ("Observatoire", "observatoire"),
         ("Histoire", "histoire"),
         ("L’équipe", "equipe"),
         ("Presse", "presse"),

@@ -16,6 +16,7 @@ from cms.backoffice.errors import Refusal
 from cms.search import registry
 from cms.search.index_updates import refresh_on_commit
 from demo import (
+    activity,
     agreements,
     boards,
     care_pages,
@@ -50,6 +51,7 @@ from demo import (
     registrations,
     resources,
     sales,
+    sentinels,
     site_pages,
     staff,
     statuses,
@@ -84,6 +86,7 @@ STEPS = (
     "Annuaires de soins",
     "Formations",
     "Lettres",
+    "Observatoire",
     "Index de recherche",
 )
 
@@ -131,7 +134,7 @@ def _make(begin):
     secretary, officer = accounts["adhesions@demo.invalid"], accounts["communication@demo.invalid"]
     clerk, teacher = accounts["instances@demo.invalid"], accounts["formations@demo.invalid"]
     correspondent, administrator = accounts["lettres@demo.invalid"], accounts["reseau@demo.invalid"]
-    directory_manager = accounts["annuaires@demo.invalid"]
+    directory_manager, observer = accounts["annuaires@demo.invalid"], accounts["observatoire@demo.invalid"]
     colleges, texts = network.make()
     begin("Établissements et organisations")
     places = facilities.make(secretary)
@@ -186,5 +189,8 @@ def _make(begin):
     quality.make(teacher)
     begin("Lettres")
     letters.make(correspondent)
+    begin("Observatoire")
+    activity.make(observer)
+    sentinels.make(observer)
     frame.make()
     traffic.make()

@@ -62,6 +62,7 @@ ACCOUNTS = [
     ("formations@demo.invalid", "Louis", "Fabre", Role.TRAINING_MANAGER),
     ("lettres@demo.invalid", "Chloé", "Daumas", Role.NEWSLETTER_MANAGER),
     ("annuaires@demo.invalid", "Théo", "Quinta", Role.DIRECTORY_MANAGER),
+    ("observatoire@demo.invalid", "Rachid", "Pujol", Role.OBSERVATORY_MANAGER),
 ]
 
 

@@ -23,6 +23,7 @@ from tests.care import making as caring
 from tests.editorial.crises import crisis_page
 from tests.governance import making as governing
 from tests.knowledge import making, sheets
+from tests.observatory import making as observing
 from tests.pages.test_form_pages import FIELDS
 from tests.pages.test_listing_pages import links, questions, releases, team
 from tests.public_site import (
@@ -73,6 +74,7 @@ def whole_site():
         *members(site),
         *groups(site),
         *directories(site),
+        *observatory(site),
         *governance(site),
         *training(site),
         *letters(site),
@@ -322,6 +324,17 @@ def directories(site):
         "/rcp/", "/rcp/trouver/?localisation=digestif&departement=30", f"/rcp/{board.slug}/",
         "/etablissements/?commune=Albi", f"/etablissements/{hospital.slug}/",
         "/etablissements/centres-de-coordination/",
+    ]  # fmt: skip
+
+
+def observatory(site):
+    """Three years of counts, a 3C that is late, a synthesis."""
+    observing.page(site.home)
+    cycle = observing.published(LONG)
+    return [
+        "/observatoire/", "/observatoire/bulletins/", "/observatoire/depuis-le-debut/",
+        "/observatoire/methode/",
+        "/observatoire/sentinelles/", f"/observatoire/sentinelles/{cycle.pk}/",
     ]  # fmt: skip
 
 

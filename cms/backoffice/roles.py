@@ -31,6 +31,7 @@ class Role(TextChoices):
     TRAINING_MANAGER = "training_manager", "Gestion des formations"
     NEWSLETTER_MANAGER = "newsletter_manager", "Gestion des lettres"
     DIRECTORY_MANAGER = "directory_manager", "Gestion des annuaires"
+    OBSERVATORY_MANAGER = "observatory_manager", "Gestion de l’observatoire"
     NETWORK_ADMINISTRATOR = "network_administrator", "Administration du réseau"
 
 

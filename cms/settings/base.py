@@ -64,6 +64,7 @@ INSTALLED_APPS = [
     "newsletter.letters.apps.LettersConfig",
     "newsletter.audiences.apps.AudiencesConfig",
     "newsletter.sending.apps.SendingConfig",
+    "observatory.apps.ObservatoryConfig",
     "demo",
     "wagtail.api.v2",
     "wagtail.contrib.forms",
@@ -281,6 +282,11 @@ MESSAGE_STORAGE = "cms.message_cookie.MessageStorage"
 CSRF_FAILURE_VIEW = "cms.views.csrf_failure"
 # A founding text or a data file is uploaded, never a film.
 DATA_UPLOAD_MAX_MEMORY_SIZE = 6 * 1024 * 1024
+FILE_UPLOAD_HANDLERS = [
+    "observatory.deposits.upload.KeptInMemory",
+    "django.core.files.uploadhandler.MemoryFileUploadHandler",
+    "django.core.files.uploadhandler.TemporaryFileUploadHandler",
+]
 
 WAGTAIL_SITE_NAME = "Maillage"
 WAGTAILADMIN_BASE_URL = SITE_URL

@@ -1,6 +1,7 @@
 """The demonstration network: what is in it, what is real, what is invented."""
 
 import re
+from datetime import date
 from io import StringIO
 
 from django.apps import apps
@@ -28,6 +29,9 @@ from cms.backoffice.first_steps import steps_for
 from cms.backoffice.roles import Role
 from cms.pages.models import NetworkSettings, NewsPage
 from demo.staff import ACCOUNTS, DEMO_PASSWORD, TEAM
+from observatory.activity.rules import fortnights
+from observatory.activity.series import REGION, Series
+from observatory.models import Alert, Bulletin, Cycle, Sentinel
 from tests.demo.loaded import Demonstrated
 from tests.factories import OrganisationFactory, UserFactory
 
@@ -139,6 +143,13 @@ class TestRealAndInvented(Demonstrated):
     def test_boards_and_services_of_every_kind_are_those_of_invented_places(self):
         assert (TumorBoard.objects.count(), CareService.objects.count()) == (230, 650)
         assert set(CareService.objects.values_list("kind", flat=True)) == set(KINDS)
+
+    def test_the_observatory_shows_two_lockdowns_a_late_centre_and_one_alert(self):
+        for day in (date(2020, 4, 20), date(2020, 11, 23)):
+            series = Series(fortnights.fortnight_of(day))
+            assert series.verdicts(series.scopes[REGION])[0].level == "alert"
+        assert "données manquantes du 3C" in Bulletin.objects.first().figures["recent"][0]["sentence"]
+        assert (Alert.objects.count(), Sentinel.objects.count(), Cycle.objects.count()) == (1, 60, 3)
         assert all("(démonstration)" in str(one) for one in Entry.objects.select_related("organisation"))
 
     def real(self):

@@ -10,7 +10,7 @@ from association.merging.services.merging import merge, pointing_at
 from association.people.models import Consent, ConsentText, Person
 from tests import factories
 
-OURS = ("association.", "care.", "cms.", "knowledge.", "training.", "newsletter.")
+OURS = ("association.", "care.", "cms.", "knowledge.", "training.", "newsletter.", "observatory.")
 
 
 def forgotten(kind):

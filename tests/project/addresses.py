@@ -35,11 +35,13 @@ from cms.pages.models import NewsPage, StandardPage
 from knowledge.guidelines.services.review_links import token_of as review_token
 from knowledge.models import GuidelinePage, GuidelineReview
 from newsletter.letters.models import Letter, LettersPage
+from observatory.models import ObservatoryPage
 from tests.project import (
     billing_world,
     care_world,
     governance_world,
     newsletter_world,
+    observatory_world,
     quality_world,
     registration_world,
     training_world,
@@ -81,6 +83,7 @@ VALUES = (
     | quality_world.ADDRESSES
     | newsletter_world.ADDRESSES
     | care_world.ADDRESSES
+    | observatory_world.ADDRESSES
     | {
         ("/", "page_id"): lambda: page().pk,
         ("/", "page_pk"): lambda: instance_of("wagtailcore.WorkflowPage").page_id,
@@ -278,6 +281,8 @@ def inside_page(path, page):
         return path.replace(
             "<slug:slug>", (board if isinstance(page, BoardsPage) else board.organisation).slug
         )
+    if isinstance(page, ObservatoryPage):
+        return observatory_world.inside(path)
     if isinstance(page, HelpPage):
         return path.replace("<slug:slug>", care_world.service().slug)
     if isinstance(page, LettersPage):

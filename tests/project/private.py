@@ -10,8 +10,10 @@ from cms.backoffice.roles import Role
 from newsletter.audiences import models as audiences
 from newsletter.letters import models as letters
 from newsletter.sending import models as sending
+from observatory import models as observatory
 from tests.project.governance_world import IN_CAMERA
 from tests.project.knowledge_world import DRAFT
+from tests.project.observatory_world import REPORTED
 from tests.project.registration_world import SIGNING_UP
 from tests.project.world import CANARY
 from training.catalogue import models as catalogue
@@ -21,16 +23,20 @@ from training.registration import models as registration
 PUBLIC = {"anonymous", "signed_in"}
 #: Who works with the members reads them; nobody else does.
 STRANGERS = {*PUBLIC, Role.COMMUNICATION_OFFICER, Role.EDITOR_IN_CHIEF}
-WRITING_NOTHING = {*STRANGERS, Role.TRAINING_MANAGER, Role.NEWSLETTER_MANAGER, Role.DIRECTORY_MANAGER}
+#: Their work is apart from that of the association, its trainings and its letters.
+APART = {Role.DIRECTORY_MANAGER, Role.OBSERVATORY_MANAGER}
+WRITING_NOTHING = {*STRANGERS, Role.TRAINING_MANAGER, Role.NEWSLETTER_MANAGER, *APART}
+NOT_OBSERVING = {*PUBLIC, *Role} - {Role.OBSERVATORY_MANAGER, Role.NETWORK_ADMINISTRATOR}
 
 #: What marks a secret → who must not meet it. Who keeps the members reads who sits in the bodies, and
 #: nothing else of them.
 UNREAD = {
     CANARY: STRANGERS,
-    IN_CAMERA: {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.DIRECTORY_MANAGER},
+    IN_CAMERA: {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, *APART},
     SIGNING_UP: {*WRITING_NOTHING, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY}
     - {Role.TRAINING_MANAGER},
     DRAFT: PUBLIC,
+    REPORTED: NOT_OBSERVING,
 }
 
 #: Editors choose authors by their names, among the people; the local mailbox is open to whoever sits at the
@@ -108,16 +114,26 @@ OF_THE_DIRECTORIES = [
     care.ValidationBatch,
 ]
 
+OF_THE_OBSERVATORY = [
+    observatory.Extract,
+    observatory.Alert,
+    observatory.Bulletin,
+    observatory.Cycle,
+    observatory.Forwarding,
+    observatory.Lesson,
+]
+
 #: Records → who must leave them as they are.
 UNWRITTEN = [
+    (OF_THE_OBSERVATORY, NOT_OBSERVING),
     (OF_THE_DIRECTORIES, WRITING_NOTHING - {Role.DIRECTORY_MANAGER} | {Role.GOVERNANCE_SECRETARY}),
     (
         OF_THE_LETTERS,
-        {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, Role.DIRECTORY_MANAGER},
+        {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY, *APART},
     ),
     (
         OF_TRAINING,
-        {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.NEWSLETTER_MANAGER, Role.DIRECTORY_MANAGER},
+        {*STRANGERS, Role.MEMBERSHIP_ADMINISTRATOR, Role.NEWSLETTER_MANAGER, *APART},
     ),
     (OF_THE_MEMBERS, {*WRITING_NOTHING, Role.GOVERNANCE_SECRETARY}),
     (OF_THE_BODIES, WRITING_NOTHING),

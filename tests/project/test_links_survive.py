@@ -18,7 +18,14 @@ from newsletter.audiences.services import links as letters
 from newsletter.letters.models import Letter
 from tests import factories
 from tests.backoffice.forms import shown
-from tests.project import care_world, governance_world, registration_world, training_world, world
+from tests.project import (
+    care_world,
+    governance_world,
+    observatory_world,
+    registration_world,
+    training_world,
+    world,
+)
 from tests.project.addresses import asked_review, review_token
 from tests.project.routes import routes
 from training.catalogue.models import SessionAlert
@@ -60,6 +67,7 @@ def sent():
         "programme_interests": (interests.token_of(speaker), speaker.person),
         "guideline_review": (review_token(reviewer), reviewer.person),
         "declaration_asked": (declaration_token(speaking), speaking),
+        "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
         "letters_choose": (letters.token_of(speaking, letter), speaking),
         "letters_stop": (letters.token_of(speaking, letter), speaking),
         # These know an address, and nobody's record.
@@ -77,7 +85,7 @@ def sent():
 ELSEWHERE = {
     "governance_paper", "governance_papers", "governance_receipts", "confirm_application",
     "withdraw_application", "espace_email_prove", "wagtailadmin_password_reset_confirm", "care_correct",
-    "care_withdraw",
+    "care_withdraw", "sentinel_hand_over",
 }  # fmt: skip
 
 

@@ -59,6 +59,7 @@ from tests.project import (
     governance_world,
     knowledge_world,
     newsletter_world,
+    observatory_world,
     quality_world,
     registration_world,
     training_world,
@@ -89,7 +90,14 @@ def build():
     knowledge_world.build()
     governance_world.build(CANARY)
     training_world.build(CANARY)
-    for subject in (registration_world, billing_world, quality_world, newsletter_world, care_world):
+    for subject in (
+        registration_world,
+        billing_world,
+        quality_world,
+        newsletter_world,
+        care_world,
+        observatory_world,
+    ):
         subject.build(CANARY)
     traffic()
     editorial_desk()

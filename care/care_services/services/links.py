@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from association.records.dated import today
 from care.models import KeeperLink
+from cms.keys import carried_by
 
 SALT = "care.keeper"
 LINK_LASTS = timedelta(days=90)
@@ -29,10 +30,7 @@ def path_of(link):
 
 def link_of(token):
     """The KeeperLink of a token, or None: damaged, or too old."""
-    try:
-        key, link_key = signing.loads(token, salt=SALT, max_age=LINK_LASTS)
-    except signing.BadSignature:
-        return None
+    key, link_key = carried_by(token, SALT, LINK_LASTS) or (None, "")
     return KeeperLink.objects.filter(pk=key, link_key=link_key).first()
 
 

@@ -16,6 +16,7 @@ from care.models import AssociatedSite, Change, Entry, ValidationBatch
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.french import french_date
+from cms.keys import carried_by
 from cms.outbox.services import write
 
 State = Change.State
@@ -31,10 +32,7 @@ def token_of(batch):
 
 def batch_of(token):
     """The batch of a link, or None: damaged, replaced by a newer one, too old, or its batch withdrawn."""
-    try:
-        key, link_key = signing.loads(token, salt=SALT)
-    except signing.BadSignature:
-        return None
+    key, link_key = carried_by(token, SALT) or (None, "")
     return ValidationBatch.objects.filter(
         pk=key, link_key=link_key, sent_on__gte=today() - LINK_LASTS
     ).first()

@@ -44,6 +44,11 @@ def _understood(typed):
     return "" if failed or text.lower() in NOTHING else text
 
 
+def forget_texts():
+    """Drop the cells that are remembered to read faster: those of a refused file must not stay in memory."""
+    _understood.cache_clear()
+
+
 def with_repeated(rows):
     """The rows of a table, « idem » being what stands above it."""
     above = []

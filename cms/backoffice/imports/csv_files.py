@@ -3,6 +3,7 @@
 import csv
 import re
 from io import StringIO
+from itertools import islice
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.exports import unescape_formula
@@ -15,12 +16,15 @@ SEPARATOR_LINE = re.compile(r'"?sep=([^\w\s"]|\t)"?\1*(?:\r\n|\r|\n)', re.IGNORE
 FRENCH = "àâçèéêëîïôùûüœÀÂÇÈÉÊËÎÔŒ’«»°\u00a0"
 
 
-def csv_rows(content):
-    """The rows of a file, as lists of texts. Raises Refusal (French) where it cannot be read."""
+def csv_rows(content, titles=0):
+    """The rows of a file, as lists of texts. Raises Refusal (French) where it cannot be read.
+
+    titles: how many lines may stand above the headings.
+    """
     text = decode(content)
     if declared := SEPARATOR_LINE.match(text):
         text = text[declared.end() :]
-    separator = declared[1] if declared else separator_of(text)
+    separator = declared[1] if declared else separator_of(text, titles)
     reader = csv.reader(StringIO(text, newline=""), delimiter=separator, strict=True)
     number = 0
     while True:
@@ -78,9 +82,9 @@ def _without_nulls(text):
     return text
 
 
-def separator_of(text):
-    """The separator of the headings: the one found most often outside quotes on the first full line."""
-    first = next((line for line in text.splitlines() if line.strip(f"{SEPARATORS} \r")), "")
-    bare = re.sub(r'"[^"]*"', "", first)
+def separator_of(text, titles=0):
+    """The separator of the headings: the one found most often outside quotes on the first full lines."""
+    full = (line for line in text.splitlines() if line.strip(f"{SEPARATORS} \r"))
+    bare = re.sub(r'"[^"]*"', "", "".join(islice(full, titles + 1)))
     best = max(SEPARATORS, key=bare.count)
     return best if bare.count(best) else ";"

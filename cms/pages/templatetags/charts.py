@@ -17,7 +17,8 @@ ROW = 46
 TOP, PLOT, UNDER = 14, 220, 34
 #: Per cent of the width kept for the numbers of the axis, and left free on the right.
 LEFT, RIGHT = 13, 4
-MOST_WORDS = 6
+#: Words under the axis, and their letters in all, that a telephone shows side by side.
+MOST_WORDS, AXIS_LETTERS = 6, 28
 
 
 @dataclass(frozen=True)
@@ -63,11 +64,12 @@ def bar_chart(key, title, parts, unit="personnes", shares=True, head=""):
 
 
 @register.inclusion_tag("components/line_chart.html")
-def line_chart(key, title, rows):
+def line_chart(key, title, rows, provisional=0, latest_first=False):
     """Curves over the same points, with their table.
 
     rows: titles (what the points are, then the name of each curve), then a point a row: its label
-    and its numbers. Only the horizontal measures follow the width of the screen.
+    and its numbers. Only the horizontal measures follow the width of the screen. provisional: how many of
+    the last points may still change; they are hatched. latest_first: in the table.
     """
     heads, points = rows[0], rows[1:]
     series = [[pasted_tables.number(row[column]) for row in points] for column in range(1, len(heads))]
@@ -83,7 +85,7 @@ def line_chart(key, title, rows):
         "marks": [{"value": mark, "y": _down(mark, marks), "is_zero": mark == 0} for mark in marks],
         "words": [
             {"text": points[rank][0], "x": xs[rank], "anchor": _anchor(rank, len(points))}
-            for rank in _worded(len(points))
+            for rank in _worded([row[0] for row in points])
         ],
         "lines": [
             {
@@ -93,10 +95,16 @@ def line_chart(key, title, rows):
             }
             for rank, numbers in enumerate(series, start=1)
         ],
+        "hatched": _hatched(provisional, len(points)),
         "heads": heads,
         "points": [
-            {"label": row[0], "numbers": [pasted_tables.number(cell) for cell in row[1:]]} for row in points
-        ],
+            {
+                "label": row[0],
+                "numbers": [pasted_tables.number(cell) for cell in row[1:]],
+                "provisional": rank >= len(points) - provisional,
+            }
+            for rank, row in enumerate(points)
+        ][:: -1 if latest_first else 1],
     }
 
 
@@ -123,6 +131,14 @@ def _across(rank, count):
     return f"{LEFT + share * (100 - LEFT - RIGHT):.2f}"
 
 
+def _hatched(provisional, count):
+    """The part of the plot after the last point that is sure; None where all are."""
+    if not provisional:
+        return None
+    x = _across(max(count - provisional - 1, 0), count)
+    return {"x": x, "width": f"{100 - RIGHT - Decimal(x):.2f}", "y": str(TOP), "height": str(PLOT)}
+
+
 def _down(number, marks):
     """Where a number stands, in pixels from the top."""
     low, high = marks[0], marks[-1]
@@ -135,9 +151,10 @@ def _segments(xs, numbers, marks):
     return [(*start, *end) for start, end in pairwise(dots) if None not in (start[1], end[1])]
 
 
-def _worded(count):
+def _worded(labels):
     """The points named under the axis: evenly taken, the first and the last among them."""
-    words = min(count, MOST_WORDS)
+    count, longest = len(labels), max(map(len, labels), default=0)
+    words = min(count, MOST_WORDS, max(AXIS_LETTERS // max(longest, 1), 2))
     return sorted({round(place * (count - 1) / max(words - 1, 1)) for place in range(words)})
 
 

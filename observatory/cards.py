@@ -1,0 +1,76 @@
+"""What the observatory asks of staff, on the home page of the back office."""
+
+from django.urls import reverse
+
+from association.records.dated import today
+from cms.backoffice import home_cards
+from cms.backoffice.home_cards import Card
+from observatory.activity.rules import fortnights
+from observatory.activity.services import reminders
+from observatory.models import Alert, Cycle, Difficulty, Lesson, Sentinel
+from observatory.sentinels.rules import calendar
+
+FIRST = 3
+home_cards.register_quick_link(
+    "Activité des RCP", "observatory_activity", icon="crosshairs", permission="observatory.add_extract"
+)
+
+
+def card_of(title, rows, url, pressing=False):
+    rows = list(rows)
+    return Card(
+        title, len(rows), url, [(str(one), one.get_backoffice_url()) for one in rows[:FIRST]], pressing
+    )
+
+
+@home_cards.register(permission="observatory.change_alert")
+def alerts_to_explain(user):
+    return card_of(
+        "Alertes à expliquer", Alert.objects.filter(cause=""), reverse("alert:index"), pressing=True
+    )
+
+
+@home_cards.register(permission="observatory.add_extract")
+def late_deliveries(user):
+    due, url = reminders.due_fortnight(), reverse("observatory_quality")
+    names = reminders.names_of(reminders.late_boards(due))
+    return Card(
+        f"Comptes attendus {fortnights.in_words(due)}",
+        len(names),
+        url,
+        [(name, url) for name in names[:FIRST]],
+    )
+
+
+@home_cards.register(permission="observatory.change_cycle")
+def cycle_to_finish(user):
+    cycle = Cycle.objects.current()
+    if cycle is None or today() < cycle.opened_on + calendar.CALLS:
+        return None
+    url, silent = cycle.get_backoffice_url(), cycle.answers.filter(answered_at=None).count()
+    if silent and today() <= cycle.closes_on:
+        return Card("Sentinelles à appeler", silent, url, [(str(cycle), url)])
+    return Card("Synthèse des sentinelles à publier", 1, url, [(str(cycle), url)])
+
+
+@home_cards.register(permission="observatory.change_difficulty")
+def severe_difficulties(user):
+    latest = Cycle.objects.values("pk")[:1]
+    severe = Difficulty.objects.filter(
+        answer__cycle=latest, severity=Difficulty.Severity.SEVERE, forwardings=None
+    )
+    url = reverse("difficulty:index", query={"severity": Difficulty.Severity.SEVERE.value})
+    return card_of("Difficultés graves", severe.select_related("answer__organisation"), url, pressing=True)
+
+
+@home_cards.register(permission="observatory.add_sentinel")
+def successors(user):
+    handed = Sentinel.objects.exclude(successor_name="").select_related("person", "organisation")
+    return card_of(
+        "Sentinelles parties, relais à nommer", handed, reverse("sentinel:index", query={"handed": "yes"})
+    )
+
+
+@home_cards.register(permission="observatory.change_lesson")
+def overdue_lessons(user):
+    return card_of("Suites de crise en retard", Lesson.objects.overdue(), reverse("lesson:index"))

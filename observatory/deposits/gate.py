@@ -1,0 +1,68 @@
+"""The gate: a file is judged whole, in memory. No database, no disk, no log is touched here."""
+
+from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.cell_texts import forget_texts, text_of
+from cms.backoffice.imports.checking import check_file
+from cms.backoffice.imports.csv_files import csv_rows
+from cms.typed_dates import day_in_figures
+from observatory.deposits import workbooks
+from observatory.deposits.rules.refusals import Refused, Rule
+from observatory.deposits.rules.tables import MOST_TITLES, check_grain, read_sheet
+from observatory.deposits.upload import MOST_BYTES
+
+TOO_HEAVY = "plus de 2 Mo\u00a0: un fichier de comptes pèse bien moins, est-ce l’export brut\u00a0?"
+
+
+def judge(file_name, content, vocabulary, today):
+    """The Table of a file (bytes) that holds counts and nothing else. Raises Refused, and nothing else."""
+    if len(content) > MOST_BYTES:
+        raise Refused(Rule.UNREADABLE, TOO_HEAVY)
+    try:
+        return _read(file_name, content, vocabulary, today)
+    except Refused as refused:
+        found = Refused(refused.rule, refused.where)
+    except Refusal as refusal:
+        found = Refused(Rule.UNREADABLE, str(refusal).rstrip("."))
+    except (KeyboardInterrupt, SystemExit):
+        raise
+    except BaseException:  # noqa: BLE001 - an error of a reader may quote a cell, and would be logged
+        found = Refused(Rule.UNREADABLE, "enregistrez-le à nouveau, en CSV")
+    finally:
+        forget_texts()
+    raise found
+
+
+def _read(file_name, content, vocabulary, today):
+    is_workbook = check_file(file_name, content).kind == "xlsx"
+    sheets = workbooks.sheets_of(content) if is_workbook else [("", csv_rows(content, MOST_TITLES))]
+    tables, in_cells = [], set()
+    for rank, (name, values) in enumerate(sheets, start=1):
+        vocabulary.check(name, f"nom de la feuille {rank}")
+        values = list(values)
+        texts = {cell: day_in_figures(text_of(cell)) for cell in set().union(*values)}
+        rows = [[texts[cell] for cell in row] for row in values]
+        in_cells.update(texts)
+        try:
+            tables.append(read_sheet(rows, vocabulary, today))
+        except Refused as refused:
+            sheet = f"feuille {rank}" if len(sheets) > 1 else ""
+            raise Refused(refused.rule, ", ".join(filter(None, (sheet, refused.where)))) from None
+    for text in workbooks.other_texts(content) - in_cells if is_workbook else ():
+        vocabulary.check(text, "en-tête, formule, propriété ou reste d’une cellule effacée")
+    return _joined([table for table in tables if table and table.lines])
+
+
+def _joined(tables):
+    """A sheet a month, or a sheet a board, with the same columns, are one table."""
+    if not tables:
+        raise Refused(Rule.NO_TABLE)
+    table, *others = tables
+    for other in others:
+        if other.columns != table.columns:
+            raise Refused(
+                Rule.UNREADABLE, "ses feuilles n’ont pas les mêmes colonnes\u00a0: déposez-les une à une"
+            )
+        table.lines += other.lines
+        table.totals += other.totals
+    check_grain(table)
+    return table

@@ -1,0 +1,1 @@
+"""What the network passed on to the regional health agency (ARS) or the national cancer institute (INCa)."""

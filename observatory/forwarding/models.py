@@ -1,0 +1,39 @@
+"""An alert or a difficulty, passed on."""
+
+from django.db import models
+from django.db.models import Q
+
+from association.records.dated import today
+from cms.backoffice.account_field import account_field
+
+
+class Forwarding(models.Model):
+    class Authority(models.TextChoices):
+        ARS = "ars", "ARS"
+        INCA = "inca", "INCa"
+
+    alert = models.ForeignKey("observatory.Alert", models.PROTECT, null=True, related_name="forwardings")
+    difficulty = models.ForeignKey(
+        "observatory.Difficulty", models.CASCADE, null=True, related_name="forwardings"
+    )
+    authority = models.CharField("à", max_length=5, choices=Authority)
+    #: Empty where it was told otherwise.
+    address = models.EmailField("adresse e-mail", blank=True)
+    text = models.TextField("ce qui a été dit", max_length=2000)
+    on = models.DateField("le", default=today)
+    by = account_field("par")
+
+    class Meta:
+        verbose_name = "transmission"
+        verbose_name_plural = "transmissions"
+        ordering = ["-pk"]
+        default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(alert=None, difficulty__isnull=False) | Q(alert__isnull=False, difficulty=None),
+                name="forwarding_of_one_thing",
+            )
+        ]
+
+    def __str__(self):
+        return f"{self.get_authority_display()}, le {self.on:%d/%m/%Y}"

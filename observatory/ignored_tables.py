@@ -1,0 +1,17 @@
+"""Tables of the observatory that no public page shows."""
+
+from cms.page_cache.sql_statements import register_ignored_tables
+
+register_ignored_tables(
+    "observatory_answer",
+    "observatory_boardalias",
+    "observatory_difficulty",
+    "observatory_extract",
+    "observatory_extract_boards",
+    "observatory_forwarding",
+    "observatory_lesson",
+    "observatory_meetingcount",
+    "observatory_refusedfile",
+    "observatory_seentotal",
+    "observatory_sentinel",
+)

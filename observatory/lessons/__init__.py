@@ -1,0 +1,1 @@
+"""Lessons learned of a crisis (RETEX): what happened, what follows, who does it, when."""

@@ -1,0 +1,75 @@
+"""One thing a crisis taught, and what follows from it."""
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.urls import reverse
+
+from association.people.models import Person
+from association.records.dated import today
+from cms.backoffice.days import believable
+from cms.editorial.models import Crisis
+from observatory.texts import without_patient
+
+
+class LessonQuerySet(models.QuerySet):
+    def overdue(self):
+        return self.filter(done_on=None, due_on__lt=today())
+
+
+def text(name, **options):
+    return models.TextField(name, max_length=2000, validators=[without_patient], **options)
+
+
+class Lesson(models.Model):
+    class Kind(models.TextChoices):
+        FAILED = "failed", "Ce qui a manqué"
+        WORKED = "worked", "Ce qui a marché"
+
+    crisis = models.ForeignKey(
+        Crisis, models.PROTECT, null=True, blank=True, related_name="lessons", verbose_name="crise",
+        limit_choices_to={"begun_at__isnull": False},
+    )  # fmt: skip
+    kind = models.CharField("constat", max_length=10, choices=Kind, default=Kind.FAILED)
+    title = models.CharField("en une ligne", max_length=160, validators=[without_patient])
+    finding = text("ce qui s’est passé", help_text="Rien sur un patient.")
+    action = text(
+        "ce qui s’ensuit", blank=True, help_text="S’il y a une suite, dites aussi qui et pour quand."
+    )
+    responsible = models.ForeignKey(
+        Person, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="qui s’en charge",
+        help_text="Cette personne est prévenue par e-mail, et relancée à l’échéance.",
+    )  # fmt: skip
+    due_on = models.DateField("pour le", null=True, blank=True, validators=[believable])
+    done_on = models.DateField("fait le", null=True, blank=True, validators=[believable])
+    outcome = text("résultat", blank=True)
+
+    objects = LessonQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "retour d’expérience"
+        verbose_name_plural = "retours d’expérience"
+        ordering = ["-pk"]
+
+    def __str__(self):
+        return self.title
+
+    def clean(self):
+        if not self.action and (self.responsible_id or self.due_on):
+            raise ValidationError({"action": "Dites ce qui est à faire."})
+        if self.action and not self.done_on:
+            lacking = {"responsible": self.responsible_id, "due_on": self.due_on}
+            if errors := {
+                name: "Une suite a son responsable et sa date." for name, said in lacking.items() if not said
+            }:
+                raise ValidationError(errors)
+
+    @property
+    def standing(self):
+        if not self.action:
+            return "Sans suite"
+        if self.done_on:
+            return "Fait"
+        return "En retard" if self.due_on and self.due_on < today() else "À faire"
+
+    def get_backoffice_url(self):
+        return reverse("lesson:inspect", args=[self.pk])

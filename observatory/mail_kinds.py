@@ -1,0 +1,16 @@
+"""Messages of the observatory."""
+
+from cms.outbox import kinds
+
+kinds.register("observatory.delivery", "Comptes de RCP à déposer")
+kinds.register("observatory.late", "Comptes de RCP en retard")
+kinds.register("observatory.alerts", "Alerte sur l’activité des RCP")
+kinds.register("observatory.forward", "Transmission à l’ARS ou à l’INCa")
+kinds.register("observatory.welcome", "Nomination d’une sentinelle")
+kinds.register("observatory.ask", "Demande à une sentinelle", instead="Notez sa réponse par téléphone.")
+kinds.register("observatory.severe", "Difficulté grave signalée", permission="observatory.view_difficulty")
+kinds.register("observatory.calls", "Sentinelles à appeler")
+kinds.register("observatory.synthesis", "Synthèse des sentinelles à publier")
+kinds.register("observatory.published", "Synthèse des sentinelles publiée")
+kinds.register("observatory.left", "Départ d’une sentinelle")
+kinds.register("observatory.lesson", "Suite d’un retour d’expérience")

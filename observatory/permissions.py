@@ -1,0 +1,23 @@
+"""Which role may do what with the observatory."""
+
+from cms.backoffice.roles import Role, grant
+
+VERBS = {
+    "extract": "add view",
+    "alert": "change view",
+    "excludedperiod": "add change delete view",
+    "sentinel": "add change view",
+    "cycle": "add change view",
+    "difficulty": "change view",
+    "lesson": "add change delete view",
+    "observatorysettings": "change",
+}
+
+grant(
+    Role.OBSERVATORY_MANAGER,
+    *(f"observatory.{verb}_{model}" for model, verbs in VERBS.items() for verb in verbs.split()),
+    # They choose organisations and people, and record a correspondent whom nobody knew.
+    "organisations.view_organisation",
+    "people.view_person",
+    "people.add_person",
+)

@@ -1,0 +1,159 @@
+"""The page of the observatory: bulletins, their method, the syntheses of the sentinels."""
+
+from datetime import timedelta
+from decimal import Decimal
+
+from django.http import Http404
+from django.shortcuts import get_object_or_404
+from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+
+from association.records.dated import today
+from care.addresses import address_of
+from cms.backoffice import exports
+from cms.backoffice.record_numbers import record_number
+from cms.pages.models.base import IntroducedPage
+from cms.pages.pagination import paginate
+from observatory.activity import curves
+from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
+from observatory.activity.rules import fortnights
+from observatory.configuration import ObservatorySettings
+from observatory.sentinels.models import Cycle
+
+COLUMNS = {
+    "cases": "Dossiers",
+    "first_presentations": "Premières présentations",
+    "new_patients": "Nouveaux patients",
+    "meetings": "Séances",
+    "cases_a_meeting": "Dossiers par séance",
+    "physicians_a_meeting": "Médecins par séance",
+    "boards": "RCP comptées",
+}
+PER_PAGE = 26
+
+
+def cells(row, names):
+    return [None if row[name] is None else Decimal(str(row[name])) for name in names]
+
+
+class ObservatoryPage(RoutablePageMixin, IntroducedPage):
+    OFFLINE = (
+        "La page «\u00a0Observatoire\u00a0» n’est pas encore en ligne\u00a0: voyez «\u00a0Rubriques du "
+        "site\u00a0»."
+    )
+
+    template = "observatory/bulletin.html"
+    shared_query = ("page",)
+    max_count = 1
+    subpage_types = []
+
+    class Meta:
+        verbose_name = "page de l’observatoire"
+
+    @classmethod
+    def address(cls):
+        return address_of(cls)
+
+    def below(self, request, template, title, context):
+        context |= {"title": title, "breadcrumbs": [*self.breadcrumbs(request), (title, request.path)]}
+        return self.render(request, template=f"observatory/{template}.html", context_overrides=context)
+
+    @path("", name="latest")
+    def latest(self, request):
+        bulletin = Bulletin.objects.first()
+        context = {"title": self.title, "synthesis": Cycle.objects.published().first(), "superseded": False}
+        if bulletin:
+            days = timedelta(days=ObservatorySettings.current().publishing_days)
+            next_on = fortnights.last_day(bulletin.fortnight + 1) + days
+            context |= reading(bulletin) | {"next_on": next_on, "overdue": next_on < today()}
+        return self.render(request, context_overrides=context | {"bulletin": bulletin})
+
+    @path("bulletins/", name="bulletins")
+    def bulletins(self, request):
+        page = paginate(Bulletin.objects.defer("figures"), request.GET.get("page"), PER_PAGE)
+        return self.below(request, "bulletins", "Tous les bulletins", {"page_obj": page})
+
+    @path("bulletins/<int:pk>/", name="bulletin")
+    def bulletin(self, request, pk):
+        bulletin = get_object_or_404(Bulletin, pk=record_number(str(pk)))
+        context = {
+            "superseded": Bulletin.objects.filter(pk__gt=pk).exists(),
+            "synthesis": None,
+            "next_on": None,
+        }
+        return self.below(
+            request, "bulletin", str(bulletin), context | reading(bulletin) | {"bulletin": bulletin}
+        )
+
+    @path("bulletins/<int:pk>/donnees/", name="data")
+    def data(self, request, pk):
+        bulletin = get_object_or_404(Bulletin, pk=record_number(str(pk)))
+        rows = [
+            [
+                fortnights.first_day(row["fortnight"]),
+                fortnights.last_day(row["fortnight"]),
+                *cells(row, COLUMNS),
+            ]
+            + [row["fortnight"] > bulletin.figures["settled_until"]]
+            for row in bulletin.figures["rows"]
+        ]
+        name = f"activite-des-rcp-{bulletin.published_on:%Y-%m-%d}"
+        return exports.download("csv", name, ["Du", "Au", *COLUMNS.values(), "Provisoire"], rows, whole=True)
+
+    @path("depuis-le-debut/", name="history")
+    def history(self, request):
+        bulletin = Bulletin.objects.first()
+        if bulletin is None:
+            raise Http404
+        totals = {row["fortnight"]: row["cases"] for row in bulletin.figures["rows"]}
+        context = {"bulletin": bulletin, "curves": curves.all_years(totals, "Dossiers")}
+        return self.below(
+            request, "history", "L’activité depuis le début", context | {"provisional": provisional(bulletin)}
+        )
+
+    @path("methode/", name="method")
+    def method(self, request):
+        context = {"rules": ObservatorySettings.current(), "excluded": ExcludedPeriod.with_lockdown()}
+        return self.below(request, "method", "Comment ces chiffres sont faits", context)
+
+    @path("sentinelles/", name="syntheses")
+    def syntheses(self, request):
+        page = paginate(Cycle.objects.published(), request.GET.get("page"), PER_PAGE)
+        return self.below(request, "syntheses", "Ce que disent les sentinelles", {"page_obj": page})
+
+    @path("sentinelles/<int:pk>/", name="synthesis")
+    def synthesis(self, request, pk):
+        cycle = get_object_or_404(Cycle.objects.published(), pk=record_number(str(pk)))
+        return self.below(request, "synthesis", f"Sentinelles\u00a0: {str(cycle).lower()}", {"cycle": cycle})
+
+
+def provisional(bulletin):
+    """How many of its last fortnights are."""
+    return bulletin.fortnight - bulletin.figures["settled_until"]
+
+
+def reading(bulletin):
+    """What the page of a bulletin shows."""
+    figures = bulletin.figures
+    rows = {row["fortnight"]: row for row in figures["rows"]}
+    recent = [
+        one
+        | {
+            "period": fortnights.in_words(one["fortnight"]),
+            "provisional": one["fortnight"] > figures["settled_until"],
+        }
+        for one in figures["recent"]
+    ]
+    names = [name for name in COLUMNS if any(rows[one["fortnight"]][name] is not None for one in recent)]
+    explained = Alert.objects.filter(
+        fortnight__range=(bulletin.fortnight - fortnights.YEAR + 1, bulletin.fortnight)
+    )
+    return {
+        "last": recent[0],
+        "recent": [one | {"cells": cells(rows[one["fortnight"]], names)} for one in recent],
+        "headings": [COLUMNS[name] for name in names],
+        "curves": curves.three_years(
+            {number: row["cases"] for number, row in rows.items()}, bulletin.fortnight
+        ),
+        "provisional": provisional(bulletin),
+        "notes": explained.exclude(public_note=""),
+    }

@@ -1,0 +1,207 @@
+"""« Sentinelles »: who answers for which organisation, and which have nobody."""
+
+import django_filters
+from django import forms
+from django.urls import reverse
+from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import HeaderButton
+
+from association.organisations.backoffice.organisations import organisation_chooser
+from association.organisations.models import Organisation
+from association.people.backoffice.choosers import person_chooser
+from association.people.models import Person
+from association.records.dated import today
+from cms.backoffice import reports
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import link, link_to_record
+from cms.backoffice.record_filters import yes_filter
+from cms.backoffice.record_numbers import record_number
+from cms.backoffice.transitions import ActView, TransitionView
+from cms.backoffice.views.inspection import Listing, Notice, RecordInspectView
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.viewsets import RecordViewSet
+from observatory.models import Sentinel
+from observatory.sentinels.coverage import without_a_sentinel
+from observatory.sentinels.services import naming
+
+
+class NameForm(forms.Form):
+    organisation = forms.ModelChoiceField(Organisation.objects.all(), label="Structure")
+    person = forms.ModelChoiceField(Person.objects.all(), label="Personne")
+    role = forms.ChoiceField(
+        label="Rôle", choices=Sentinel.Role, initial=Sentinel.Role.HOLDER, widget=forms.RadioSelect
+    )
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["organisation"].widget = organisation_chooser.widget_class()
+        self.fields["person"].widget = person_chooser.widget_class()
+
+
+class NameView(ActView):
+    label = "Nommer une sentinelle"
+    permission_required = "add"
+    form_class = NameForm
+    outcome = [
+        "Qui avait ce rôle dans cette structure le quitte, et son lien se ferme.",
+        "La personne nommée en est prévenue par e-mail\u00a0; sans adresse, elle sera sur la liste des "
+        "appels.",
+    ]
+
+    def get_initial(self):
+        return {
+            "organisation": Organisation.objects.filter(
+                pk=record_number(self.request.GET.get("structure"))
+            ).first()
+        }
+
+    def perform(self, data):
+        return naming.name_sentinel(user=self.request.user, **data)
+
+
+class SuccessorView(TransitionView):
+    slug, label, icon, main = "relais", "Remplacer", "user", True
+    permission_required = "add"
+    form_class = NameForm
+
+    @classmethod
+    def possible(cls, sentinel):
+        return sentinel.end_on is None or bool(sentinel.successor_name)
+
+    def get_initial(self):
+        sentinel = self.object
+        known = Person.objects.filter(emails__address__iexact=sentinel.successor_email).first()
+        return {"organisation": sentinel.organisation, "role": sentinel.role, "person": known}
+
+    def consequences(self):
+        proposed = " ".join(filter(None, (self.object.successor_name, self.object.successor_email)))
+        said = [f"Relais proposé\u00a0: {proposed}. Choisissez sa fiche, ou créez-la."] if proposed else []
+        return [*said, *NameView.outcome]
+
+    def perform(self, data):
+        sentinel = naming.name_sentinel(user=self.request.user, **data)
+        naming.forget_successor(sentinel=self.object)
+        return sentinel
+
+
+class DeclineView(TransitionView):
+    slug, label, icon = "ecarter", "Écarter ce relais", "cross"
+    service, subject = staticmethod(naming.forget_successor), "sentinel"
+    outcome = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
+
+    @classmethod
+    def possible(cls, sentinel):
+        return bool(sentinel.successor_name)
+
+
+class EndView(TransitionView):
+    slug, label, icon, serious = "terminer", "Mettre fin à ce rôle", "cross", True
+    service, subject = staticmethod(naming.end), "sentinel"
+    outcome = ["Cette personne n’est plus interrogée, et son lien se ferme. Ses réponses restent."]
+
+    @classmethod
+    def possible(cls, sentinel):
+        return sentinel.end_on is None
+
+
+class SentinelSheet(RecordInspectView):
+    def get_notices(self):
+        if self.object.end_on is None and not self.object.person.preferred_email:
+            return [Notice("Sans adresse e-mail, cette personne ne reçoit rien\u00a0: il faudra l’appeler.")]
+        return []
+
+
+class SentinelFilters(WagtailFilterSet):
+    serving = yes_filter("En fonction", "only_serving")
+    handed = yes_filter("Relais à nommer", "only_handed")
+    role = django_filters.ChoiceFilter(label="Rôle", choices=Sentinel.Role)
+
+    def only_serving(self, rows, name, value):
+        return rows.serving()
+
+    def only_handed(self, rows, name, value):
+        return rows.exclude(successor_name="")
+
+
+class SentinelList(RecordIndexView):
+    @property
+    def header_buttons(self):
+        lacking = HeaderButton(
+            CoverageReport.page_title, url=reverse(CoverageReport.url_name), icon_name="warning"
+        )
+        return [*super().header_buttons, lacking]
+
+
+class SentinelViewSet(RecordViewSet):
+    model = Sentinel
+    icon = "user"
+    menu_label = "Sentinelles"
+    add_label = NameView.label
+    index_view_class, add_view_class, inspect_view_class = SentinelList, NameView, SentinelSheet
+    edit_enabled = False
+    form_fields = ()
+    filterset_class = SentinelFilters
+    search_fields = ("person__search_text", "organisation__search_text")
+    ordering = ("organisation__search_text", "-role", "-pk")
+    transitions = (SuccessorView, DeclineView, EndView)
+    list_display = [
+        "organisation",
+        Column("person", label="Personne"),
+        Column("get_role_display", label="Rôle"),
+        DayColumn("end_on", label="Jusqu’au"),
+    ]
+    export = [
+        ("Structure", "organisation"),
+        ("Personne", "person"),
+        ("Rôle", "get_role_display"),
+        ("Adresse e-mail", "person.preferred_email"),
+        ("Depuis le", "start_on"),
+        ("Jusqu’au", "end_on"),
+    ]
+    sections = [
+        (
+            "Sentinelle",
+            ["organisation", "person", "role", "start_on", "end_on", "successor_name", "successor_email"],
+        )
+    ]
+
+    def get_queryset(self, request):
+        return Sentinel.objects.select_related("person", "organisation").prefetch_related("person__emails")
+
+
+class CoverageReport(reports.Report):
+    model = Sentinel
+    page_title = "Structures sans sentinelle"
+    header_icon = "warning"
+    url_name = "observatory_coverage"
+    template_name = "backoffice/observatory/coverage.html"
+
+    def lacking(self):
+        return without_a_sentinel().select_related("type").order_by("department", "search_text")
+
+    def table(self):
+        rows = [[str(one), one.type or "", one.city, one.phone, one.email] for one in self.lacking()]
+        return (
+            f"{self.page_title} {today():%Y-%m-%d}",
+            ["Structure", "Type", "Commune", "Téléphone", "E-mail"],
+            rows,
+        )
+
+    def get_context_data(self, **kwargs):
+        add = reverse("sentinel:add")
+        rows = [
+            [link_to_record(one), one.city, one.phone, link("Nommer", f"{add}?structure={one.pk}")]
+            for one in self.lacking()
+        ]
+        listing = Listing(
+            f"Sans sentinelle ({len(rows)})",
+            ["Structure", "Commune", "Téléphone", "Sentinelle"],
+            rows,
+            "Toutes en ont une.",
+        )
+        return super().get_context_data(**kwargs) | {"section": listing}
+
+
+reports.register(CoverageReport, "sentinelles", order=264)
+sentinels = SentinelViewSet()

@@ -1,0 +1,93 @@
+"""The pages of a sentinel's link: answering, and handing over. Opening them records nothing."""
+
+from django.contrib import messages
+from django.shortcuts import redirect
+from django.urls import path
+from django.utils.functional import cached_property
+from django.views.generic import FormView
+
+from cms.backoffice.errors import Refusal
+from cms.pages.personal_link_pages import LinkPage
+from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
+from observatory.models import Answer, Cycle, ObservatoryPage
+from observatory.sentinels.forms import AnswerForm, HandOverForm
+from observatory.sentinels.services import answers, cycles, links, naming
+
+
+class SentinelPage(LinkPage, FormView):
+    over_template = "observatory/sentinel/over.html"
+    over_status = 410
+
+    def opens(self, token):
+        self.sentinel = links.sentinel_of(token)
+        self.sent_to = self.sentinel and self.sentinel.person
+        return self.sentinel is not None
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(sentinel=self.sentinel, token=self.kwargs["token"], **kwargs)
+
+
+class AnswerPage(SentinelPage):
+    template_name = "observatory/sentinel/answer.html"
+
+    @cached_property
+    def cycle(self):
+        return Cycle.objects.current()
+
+    def get_form(self):
+        return self.cycle and AnswerForm(
+            cycle=self.cycle, organisation=self.sentinel.organisation, **self.get_form_kwargs()
+        )
+
+    def get_context_data(self, **kwargs):
+        answer = (
+            Answer.objects.filter(cycle=self.cycle, organisation=self.sentinel.organisation)
+            .exclude(answered_at=None)
+            .first()
+        )
+        return super().get_context_data(**kwargs) | {
+            "cycle": self.cycle,
+            "answer": answer,
+            "asking": answer is None or "modifier" in self.request.GET or self.request.method == "POST",
+            "observatory": None if self.cycle else ObservatoryPage.address(),
+            "next_on": None if self.cycle else cycles.next_opening(),
+        }
+
+    def post(self, request, token):
+        if is_over_limit_for(str(self.sentinel.pk), "sentinel_answer", limit=30, seconds=HOUR):
+            return too_many_requests(request)
+        # A page left open since the cycle before answers for that one alone.
+        if self.cycle is None or request.POST.get("point") != str(self.cycle.pk):
+            messages.warning(request, answers.OVER)
+            return redirect(request.path)
+        return super().post(request, token)
+
+    def form_valid(self, form):
+        try:
+            answers.record_answer(
+                cycle=self.cycle,
+                organisation=self.sentinel.organisation,
+                said=form.said(),
+                sentinel=self.sentinel,
+            )
+        except Refusal as refusal:
+            messages.warning(self.request, str(refusal))
+        return redirect(self.request.path)
+
+
+class HandOverPage(SentinelPage):
+    template_name = "observatory/sentinel/hand_over.html"
+    form_class = HandOverForm
+
+    def form_valid(self, form):
+        naming.hand_over(sentinel=self.sentinel, **form.cleaned_data)
+        messages.success(
+            self.request, "C’est noté, merci pour votre aide. Vous ne recevrez plus ces demandes."
+        )
+        return redirect("/")
+
+
+urlpatterns = [
+    path("<str:token>/", AnswerPage.as_view(), name="sentinel_answer"),
+    path("<str:token>/relais/", HandOverPage.as_view(), name="sentinel_hand_over"),
+]

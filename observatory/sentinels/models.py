@@ -1,0 +1,166 @@
+"""Correspondents, the cycles in which they are asked, and what they answer."""
+
+import secrets
+
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+
+from association.organisations.models import Organisation
+from association.people.models import Person
+from association.records.dated import Dated, DatedQuerySet, today
+from cms.backoffice.account_field import account_field
+from cms.french import french_date
+from observatory.sentinels.rules import calendar, synthesis
+
+
+def new_key():
+    return secrets.token_hex(16)
+
+
+class SentinelQuerySet(DatedQuerySet):
+    def serving(self, on=None):
+        """Those who are asked: in office, of an organisation that is open."""
+        day = on or today()
+        still_open = Q(organisation__closed_on=None) | Q(organisation__closed_on__gt=day)
+        return self.active(day).filter(still_open, person__gone_on=None)
+
+
+class Sentinel(Dated):
+    class Role(models.TextChoices):
+        HOLDER = "holder", "Correspondant"
+        DEPUTY = "deputy", "Suppléant"
+
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, related_name="sentinels", verbose_name="structure"
+    )
+    person = models.ForeignKey(Person, models.PROTECT, related_name="+", verbose_name="personne")
+    role = models.CharField("rôle", max_length=10, choices=Role, default=Role.HOLDER)
+    link_key = models.CharField(max_length=32, default=new_key, editable=False)
+    #: Whom they named as they left, until staff have recorded that person or said no.
+    successor_name = models.CharField("relais proposé", max_length=160, blank=True, editable=False)
+    successor_email = models.EmailField("son adresse e-mail", blank=True, editable=False)
+
+    objects = SentinelQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "sentinelle"
+        verbose_name_plural = "sentinelles"
+        ordering = ["-role", "pk"]
+        constraints = [
+            models.CheckConstraint(
+                # Somebody named by mistake leaves the day they came.
+                condition=Q(end_on=None) | Q(end_on__gte=models.F("start_on")),
+                name="sentinel_ends_after_it_starts",
+            ),
+            models.UniqueConstraint(
+                fields=["organisation", "role"], condition=Q(end_on=None), name="sentinel_one_per_role"
+            ),
+        ]
+
+    def __str__(self):
+        return f"{self.person}, pour {self.organisation}"
+
+    def get_backoffice_url(self):
+        return reverse("sentinel:inspect", args=[self.pk])
+
+
+class CycleQuerySet(models.QuerySet):
+    def published(self):
+        return self.exclude(published_on=None)
+
+    def current(self):
+        """The one that takes answers: the latest, until its synthesis is first published. Or None."""
+        latest = self.first()
+        return latest if latest and not latest.figures else None
+
+
+class Cycle(models.Model):
+    opened_on = models.DateField("ouvert le", default=today, unique=True)
+    text = models.TextField("synthèse", max_length=4000, blank=True)
+    #: As they were when first published (synthesis.figures_of).
+    figures = models.JSONField("chiffres", default=dict)
+    published_on = models.DateField("publié le", null=True)
+    published_by = account_field("publié par")
+
+    objects = CycleQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "point des sentinelles"
+        verbose_name_plural = "points des sentinelles"
+        ordering = ["-opened_on"]
+        default_permissions = ("add", "change", "view")
+
+    def __str__(self):
+        return f"Point du {french_date(self.opened_on)}"
+
+    @property
+    def closes_on(self):
+        return self.opened_on + calendar.CLOSING
+
+    @property
+    def participation(self):
+        return synthesis.participation(self.figures)
+
+    def get_backoffice_url(self):
+        return reverse("cycle:inspect", args=[self.pk])
+
+
+class Answer(models.Model):
+    """An organisation that was asked, and when it last answered."""
+
+    cycle = models.ForeignKey(Cycle, models.CASCADE, related_name="answers", verbose_name="point")
+    organisation = models.ForeignKey(Organisation, models.PROTECT, related_name="+", verbose_name="structure")
+    answered_at = models.DateTimeField("répondu le", null=True)
+    sentinel = models.ForeignKey(Sentinel, models.SET_NULL, null=True, related_name="+", verbose_name="par")
+    noted_by = account_field("noté par")
+    called_on = models.DateField("appelé sans réponse le", null=True)
+
+    class Meta:
+        verbose_name = "réponse de sentinelle"
+        verbose_name_plural = "réponses des sentinelles"
+        default_permissions = ("change",)
+        constraints = [models.UniqueConstraint(fields=["cycle", "organisation"], name="answer_one_per_cycle")]
+
+    def __str__(self):
+        return f"{self.organisation}, {str(self.cycle).lower()}"
+
+
+class Difficulty(models.Model):
+    class Theme(models.TextChoices):
+        DIAGNOSIS = "diagnostic", "Dépistage et diagnostic"
+        BOARDS = "rcp", "Tenue des RCP"
+        SURGERY = "chirurgie", "Chirurgie"
+        DRUGS = "medicaments", "Traitements médicamenteux"
+        RADIOTHERAPY = "radiotherapie", "Radiothérapie"
+        SUPPORT = "support", "Soins de support ou palliatifs"
+        HOME = "domicile", "Domicile et transports"
+        STAFF = "personnel", "Personnel, lits, matériel"
+        PATIENTS = "patients", "Information des patients, renoncement aux soins"
+        OTHER = "autre", "Autre difficulté"
+
+    class Severity(models.IntegerChoices):
+        SOLVED = 0, "Résolue"
+        MILD = 1, "Gênante, sans retard de soins"
+        SERIOUS = 2, "Des soins sont retardés"
+        SEVERE = 3, "Grave\u00a0: des soins sont interrompus"
+
+    answer = models.ForeignKey(Answer, models.CASCADE, related_name="difficulties", verbose_name="réponse")
+    theme = models.CharField("thème", max_length=15, choices=Theme)
+    severity = models.PositiveSmallIntegerField("gravité", choices=Severity)
+    lasting = models.BooleanField("déjà signalée", default=False)
+    was_severe = models.BooleanField("dite grave", default=False)
+    text = models.TextField("précisions", max_length=500, blank=True)
+
+    class Meta:
+        verbose_name = "difficulté signalée"
+        verbose_name_plural = "difficultés signalées"
+        ordering = ["-severity", "pk"]
+        default_permissions = ("change", "view")
+        constraints = [models.UniqueConstraint(fields=["answer", "theme"], name="difficulty_one_per_theme")]
+
+    def __str__(self):
+        return f"{self.get_theme_display()}, {self.answer.organisation}"
+
+    def get_backoffice_url(self):
+        return reverse("difficulty:inspect", args=[self.pk])

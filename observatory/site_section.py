@@ -1,0 +1,14 @@
+"""The observatory among the sections of the site."""
+
+from cms.pages.site_sections import SiteSection, register
+from observatory.models import ObservatoryPage
+
+register(
+    SiteSection(
+        ObservatoryPage,
+        title="Observatoire",
+        slug="observatoire",
+        about="L’activité des RCP, publiée d’elle-même chaque quinzaine, et les synthèses des sentinelles.",
+        rank=15,
+    )
+)

@@ -1,0 +1,33 @@
+"""Where the observatory joins the back office: a group of the menu."""
+
+from wagtail import hooks
+from wagtail.admin.viewsets.model import ModelViewSetGroup
+
+from cms.backoffice.menu import AllowedItem
+from observatory import cards as cards
+from observatory.activity.backoffice.alerts import alerts, excluded_periods
+from observatory.activity.backoffice.dashboard import Dashboard
+from observatory.deposits.backoffice import extracts
+from observatory.lessons.backoffice import lessons
+from observatory.sentinels.backoffice.cycles import cycle_screens, difficulties
+from observatory.sentinels.backoffice.sentinels import sentinels
+
+
+class ObservatoryGroup(ModelViewSetGroup):
+    menu_label = "Observatoire"
+    menu_name = "observatory"
+    menu_icon = "crosshairs"
+    menu_order = 267
+    items = (extracts, alerts, cycle_screens, difficulties, sentinels, lessons, excluded_periods)
+
+    def get_submenu_items(self):
+        shown = {"permission": "observatory.view_extract", "icon_name": Dashboard.header_icon, "order": 0}
+        return [
+            AllowedItem(Dashboard.page_title, Dashboard.url_name, name="activity", **shown),
+            *super().get_submenu_items(),
+        ]
+
+
+@hooks.register("register_admin_viewset")
+def register_viewsets():
+    return ObservatoryGroup()

@@ -1,0 +1,128 @@
+"""The observatory as its people use it: an assistant, whoever keeps it, a sentinel on a telephone."""
+
+import pytest
+import time_machine
+from playwright.sync_api import expect
+
+from cms.backoffice.roles import Role
+from observatory.models import Difficulty, MeetingCount
+from observatory.sentinels.services import cycles
+from observatory.tasks import follow_activity
+from tests.browser.conftest import NARROW
+from tests.care import making as care
+from tests.observatory import drill, files, making
+from tests.public_site import make_territory
+
+pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
+#: Drops a file on the page, as a hand would.
+DROP = """([name, bytes]) => {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
+  document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+}"""
+
+
+@pytest.fixture(autouse=True)
+def observatory(site):
+    make_territory()
+    making.page(site.home)
+
+
+def chosen(name, content):
+    return {"name": name, "mimeType": "application/octet-stream", "buffer": content}
+
+
+def test_an_assistant_counts_offline_deposits_and_is_refused_the_raw_export(
+    signed_in, chromium, sound, tmp_path
+):
+    centre = care.centre()
+    digestive, breast = making.board("RCP digestive", centre), making.board("RCP sein", centre)
+    page = signed_in(care.secretary(centre))
+    page.goto("/espace/")
+    page.get_by_role("link", name="Activité de mes RCP").click()
+    page.get_by_role("link", name="Déposer des comptes").click()
+    with page.expect_download() as download:
+        page.get_by_role("link", name="Télécharger le compteur").click()
+    download.value.save_as(tmp_path / "compteur.html")
+
+    with chromium.new_context(offline=True, locale="fr-FR") as offline:
+        counter = offline.new_page()
+        counter.goto((tmp_path / "compteur.html").as_uri())
+        counter.get_by_label("Glissez-le ici").set_input_files(chosen(*files.raw_export(form=files.as_xlsx)))
+        expect(counter.get_by_role("status")).to_contain_text("20 dossiers en 2 séances")
+        counter.get_by_label("TUBE").select_option(digestive.reference)
+        name, content = files.raw_export(36, lambda rows: files.as_csv(rows, encoding="cp1252"))
+        counter.evaluate(DROP, [name, list(content)])
+        expect(counter.get_by_role("status")).to_contain_text("36 dossiers en 4 séances")
+        sound(counter, fits=True)
+        with counter.expect_download() as download:
+            counter.get_by_role("button", name="Enregistrer le fichier de comptes").click()
+        counts = download.value.path().read_bytes()
+        offline.set_offline(False)
+        with counter.expect_console_message(lambda message: "Content Security Policy" in message.text):
+            assert (
+                counter.evaluate(
+                    "url => fetch(url, { mode: 'no-cors' }).then(() => 'sent', () => 'forbidden')", page.url
+                )
+                == "forbidden"
+            )
+    assert drill.traces_in([("counts", counts.decode())]) == []
+
+    page.get_by_label("Fichier de comptes").set_input_files(chosen(*files.raw_export()))
+    page.get_by_role("button", name="Vérifier le fichier").click()
+    expect(page.get_by_role("alert")).to_contain_text("Fichier refusé. Rien n’en est gardé.")
+    sound(page, fits=True)
+    page.get_by_label("Fichier de comptes").set_input_files(chosen("comptes.csv", counts))
+    page.get_by_role("button", name="Vérifier le fichier").click()
+    expect(page.get_by_text("36 dossiers en 4 séances, pour 2 RCP")).to_be_visible()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Enregistrer ces comptes").click()
+    expect(page.get_by_text("c’est enregistré")).to_be_visible()
+    sound(page, fits=True)
+    theirs = MeetingCount.objects.filter(board=breast).order_by("on")
+    assert list(theirs.values_list("cases", "first_presentations", "quorums")) == [(12, 3, 1), (12, 3, 1)]
+    assert drill.traces_in(drill.in_the_database()) == []
+
+
+def test_a_missing_centre_is_said_to_staff_and_to_the_public(enter, sound):
+    said = "−21 % : données manquantes du 3C C, −1,8 % à périmètre constant"
+    with time_machine.travel(care.at(2027, 2, 4, 9).timestamp()):
+        a, b, _ = making.three_centres()
+        making.deliver({making.NOW: {a: 980, b: 690}})
+        follow_activity()
+        page = enter(Role.OBSERVATORY_MANAGER)
+        for address in ("/admin/reports/activite-des-rcp/", "/observatoire/"):
+            page.goto(address)
+            expect(page.get_by_text(said)).to_be_visible()
+            sound(page, fits=True)
+
+
+def test_a_sentinel_answers_in_four_taps_and_the_synthesis_is_published(open_page, enter, sound):
+    anne, *others = (making.sentinel() for _ in range(4))
+    cycle = cycles.open_cycle()
+    making.answer(cycle, others[0])
+    phone = open_page(NARROW, has_touch=True)
+    phone.goto(making.link(others[1]))
+    expect(phone.get_by_role("button", name="Rien à signaler")).to_be_in_viewport()
+    phone.get_by_role("button", name="Rien à signaler").tap()
+    expect(phone.get_by_role("heading", name="Merci")).to_be_visible()
+    phone.goto(making.link(anne))
+    phone.get_by_text("Chirurgie").tap()
+    phone.get_by_role("radio", name="Des soins sont retardés").tap()
+    phone.get_by_role("textbox", name="En quelques mots").fill("Une salle de bloc est fermée.")
+    sound(phone, fits=True)
+    phone.get_by_role("button", name="Envoyer ma réponse").tap()
+    expect(phone.get_by_role("heading", name="Merci")).to_be_visible()
+    assert Difficulty.objects.get().severity == 2
+
+    page = enter(Role.OBSERVATORY_MANAGER)
+    page.goto(cycle.get_backoffice_url())
+    expect(page.get_by_text("Une salle de bloc est fermée.")).to_be_visible()
+    page.get_by_role("link", name="Publier la synthèse").click()
+    sound(page, fits=True)
+    page.get_by_role("button", name="Publier la synthèse").click()
+    expect(page.get_by_text("la synthèse est publiée")).to_be_visible()
+    phone.goto("/observatoire/")
+    phone.get_by_role("link", name="Lire la synthèse").tap()
+    expect(phone.get_by_text("Ce qui revient le plus : chirurgie (1 structure).")).to_be_visible()
+    sound(phone, fits=True)

@@ -1,0 +1,89 @@
+"""Boards, their counts and their sentinels, for tests."""
+
+from datetime import date, timedelta
+
+from care.models import TumorBoard
+from observatory.activity.rules import fortnights
+from observatory.activity.services import bulletins
+from observatory.deposits import services
+from observatory.deposits.drafts import Draft
+from observatory.deposits.plans import Choices
+from observatory.deposits.rules.tables import Line, Table
+from observatory.models import Cycle, ObservatoryPage, Sentinel
+from observatory.sentinels.services import answers, links, syntheses
+from tests import factories
+from tests.care import making as care
+from tests.public_site import add
+
+#: 11 to 24 January 2027: ten working days, as a year before.
+NOW = fortnights.fortnight_of(date(2027, 1, 11))
+
+
+def page(home):
+    return add(home, ObservatoryPage(title="Observatoire", slug="observatoire"))
+
+
+def board(title="RCP digestive", centre=None, organisation=None):
+    """A public board, without the year of sessions that takes long to plan."""
+    return TumorBoard.objects.create(
+        directory="tumorboard", slug=f"rcp-comptee-{TumorBoard.objects.count()}", title=title, centre=centre,
+        organisation=organisation or care.facility(), validated_on=care.LONG_AGO,
+    )  # fmt: skip
+
+
+def deposit(meetings, first_on, last_on, meanings=("cases",), **options):
+    """Record (board, day, values…) as an extract of these days."""
+    lines = [Line(2, day, None, str(one.pk), tuple(values)) for one, day, *values in meetings]
+    draft = Draft(Table([(name, name) for name in meanings], lines), "0" * 64)
+    choices = Choices(list(meanings), {label: int(label) for label in draft.labels}, first_on, last_on)
+    return services.record(draft=draft, choices=choices, **options)
+
+
+def deliver(counts, **options):
+    """{fortnight: {board: files}}, in one extract: each board met once, on the first Thursday."""
+    meetings = [
+        (one, fortnights.first_day(number) + timedelta(days=3), files)
+        for number, its in counts.items()
+        for one, files in its.items()
+    ]
+    return deposit(meetings, fortnights.first_day(min(counts)), fortnights.last_day(max(counts)), **options)
+
+
+def three_centres():
+    """The boards A, B and C, each of its own 3C: 1,000, 700 and 420 files a year before NOW."""
+    boards = [board(centre=care.centre(display_name=f"3C {letter}")) for letter in "ABC"]
+    deliver({NOW - 26: dict(zip(boards, (1000, 700, 420), strict=True))})
+    return boards
+
+
+def sentinel(organisation=None, email=None, role="holder"):
+    person = factories.person(email=email or f"sentinelle{Sentinel.objects.count()}@exemple.invalid")
+    return Sentinel.objects.create(
+        organisation=organisation or care.facility(), person=person, role=role, start_on=care.LONG_AGO
+    )
+
+
+def link(one):
+    return f"/sentinelle/{links.token_of(one)}/"
+
+
+def answer(cycle, one, **said):
+    """answer(cycle, sentinel, chirurgie=2)."""
+    said = {theme: (severity, "") for theme, severity in said.items()}
+    return answers.record_answer(cycle=cycle, organisation=one.organisation, said=said, sentinel=one)
+
+
+def published(text):
+    """A bulletin of three years, whose second board is late, and the synthesis of a cycle, which it
+    returns.
+    """
+    first, second = board(), board(centre=care.centre(display_name=f"3C {text[:140]}"))
+    last = fortnights.ended_by(factories.today())
+    deliver({number: {first: 40 + number % 7, second: 20} for number in range(last - 60, last)})
+    deliver({last: {first: 41}})
+    bulletins.publish()
+    cycle = Cycle.objects.create(opened_on=factories.today() - timedelta(days=30))
+    for _ in range(3):
+        answer(cycle, sentinel(), patients=2)
+    syntheses.publish(cycle=cycle, text=text)
+    return cycle

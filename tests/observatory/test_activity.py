@@ -1,0 +1,205 @@
+"""Verdicts on real counts, alerts, bulletins and reminders."""
+
+import re
+from datetime import date, timedelta
+
+import pytest
+from django.db.models import Sum
+from django.test import Client
+from django.urls import reverse
+
+from cms.backoffice.errors import Refusal
+from cms.outbox.models import Message
+from observatory.activity.rules import fortnights
+from observatory.activity.series import REGION, Series
+from observatory.activity.services import alerts, bulletins, reminders
+from observatory.deposits import services
+from observatory.deposits.directory import Directory
+from observatory.deposits.forms import ChoicesForm
+from observatory.forwarding.services import forward
+from observatory.models import Alert, Bulletin, ExcludedPeriod, Forwarding, MeetingCount
+from observatory.tasks import follow_activity
+from tests import factories
+from tests.backoffice.forms import shown
+from tests.care import making as care
+from tests.observatory import making
+from tests.observatory.files import as_csv
+from tests.observatory.making import NOW
+
+SENTENCE = "−21 % : données manquantes du 3C C, −1,8 % à périmètre constant"
+
+
+def read(client, address, query=None):
+    return " ".join(re.sub("<[^>]*>", " ", shown(client.get(address, query))).split())
+
+
+def mails(kind):
+    return list(Message.objects.filter(kind=f"observatory.{kind}"))
+
+
+def test_a_missing_centre_is_said_and_raises_no_alert(manager):
+    a, b, c = making.three_centres()
+    making.deliver({NOW: {a: 980, b: 690}})
+    follow_activity()
+    assert SENTENCE in read(manager, reverse("observatory_activity"))
+    assert SENTENCE in read(Client(), "/observatoire/")
+    assert not Alert.objects.exists()
+    making.deliver({NOW: {c: 420}})
+    for _ in range(2):
+        follow_activity()
+    assert "2 090 dossiers : −1,4 % sur un an." in read(Client(), "/observatoire/")
+    assert Bulletin.objects.count() == 2
+
+
+def test_an_alert_is_explained_before_anybody_outside_hears_of_it(manager):
+    a, b, c = making.three_centres()
+    making.deliver({NOW: {a: 1000, b: 700, c: 290}})
+    follow_activity()
+    follow_activity()
+    alert = Alert.objects.get()
+    assert (alert.label, alert.observed, alert.expected) == ("3C C", 290, 420)
+    assert [one.address for one in mails("alerts")] == ["rachid@reseau.invalid"]
+    assert "Alertes à expliquer" in read(manager, "/admin/")
+    assert "3C C" not in read(Client(), "/observatoire/")
+    told = {
+        "authority": "ars",
+        "address": "ars@exemple.invalid",
+        "text": "Bloc fermé.",
+        "on": date(2027, 3, 1),
+    }
+    with pytest.raises(Refusal):
+        forward(alert=alert, **told)
+    said = {"cause": "real", "explanation": "Appelé le 3C.", "public_note": "Un bloc était fermé."}
+    manager.post(reverse("alert:expliquer", args=[alert.pk]), said)
+    assert "3C C, du 11 au 24 janvier 2027. Un bloc était fermé." in read(Client(), "/observatoire/")
+    for _ in range(2):
+        manager.post(reverse("alert:transmettre", args=[alert.pk]), told)
+    assert (Forwarding.objects.count(), len(mails("forward"))) == (1, 1)
+    assert "ARS ars@exemple.invalid" in read(manager, alert.get_backoffice_url())
+
+
+def test_a_regional_fall_is_one_alert_which_a_corrected_file_takes_away(site):
+    a, b, c = making.three_centres()
+    making.deliver({NOW: {a: 500, b: 350, c: 210}})
+    alerts.raise_alerts()
+    assert Alert.objects.get().scope == REGION
+    making.deliver({NOW: {a: 1000, b: 700, c: 420}})
+    alerts.raise_alerts()
+    assert not Alert.objects.exists()
+
+
+def test_an_excluded_period_is_replaced_by_the_year_before(manager):
+    board = making.board()
+    making.deliver({NOW - 52: {board: 100}, NOW - 26: {board: 10}, NOW: {board: 110}})
+    ExcludedPeriod.objects.create(reason="Panne", first_on=date(2026, 1, 13), last_on=date(2026, 1, 14))
+    assert "110 dossiers : +10,0 % par rapport à 2025." in read(manager, reverse("observatory_activity"))
+
+
+def test_a_provisional_fortnight_is_estimated_from_how_sheets_usually_come(site):
+    board = making.board()
+    making.deliver({NOW - 24: {board: 2120}})
+    for number in range(NOW - 3, NOW + 1):
+        making.deliver({number: {board: 880}}, on=fortnights.last_day(number) + timedelta(7))
+        making.deliver({number: {board: 1000}}, on=fortnights.last_day(number) + timedelta(30))
+    making.deliver({NOW + 2: {board: 1866}})
+    bulletins.publish()
+    page = read(Client(), "/observatoire/")
+    assert "Du 8 au 21 février 2027 Provisoire 1 866 dossiers : stable (estimé) sur un an." in page
+    assert "environ 2 120 à terme" in page
+
+
+def test_the_page_publishes_itself_once_a_fortnight_and_a_bulletin_never_changes(manager):
+    board = making.board()
+    making.deliver({NOW: {board: 20}, NOW + 1: {board: 30}, NOW + 2: {board: 40}})
+    for day in (1, 2, 3, 4):
+        bulletins.publish_when_due(date(2027, 3, day))
+    latest, first = Bulletin.objects.all()
+    assert (first.fortnight, latest.fortnight, latest.published_on) == (NOW + 1, NOW + 2, date(2027, 3, 3))
+    assert "Prochain bulletin le 17 mars 2027" in read(Client(), "/observatoire/")
+    making.deliver({NOW + 2: {board: 44}})
+    assert "40 dossiers" in read(Client(), "/observatoire/")
+    assert "44 dossiers au lieu de 40" in read(manager, reverse("observatory_activity"))
+    for _ in range(2):
+        manager.post(reverse("extract:publish"))
+    assert Bulletin.objects.count() == 3
+    assert "44 dossiers" in read(Client(), "/observatoire/")
+    assert "Ancien bulletin" in read(Client(), f"/observatoire/bulletins/{latest.pk}/")
+    rows = Client().get(f"/observatoire/bulletins/{latest.pk}/donnees/").content.decode().splitlines()
+    assert rows[-1] == "08/02/2027;21/02/2027;40;;;1;40,0;;1;oui"
+
+
+def test_a_small_count_is_not_published(site):
+    making.deliver({NOW: {making.board(): 3}})
+    (row,) = bulletins.publish().figures["rows"]
+    assert (row["cases"], row["cases_a_meeting"]) == (None, None)
+    assert "Moins de 5 dossiers" in read(Client(), "/observatoire/")
+
+
+def test_who_is_late_is_reminded_once(manager):
+    theirs, ours = making.board(centre=care.centre(display_name="3C Sud")), making.board()
+    care.secretary(theirs.centre)
+    making.deliver({NOW + 1: {theirs: 20}}, by_keeper=True)
+    making.deliver({NOW + 1: {ours: 20}, NOW + 2: {ours: 20}})
+    reminders.remind_of_deliveries(date(2027, 2, 28))
+    assert not mails("late")
+    for _ in range(2):
+        reminders.remind_of_deliveries()
+    (team,), (keeper,) = mails("late"), mails("delivery")
+    assert "3C Sud" in team.text
+    assert keeper.address == "maryse@3c.invalid"
+
+
+@pytest.mark.parametrize(
+    "query", [{}, {"jour": "1901-01-01"}, {"jour": "2200-01-01", "mesure": "x", "perimetre": "3c-0"}]
+)
+def test_screens_answer_without_counts_and_to_nonsense(manager, query):
+    assert "Aucun compte" in read(manager, reverse("observatory_activity"), query)
+    assert "premier bulletin" in read(Client(), "/observatoire/")
+    making.three_centres()
+    for more in ({}, {"export": "xlsx"}, {"mesure": "new_patients"}):
+        assert manager.get(reverse("observatory_activity"), query | more).status_code == 200
+
+
+def spread(total, parts):
+    return [total // parts + (rank < total % parts) for rank in range(parts)]
+
+
+def test_the_study_of_2020_is_found_again_at_its_scale(site):
+    """Grosclaude et al., Bull Cancer 2020: 191 boards, 3,943 meetings, 72,070 files, 30,127 first
+    presentations.
+
+    After 16 March: 8 % fewer meetings, 23 % fewer files for a month, 33 % fewer in the third fortnight.
+    """
+    place = care.facility()
+    boards = [making.board(organisation=place) for _ in range(191)]
+    meetings = [117, *[118] * 4, 117, 117, 117, *spread(2679, 23), 108, 108, 107][:34]
+    meetings[0] += 3943 - sum(meetings)
+    before = [2170] * 8
+    fallen = [round(2170 * left) for left in (0.77, 0.77, 0.67)]
+    files = [*before, *spread(72_070 - sum(before) - sum(fallen), 23), *fallen]
+    counts = [one for total, held in zip(files, meetings, strict=True) for one in spread(total, held)]
+    lines = [
+        [
+            fortnights.first_day(number) + timedelta(1 + rank % 4 + 7 * (rank % 2)),
+            boards[(rank + 78 * (number % 2)) % 191].reference,
+        ]
+        for number, held in enumerate(meetings)
+        for rank in range(held)
+    ]
+    rows = [[*line, *values] for line, *values in zip(lines, counts, spread(30_127, 3943), strict=True)]
+    directory = Directory(factories.UserFactory())
+    name, content = as_csv([["Date", "RCP", "Dossiers", "Premières présentations"], *rows])
+    draft = services.receive(file_name=name, content=content, directory=directory)
+    services.record(draft=draft, choices=ChoicesForm(draft=draft, directory=directory).choices())
+    sums = MeetingCount.objects.aggregate(Sum("meetings"), Sum("cases"), Sum("first_presentations"))
+    assert list(sums.values()) == [3943, 72_070, 30_127]
+
+    def verdicts(measure):
+        series = Series(33, measure)
+        return [
+            (one.level, round(one.comparison.same / one.comparison.same_before * 100) - 100)
+            for one in series.verdicts(series.scopes[REGION])
+        ]
+
+    assert verdicts("cases") == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
+    assert verdicts("meetings")[1] == ("normal", -8)

@@ -1,0 +1,118 @@
+"""Fortnights, expected activity and its words, with values worked by hand."""
+
+from datetime import date, timedelta
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from observatory.activity.rules import fortnights, maturity, sentences
+from observatory.activity.rules.verdicts import Level, compare, gap_of, judge
+
+GROWING, FLAT = [1.04, 1.06, 1.03, 1.07, 1.05, 1.02, 1.05, 1.08], [1] * 8
+days = st.dates(date(2006, 1, 1), date(2100, 1, 1))
+
+
+def plain(text):
+    return text.replace("\u00a0", " ").replace("\u202f", " ")
+
+
+@pytest.mark.parametrize(
+    ("files", "reference", "working", "ratios", "raw", "expected", "gap", "z", "level"),
+    [
+        (1570, 2120, 9, GROWING, "−25,9 %", 2003.4, -21.6, -7.8, Level.ALERT),
+        (1750, 2120, 9, GROWING, "−17,5 %", 2003.4, -12.6, -4.3, Level.WATCH),
+        (1900, 2120, 9, GROWING, "−10,4 %", 2003.4, -5.2, -1.7, Level.NORMAL),
+        (1632, 2120, 10, GROWING, "−23,0 %", 2226.0, -26.7, -10.2, Level.ALERT),
+        (2120, 2120, 10, GROWING, "stable", 2226.0, -4.8, -1.6, Level.NORMAL),
+        (107, 116, 10, FLAT, "−7,8 %", 116.0, -7.8, -0.6, Level.NORMAL),
+        (18, 25, 10, FLAT, "−28,0 %", 25.0, -28.0, -1.2, Level.NORMAL),
+    ],
+)
+def test_the_seven_worked_verdicts(files, reference, working, ratios, raw, expected, gap, z, level):
+    found = gap_of(files, reference, working, 10, ratios)
+    assert plain(sentences.change(files, reference)) == raw
+    assert (round(found.expected, 1), round(found.share * 100, 1), round(found.z, 1)) == (expected, gap, z)
+    assert found.level == level
+
+
+def test_the_lockdown_begins_a_fortnight_and_is_no_reference():
+    assert fortnights.first_day(31) == date(2020, 3, 16)
+    excluded = set(fortnights.touched_by(*fortnights.LOCKDOWN))
+    reference = fortnights.reference_of(fortnights.fortnight_of(date(2021, 3, 15)), excluded)
+    assert plain(fortnights.in_words(reference)) == "du 18 au 31 mars 2019"
+
+
+def test_a_fortnight_may_straddle_two_years_and_have_holidays():
+    number = fortnights.fortnight_of(date(2026, 12, 30))
+    assert number == fortnights.fortnight_of(date(2027, 1, 4))
+    assert plain(fortnights.in_words(number)) == "du 28 décembre 2026 au 10 janvier 2027"
+    may = fortnights.fortnight_of(date(2026, 4, 20))
+    assert (fortnights.working_days(may), fortnights.working_days(may - 26)) == (9, 8)
+
+
+@given(day=days, delay=st.integers(1, 60))
+def test_every_day_is_in_one_fortnight(day, delay):
+    number = fortnights.fortnight_of(day)
+    assert fortnights.first_day(number) <= day <= fortnights.last_day(number)
+    assert fortnights.first_day(number).weekday() == 0
+    ended = fortnights.ended_by(day, delay)
+    assert fortnights.last_day(ended) <= day - timedelta(delay) < fortnights.last_day(ended + 1)
+
+
+def test_changes_in_words():
+    assert plain(sentences.change(49_120, 42_592)) == "+15,3 %"
+    assert plain(sentences.change(49_120, 6_559)) == "+648,9 %"
+    assert (sentences.change(99_999, 100_000), sentences.change(3, 0)) == ("stable", "")
+
+
+def test_a_centre_that_did_not_deliver_is_missing_data_and_no_alert():
+    compared = compare(209, 183, {"A": 980, "B": 690}, {"A": 1000, "B": 700, "C": 420})
+    said = plain(sentences.headline(compared, "dossiers", ["3C C"]))
+    assert said == "−21 % : données manquantes du 3C C, −1,8 % à périmètre constant."
+    assert judge([compared], 209)[0].level == Level.MISSING
+
+
+def test_a_board_that_opened_or_closed_changes_no_verdict():
+    compared = compare(209, 183, {"A": 1000, "new": 300}, {"A": 1000, "closed": 420}, closed={"closed"})
+    assert (
+        plain(sentences.headline(compared, "dossiers", []))
+        == "1 300 dossiers : stable sur un an, à périmètre constant."
+    )
+    assert judge([compared], 209)[0].level == Level.NORMAL
+
+
+def levels(files, reference=2000, settled=999):
+    """Of fortnights from January 2027, whose first five have as many working days as a year before."""
+    compared = [compare(209 + n, 183 + n, {1: count}, {1: reference}) for n, count in enumerate(files)]
+    return [verdict.level for verdict in judge(compared, settled)]
+
+
+def test_two_falls_running_are_an_alert_and_teach_no_growth():
+    assert levels([2000, 1750, 1750, 1750, 2000]) == ["normal", "watch", "alert", "alert", "normal"]
+
+
+def test_what_is_provisional_or_small_is_not_judged():
+    assert levels([1000, 1000], settled=209) == ["alert", "provisional"]
+    assert levels([2], reference=19) == ["too_few"]
+
+
+def test_a_slow_decline_does_not_become_normal():
+    assert gap_of(1600, 2000, 10, 10, [0.8] * 8).expected == 1900
+
+
+@given(
+    files=st.integers(0, 5000), reference=st.integers(1, 5000), ratios=st.lists(st.floats(0.2, 5), max_size=8)
+)
+def test_fewer_files_are_never_less_alarming(files, reference, ratios):
+    order = [Level.TOO_FEW, Level.NORMAL, Level.WATCH, Level.ALERT]
+    more, fewer = (gap_of(count, reference, 9, 10, ratios) for count in (files + 1, files))
+    assert order.index(fewer.level) >= order.index(more.level)
+
+
+def test_late_sheets_are_added_as_they_usually_come():
+    histories = {(1, number): [(7, 880), (21, 990), (35, 1000)] for number in range(3)}
+    assert maturity.once_complete([(7, 1866)], histories) == 2120
+    assert maturity.once_complete([(40, 1866)], histories) == 1866
+    del histories[1, 0]
+    assert maturity.once_complete([(7, 1866)], histories) == 1866

@@ -1,0 +1,72 @@
+"""One real object behind every address of the observatory, and what its team alone reads."""
+
+from datetime import date
+
+from care.models import TumorBoard
+from cms.pages.models import HomePage
+from observatory.activity.rules import fortnights
+from observatory.activity.services import bulletins
+from observatory.models import (
+    Alert,
+    Answer,
+    BoardAlias,
+    Bulletin,
+    Cycle,
+    Difficulty,
+    ExcludedPeriod,
+    Lesson,
+    Sentinel,
+)
+from observatory.sentinels.services import links, syntheses
+from tests import factories
+from tests.observatory import making
+
+REPORTED = "signale-par-une-sentinelle"
+
+
+def build(canary):
+    """A bulletin, counts that came after it, an explained alert, a published cycle and one that is open."""
+    making.page(HomePage.objects.get())
+    board, last = TumorBoard.objects.get(), fortnights.ended_by(factories.today())
+    making.deliver({last - 27: {board: 30}, last - 1: {board: 30}})
+    bulletins.publish()
+    making.deliver({last: {board: 31}})
+    BoardAlias.objects.create(name="RCP DIG", board=board)
+    figures = {"scope": "region", "label": "Toute la région", "observed": 1, "expected": 30}
+    Alert.objects.create(fortnight=last - 9, cause="real", explanation=REPORTED, **figures)
+    ExcludedPeriod.objects.create(reason="Panne", first_on=date(2021, 1, 4), last_on=date(2021, 1, 8))
+    Lesson.objects.create(title="Un constat", finding=REPORTED)
+    sentinels = [making.sentinel() for _ in range(3)]
+    for opened_on in (date(2026, 1, 5), factories.today()):
+        cycle = Cycle.objects.create(opened_on=opened_on)
+        for one in sentinels:
+            making.answer(cycle, one, chirurgie=2)
+        if opened_on < factories.today():
+            syntheses.publish(cycle=cycle, text="Un bloc manque.")
+    Difficulty.objects.update(text=REPORTED)
+    Sentinel.objects.filter(pk=sentinels[2].pk).update(successor_name=REPORTED)
+
+
+def sentinel():
+    return Sentinel.objects.order_by("pk").first()
+
+
+def token():
+    return links.token_of(sentinel())
+
+
+def inside(path):
+    """The part of a URL below the page of the observatory."""
+    row = Cycle.objects.published().get() if "sentinelles" in path else Bulletin.objects.get()
+    return path.replace("<int:pk>", str(row.pk))
+
+
+ADDRESSES = {
+    ("/sentinelle/", "token"): token,
+    ("/admin/cycle/reponse/", "pk"): lambda: Answer.objects.filter(cycle=Cycle.objects.current()).first().pk,
+    ("/admin/cycle/corriger/", "pk"): lambda: Cycle.objects.published().get().pk,
+    ("/admin/cycle/synthese/", "pk"): lambda: Cycle.objects.current().pk,
+    ("/admin/cycle/retirer/", "pk"): lambda: Cycle.objects.published().get().pk,
+    ("/admin/sentinel/relais/", "pk"): lambda: Sentinel.objects.exclude(successor_name="").get().pk,
+    ("/admin/sentinel/ecarter/", "pk"): lambda: Sentinel.objects.exclude(successor_name="").get().pk,
+}
