@@ -153,6 +153,10 @@ drill-gate: $(VENV)/.dev ## Send hundreds of files with hidden patients and 100 
 bench-observatory: $(VENV)/.dev ## The activity at 7,000 and 70,000 meetings; their import beside a bare bulk_create
 	.ci/with-postgres $(BIN)/python -m benchmarks.bench_observatory
 
+.PHONY: bench-report
+bench-report: $(VENV)/.dev ## The activity report to 180 members, each with its page, beside as many empty PDFs
+	.ci/with-postgres $(BIN)/python -m benchmarks.bench_report
+
 .PHONY: bench-newsletter
 bench-newsletter: $(VENV)/.dev ## 10,000 letters to a fast mail server, beside a bare smtplib loop; segments beside SQL
 	FSYNC=on .ci/with-postgres $(BIN)/python -m benchmarks.bench_newsletter

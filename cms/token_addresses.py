@@ -23,6 +23,7 @@ BEFORE_TOKENS = (
     "compte/premier",
     "confirmation",
     "declaration",
+    "donnees-a-rendre",
     "espace/profil/adresses/confirmer",
     "inscription",
     "interets",
@@ -35,6 +36,7 @@ BEFORE_TOKENS = (
     "seances",
     "sentinelle",
     "vote/recus",
+    "votre-annee",
 )
 #: An address may be quoted inside another: /compte/login/?next=%2Fseances%2F…
 SLASH = "(?:/|%2F)"

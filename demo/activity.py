@@ -17,7 +17,7 @@ from observatory.deposits.plans import Choices
 from observatory.deposits.rules.tables import Line, Table
 from observatory.models import ObservatoryPage
 
-MEANINGS = ["cases", "first_presentations", "physicians", "quorum"]
+MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded"]
 #: Boards of each 3C that deliver, and the fortnights that came one by one, each completed by the next.
 A_CENTRE, ONE_BY_ONE = 3, 7
 #: First day, last day, what was left of the activity.
@@ -91,6 +91,7 @@ def _meetings(board, until):
             round(cases * chance.uniform(0.33, 0.5)),
             chance.randint(5, 11),
             int(chance.random() < 0.9),
+            cases // 6,
         )
         # The meeting of a public holiday is moved to a day of the same week.
         yield (
@@ -105,7 +106,7 @@ def _meetings(board, until):
 
 
 def _part(counts, share):
-    return (round(counts[0] * share), int(counts[1] * share), *counts[2:])
+    return (round(counts[0] * share), int(counts[1] * share), *counts[2:4], int(counts[4] * share))
 
 
 def _deposit(meetings, first, last, on, user, by_keeper=False):

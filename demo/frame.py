@@ -38,7 +38,7 @@ MENU = [
         ("Gouvernance", "gouvernance"),
         ("Qui dirige le réseau", "instances"),
         ("Qui paie les formations", "financement-formations"),
-        ("Observatoire", "observatoire"),
+        ("Chiffres et rapports", "observatoire"),
         ("Histoire", "histoire"),
         ("L’équipe", "equipe"),
         ("Presse", "presse"),

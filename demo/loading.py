@@ -49,6 +49,7 @@ from demo import (
     quality,
     register,
     registrations,
+    reports,
     resources,
     sales,
     sentinels,
@@ -87,6 +88,7 @@ STEPS = (
     "Formations",
     "Lettres",
     "Observatoire",
+    "Rapports d’activité",
     "Index de recherche",
 )
 
@@ -194,3 +196,5 @@ def _make(begin):
     sentinels.make(observer)
     frame.make()
     traffic.make()
+    begin("Rapports d’activité")
+    reports.make(observer, administrator)

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 from django.utils import timezone
 
 from association.organisations.models import Organisation
-from association.people.models import Person, PersonEmail
+from association.people.models import Affiliation, Person, PersonEmail
 from association.records.dated import today
 from cms.editorial.models import Crisis
 from demo.care_facilities import LICENSED_ON
@@ -75,7 +75,18 @@ def make(staff):
             start_on=LICENSED_ON,
         )
         for rank, one in enumerate(people)
-    )[:ORGANISATIONS]
+    )
+    Affiliation.objects.bulk_create(
+        Affiliation(
+            person=one.person,
+            organisation=one.organisation,
+            function="Cadre de santé",
+            main=True,
+            start_on=LICENSED_ON,
+        )
+        for one in sentinels
+    )
+    sentinels = sentinels[:ORGANISATIONS]
     left = {}
     for days, share in ((63, 0.82), (33, 0.76), (2, 0.9)):
         cycle = Cycle.objects.create(opened_on=today() - timedelta(days=days))

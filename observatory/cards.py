@@ -1,5 +1,7 @@
 """What the observatory asks of staff, on the home page of the back office."""
 
+from datetime import timedelta
+
 from django.urls import reverse
 
 from association.records.dated import today
@@ -7,7 +9,7 @@ from cms.backoffice import home_cards
 from cms.backoffice.home_cards import Card
 from observatory.activity.rules import fortnights
 from observatory.activity.services import reminders
-from observatory.models import Alert, Cycle, Difficulty, Lesson, Sentinel
+from observatory.models import Alert, Cycle, Difficulty, Edition, Lesson, Return, Sentinel
 from observatory.sentinels.rules import calendar
 
 FIRST = 3
@@ -73,4 +75,18 @@ def successors(user):
 
 @home_cards.register(permission="observatory.change_lesson")
 def overdue_lessons(user):
-    return card_of("Suites de crise en retard", Lesson.objects.overdue(), reverse("lesson:index"))
+    return card_of("Suites en retard", Lesson.objects.overdue(), reverse("lesson:index"))
+
+
+@home_cards.register(permission="observatory.change_collection")
+def returns_to_validate(user):
+    waiting = Return.objects.filter(state=Return.State.SUBMITTED).select_related("organisation", "collection")
+    return card_of(
+        "Données rendues, à valider", waiting.defer("cells", "comment"), reverse("collection:index")
+    )
+
+
+@home_cards.register(permission="observatory.change_edition")
+def moved_editions(user):
+    moved = Edition.objects.filter(moved__gt=0, frozen_on__gte=today() - timedelta(days=90)).defer("content")
+    return card_of("Éditions dont des chiffres ont changé", moved, reverse("edition:index"))

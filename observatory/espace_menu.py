@@ -1,13 +1,16 @@
-"""« Activité de mes RCP » in Mon espace, for whoever keeps boards."""
+"""The observatory in Mon espace: counts to deposit, returns to fill, reports."""
 
 from django.urls import reverse
 
+from association.membership.espace_menu import represents
 from association.people.espace.registry import Card, asked_once, register_card, register_entry
 from care.espace_menu import keeps_boards
 from care.models import TumorBoard
 from observatory.activity.rules import fortnights
 from observatory.activity.services.reminders import due_fortnight, late_boards
+from observatory.espace import returns_of
 from observatory.models import Extract
+from observatory.returns.services.links import path_of
 
 
 @asked_once
@@ -28,4 +31,25 @@ def counts_to_deposit(request):
     return None
 
 
+def speaks_for_one(request):
+    return represents(request) or keeps_boards(request)
+
+
+@register_card(order=34)
+def returns_to_fill(request):
+    if not speaks_for_one(request):
+        return None
+    return [
+        Card(
+            f"{one.collection}\u00a0: {one.organisation}",
+            f"{one.get_state_display()}.",
+            path_of(one),
+            "Ouvrir le formulaire",
+            one.collection.due_on,
+        )
+        for one in returns_of(request.user).awaited()
+    ]
+
+
+register_entry("Données et rapports", "espace_reports", order=46, shown=speaks_for_one)
 register_entry("Activité de mes RCP", "espace_activity", order=44, shown=has_boards)

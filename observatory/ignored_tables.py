@@ -3,7 +3,21 @@
 from cms.page_cache.sql_statements import register_ignored_tables
 
 register_ignored_tables(
+    "observatory_annex",
     "observatory_answer",
+    "observatory_chapter",
+    "observatory_collection",
+    "observatory_definition",
+    "observatory_financeline",
+    "observatory_highlight",
+    "observatory_indicator",
+    "observatory_indicatorvalue",
+    "observatory_practiceaudit",
+    "observatory_practicemeasure",
+    "observatory_report",
+    "observatory_return",
+    "observatory_sending",
+    "observatory_target",
     "observatory_boardalias",
     "observatory_difficulty",
     "observatory_extract",

@@ -36,14 +36,62 @@ def answers(sides):
     return steps + ([Move(moved)] if moved else [])
 
 
+def returns(sides):
+    """Where both were expected in one collection, the one that was never sent goes."""
+    ours, steps, moved = {row.collection_id: row for row in sides.kept_rows}, [], []
+    for row in sides.absorbed_rows:
+        twin = ours.get(row.collection_id)
+        if twin and twin.submitted_on and row.submitted_on:
+            return [Obstacle(f"Les deux fiches ont rendu leurs données («\u00a0{row.collection}\u00a0»).")]
+        if twin and not row.submitted_on:
+            steps.append(Drop(row, into=twin))
+        else:
+            steps += [Drop(twin, into=row)] if twin else []
+            moved.append(row)
+    return steps + ([Move(moved)] if moved else [])
+
+
+def values(sides):
+    """Two figures for one period cannot be chosen between, nor added, by a machine."""
+
+    def periods(rows):
+        corrected = {row.corrects_id for row in rows}
+        standing = [row for row in rows if row.pk not in corrected and row.status != row.Status.WITHDRAWN]
+        return {(row.indicator_id, row.year, row.quarter) for row in standing}
+
+    if periods(sides.kept_rows) & periods(sides.absorbed_rows):
+        return [
+            Obstacle(
+                "Les deux fiches ont une valeur du même indicateur pour la même période\u00a0: retirez "
+                "d’abord l’une."
+            )
+        ]
+    return follow(sides)
+
+
 registry.register_relations(
     "people.Person",
     Relation("observatory.Sentinel", "person", **SENTINELS),
-    Relation("observatory.Lesson", "responsible", singular="suite de crise", plural="suites de crise"),
+    Relation("observatory.Lesson", "responsible", singular="suite confiée", plural="suites confiées"),
 )
 registry.register_relations(
     "organisations.Organisation",
     Relation("observatory.Sentinel", "organisation", sentinels, **SENTINELS),
+    Relation(
+        "observatory.Return",
+        "organisation",
+        returns,
+        singular="formulaire de données",
+        plural="formulaires de données",
+    ),
+    Relation(
+        "observatory.IndicatorValue",
+        "organisation",
+        values,
+        singular="valeur d’indicateur",
+        plural="valeurs d’indicateurs",
+    ),
+    Relation("observatory.Sending", "organisation"),
     Relation(
         "observatory.Answer",
         "organisation",

@@ -1,28 +1,21 @@
 """The tables of the observatory; each is written in the folder of its subject."""
 
 from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
+from observatory.audits.models import PracticeAudit, PracticeMeasure
 from observatory.configuration import ObservatorySettings
 from observatory.deposits.models import BoardAlias, Extract, MeetingCount, RefusedFile, SeenTotal
 from observatory.forwarding.models import Forwarding
+from observatory.indicators.models import Definition, Indicator, IndicatorValue, Target
 from observatory.lessons.models import Lesson
 from observatory.public import ObservatoryPage
+from observatory.reports.models import Annex, Chapter, Edition, FinanceLine, Highlight, Report, Sending
+from observatory.returns.models import Collection, Return
 from observatory.sentinels.models import Answer, Cycle, Difficulty, Sentinel
 
 __all__ = [
-    "Alert",
-    "Answer",
-    "BoardAlias",
-    "Bulletin",
-    "Cycle",
-    "Difficulty",
-    "ExcludedPeriod",
-    "Extract",
-    "Forwarding",
-    "Lesson",
-    "MeetingCount",
-    "ObservatoryPage",
-    "ObservatorySettings",
-    "RefusedFile",
-    "SeenTotal",
-    "Sentinel",
-]
+    "Alert", "Annex", "Answer", "BoardAlias", "Bulletin", "Chapter", "Collection", "Cycle", "Definition",
+    "Difficulty", "Edition", "ExcludedPeriod", "Extract", "FinanceLine", "Forwarding", "Highlight",
+    "Indicator",
+    "IndicatorValue", "Lesson", "MeetingCount", "ObservatoryPage", "ObservatorySettings", "PracticeAudit",
+    "PracticeMeasure", "RefusedFile", "Report", "Return", "SeenTotal", "Sending", "Sentinel", "Target",
+]  # fmt: skip

@@ -10,6 +10,12 @@ VERBS = {
     "cycle": "add change view",
     "difficulty": "change view",
     "lesson": "add change delete view",
+    "indicator": "add change view",
+    "collection": "add change view",
+    "practiceaudit": "add change view",
+    "report": "add change view",
+    "edition": "add change view",
+    "highlight": "add",
     "observatorysettings": "change",
 }
 
@@ -21,3 +27,12 @@ grant(
     "people.view_person",
     "people.add_person",
 )
+# Whoever publishes news, holds meetings or runs courses stars them for the report.
+for role in (
+    Role.COMMUNICATION_OFFICER,
+    Role.EDITOR_IN_CHIEF,
+    Role.MEMBERSHIP_ADMINISTRATOR,
+    Role.GOVERNANCE_SECRETARY,
+    Role.TRAINING_MANAGER,
+):
+    grant(role, "observatory.add_highlight")

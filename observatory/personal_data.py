@@ -1,8 +1,10 @@
 """What the observatory holds of people: professionals who deposit, answer, explain. Never a patient."""
 
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, until
+from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
-from observatory.models import Difficulty, RefusedFile
+from observatory.models import Difficulty, RefusedFile, Sending
+from observatory.sentinels.models import new_key
 
 ARCHIVED = {
     "why": "Suivre l’activité des RCP et les difficultés des soins dans la région",
@@ -111,8 +113,97 @@ declare_table(
     tie=until("done_on"),
     describe={"Constat": "title", "Suite": "action", "Pour le": "due_on"},
 )
+by_account(
+    "observatory.IndicatorValue", "Valeurs d’indicateurs notées par la personne, ou qui la citent",
+    "recorded_by",
+    {"Indicateur": "indicator__label", "Année": "year", "Commentaire": "comment"}, texts=("source",
+    "comment"),
+)  # fmt: skip
+declare_table(
+    "observatory.Definition",
+    "Définitions d’indicateurs qui citent la personne",
+    **ARCHIVED,
+    texts=("details", "source", "adopted_by"),
+    describe={"Indicateur": "indicator__label", "Précisions": "details", "Adoptée par": "adopted_by"},
+)
+
+
+def forget_in_returns(rows, subject):
+    mentions, rows = (
+        Mentions(subject),
+        rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True))),
+    )
+    rows.filter(address__in=subject.emails).update(address="", link_key=new_key())
+    mentions.blank(rows, "cells", "comment", "objection")
+
+
+declare_table(
+    "observatory.Return",
+    "Données rendues par une structure\u00a0: envoyées à la personne, relues par elle, ou qui la citent",
+    **ARCHIVED,
+    account=("decided_by",),
+    address=("address",),
+    texts=("cells", "comment", "objection"),
+    hidden=("link_key",),
+    erase=forget_in_returns,
+    describe={"Structure": "organisation", "Année": "collection__year", "Texte": "comment"},
+)
+declare_table(
+    "observatory.PracticeAudit",
+    "Audits dont la méthode cite la personne",
+    **ARCHIVED,
+    texts=("title", "method"),
+    describe={"Audit": "title", "Méthode": "method"},
+)
+declare_table(
+    "observatory.Chapter",
+    "Chapitres du rapport d’activité confiés à la personne, écrits par elle, ou qui la citent",
+    **ARCHIVED,
+    account=("owner", "written_by"),
+    texts=("text",),
+    describe={"Année": "report__year", "Chapitre": "topic", "Texte": "text"},
+)
+declare_table(
+    "observatory.Highlight",
+    "Faits marquants d’un rapport qui citent la personne",
+    **ARCHIVED,
+    texts=("title",),
+    describe={"Année": "year", "Fait": "title"},
+)
+declare_table(
+    "observatory.Edition",
+    "Rapports et tableaux de bord arrêtés par la personne, ou qui la citent",
+    **ARCHIVED | {"erasure": Erasure.KEEP},
+    reason="Le rapport d’activité est un document que le réseau doit garder tel qu’il l’a rendu.",
+    account=("frozen_by",),
+    texts=("content", "reason"),
+    describe={"Nature": "kind", "Année": "year", "Arrêtée le": "frozen_on"},
+)
+declare_table(
+    "observatory.Sending",
+    "Rapports envoyés à la personne, ou demandés par elle",
+    **ARCHIVED | {"kept": "Un an pour une demande\u00a0; sinon, comme preuve de l’envoi"},
+    address=("address",),
+    texts=("name",),
+    hidden=("link_key",),
+    cleared={"address": "", "name": ""},
+    describe={"Année": "edition__year", "Adresse": "address", "Nom": "name", "Le": "asked_on"},
+)
+declare_retention(
+    "observatory.requests",
+    "Qui a demandé un rapport (le jour de la demande reste)",
+    months=12,
+    basis="Le temps de prouver la remise (RGPD, art. 5.1.e)",
+    due=lambda cutoff: Sending.objects.filter(to=Sending.To.REQUEST, asked_on__lt=cutoff).exclude(address=""),
+    purge=lambda rows: rows.update(address="", name=""),
+)
 declare_without_people(
-    "observatory", ObservatorySettings="the address of a function", ExcludedPeriod="days, and why"
+    "observatory",
+    ObservatorySettings="the address of a function",
+    Indicator="the name of a figure",
+    FinanceLine="a line of the accounts",
+    ExcludedPeriod="days, and why",
+    Annex="the accounts of the association, published as they are",
 )
 
 declare_retention(

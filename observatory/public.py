@@ -1,4 +1,4 @@
-"""The page of the observatory: bulletins, their method, the syntheses of the sentinels."""
+"""The page of the observatory: bulletins, their method, syntheses of the sentinels, reports."""
 
 from datetime import timedelta
 from decimal import Decimal
@@ -10,13 +10,14 @@ from wagtail.contrib.routable_page.models import RoutablePageMixin, path
 from association.records.dated import today
 from care.addresses import address_of
 from cms.backoffice import exports
-from cms.backoffice.record_numbers import record_number
 from cms.pages.models.base import IntroducedPage
 from cms.pages.pagination import paginate
 from observatory.activity import curves
 from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.activity.rules import fortnights
 from observatory.configuration import ObservatorySettings
+from observatory.reports.downloads import download
+from observatory.reports.models import Edition
 from observatory.sentinels.models import Cycle
 
 COLUMNS = {
@@ -60,7 +61,15 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("", name="latest")
     def latest(self, request):
         bulletin = Bulletin.objects.first()
-        context = {"title": self.title, "synthesis": Cycle.objects.published().first(), "superseded": False}
+        context = {
+            "title": self.title,
+            "synthesis": Cycle.objects.published().first(),
+            "superseded": False,
+            "editions": Edition.objects.published()
+            .with_superseded()
+            .filter(superseded=False)
+            .defer("content")[:2],
+        }
         if bulletin:
             days = timedelta(days=ObservatorySettings.current().publishing_days)
             next_on = fortnights.last_day(bulletin.fortnight + 1) + days
@@ -74,10 +83,11 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
 
     @path("bulletins/<int:pk>/", name="bulletin")
     def bulletin(self, request, pk):
-        bulletin = get_object_or_404(Bulletin, pk=record_number(str(pk)))
+        bulletin = get_object_or_404(Bulletin, pk=pk)
         context = {
             "superseded": Bulletin.objects.filter(pk__gt=pk).exists(),
             "synthesis": None,
+            "editions": (),
             "next_on": None,
         }
         return self.below(
@@ -86,7 +96,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
 
     @path("bulletins/<int:pk>/donnees/", name="data")
     def data(self, request, pk):
-        bulletin = get_object_or_404(Bulletin, pk=record_number(str(pk)))
+        bulletin = get_object_or_404(Bulletin, pk=pk)
         rows = [
             [
                 fortnights.first_day(row["fortnight"]),
@@ -122,8 +132,34 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
 
     @path("sentinelles/<int:pk>/", name="synthesis")
     def synthesis(self, request, pk):
-        cycle = get_object_or_404(Cycle.objects.published(), pk=record_number(str(pk)))
+        cycle = get_object_or_404(Cycle.objects.published(), pk=pk)
         return self.below(request, "synthesis", f"Sentinelles\u00a0: {str(cycle).lower()}", {"cycle": cycle})
+
+    @path("rapports/", name="editions")
+    def editions(self, request):
+        page = paginate(
+            Edition.objects.published().with_superseded().defer("content"), request.GET.get("page"), PER_PAGE
+        )
+        return self.below(request, "editions", "Rapports d’activité et tableaux de bord", {"page_obj": page})
+
+    @path("rapports/<int:pk>/", name="edition")
+    def edition(self, request, pk):
+        published = Edition.objects.published().select_related("resolution__item__meeting__body")
+        edition = get_object_or_404(published, pk=pk)
+        context = {
+            "edition": edition,
+            "content": edition.content,
+            "later": edition.later().published().defer("content").first(),
+            "annexes": [
+                (one["title"], f"annexe-{rank}")
+                for rank, one in enumerate(edition.content["annexes"], start=1)
+            ],
+        }
+        return self.below(request, "edition", str(edition), context)
+
+    @path("rapports/<int:pk>/<slug:what>/", name="edition_file")
+    def edition_file(self, request, pk, what):
+        return download(get_object_or_404(Edition.objects.published(), pk=pk), what)
 
 
 def provisional(bulletin):

@@ -4,8 +4,11 @@ from datetime import timedelta
 
 from cms.jobs.registry import periodic
 from observatory.activity.services import alerts, bulletins, reminders
+from observatory.indicators.services import keep_year_end
 from observatory.lessons.services import remind_of_lessons
 from observatory.models import Extract, Sentinel
+from observatory.reports.services import editions, sending, writing
+from observatory.returns.services import collections
 from observatory.sentinels.services.cycles import keep_going
 
 
@@ -23,6 +26,21 @@ def follow_sentinels():
         keep_going()
 
 
-periodic("observatory.lessons", label="Rappeler les suites de crise en retard", every=timedelta(days=1))(
+periodic("observatory.lessons", label="Rappeler les suites en retard", every=timedelta(days=1))(
     remind_of_lessons
+)
+periodic("observatory.returns", label="Rappeler les données à rendre", every=timedelta(hours=12))(
+    collections.remind
+)
+periodic("observatory.chapters", label="Rappeler les chapitres à écrire", every=timedelta(days=1))(
+    writing.remind_owners
+)
+periodic("observatory.editions", label="Comparer les éditions aux chiffres du jour", every=timedelta(days=1))(
+    editions.compare_editions
+)
+periodic("observatory.sendings", label="Noter les rapports remis", every=timedelta(hours=1))(
+    sending.note_departures
+)
+periodic("observatory.year_end", label="Garder les chiffres de fin d’année", every=timedelta(days=1))(
+    keep_year_end
 )

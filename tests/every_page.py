@@ -74,7 +74,7 @@ def whole_site():
         *members(site),
         *groups(site),
         *directories(site),
-        *observatory(site),
+        *observing.every_page(site.home, LONG),
         *governance(site),
         *training(site),
         *letters(site),
@@ -324,17 +324,6 @@ def directories(site):
         "/rcp/", "/rcp/trouver/?localisation=digestif&departement=30", f"/rcp/{board.slug}/",
         "/etablissements/?commune=Albi", f"/etablissements/{hospital.slug}/",
         "/etablissements/centres-de-coordination/",
-    ]  # fmt: skip
-
-
-def observatory(site):
-    """Three years of counts, a 3C that is late, a synthesis."""
-    observing.page(site.home)
-    cycle = observing.published(LONG)
-    return [
-        "/observatoire/", "/observatoire/bulletins/", "/observatoire/depuis-le-debut/",
-        "/observatoire/methode/",
-        "/observatoire/sentinelles/", f"/observatoire/sentinelles/{cycle.pk}/",
     ]  # fmt: skip
 
 

@@ -13,6 +13,7 @@ MORE = {
     "/etablissements/.": 4,  # licences, associated sites, boards, services
     "/aide/.": 1,  # whether a crisis has opened the directory
     "/rcp/.": 2,  # the ways to the facilities and to the DCC; in the finder, a second search
+    "/observatoire/$": 1,  # the latest reports, beside the bulletin and the sentinels
     "/adherents/[a-z]": 2,  # which of its sites the directory of facilities has, and where that is
 }
 #: The cache is a table here and Redis elsewhere; a savepoint asks nothing.

@@ -1,1 +1,1 @@
-"""Lessons learned of a crisis (RETEX): what happened, what follows, who does it, when."""
+"""Lessons learned of a crisis (RETEX), an audit or an indicator: what follows, who does it, until when."""

@@ -9,15 +9,23 @@ from wagtail.admin.widgets.button import Button
 from association.people.backoffice.choosers import person_chooser
 from cms.backoffice import sheet_buttons
 from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import link
+from cms.backoffice.record_numbers import record_number
 from cms.backoffice.views.editing import RecordCreateView
+from cms.backoffice.views.inspection import Listing
 from cms.backoffice.viewsets import RecordViewSet
 from cms.editorial.models import Crisis
+from cms.french import french_date
 from observatory.lessons.services import tell_responsible
-from observatory.models import Lesson
+from observatory.models import Indicator, Lesson, PracticeAudit
 
 
 class NoteView(RecordCreateView):
     def get_initial(self):
+        """?audit=3, ?indicator=12; otherwise about the last crisis."""
+        for name, model in (("audit", PracticeAudit), ("indicator", Indicator)):
+            if about := model.objects.filter(pk=record_number(self.request.GET.get(name))).first():
+                return {name: about}
         return {"crisis": Crisis.objects.exclude(begun_at=None).order_by("-begun_at").first()}
 
 
@@ -28,11 +36,14 @@ class LessonViewSet(RecordViewSet):
     add_label = "Noter un constat"
     add_view_class = NoteView
     delete_enabled = True
-    select_related = ("crisis", "responsible")
+    select_related = ("crisis", "audit", "indicator", "responsible")
     list_filter = ("crisis", "kind")
     search_fields = ("title", "finding", "action")
     panels = [
-        FieldPanel("crisis", widget=forms.Select),
+        FieldRowPanel(
+            [FieldPanel(name, widget=forms.Select) for name in ("crisis", "audit", "indicator")],
+            heading="À propos de",
+        ),
         FieldPanel("kind", widget=forms.RadioSelect),
         "title",
         "finding",
@@ -53,7 +64,7 @@ class LessonViewSet(RecordViewSet):
         Column("standing", label="État"),
     ]
     export = [
-        ("Crise", "crisis"),
+        ("À propos de", lambda lesson: lesson.crisis or lesson.audit or lesson.indicator),
         ("Constat", "get_kind_display"),
         ("En une ligne", "title"),
         ("Ce qui s’est passé", "finding"),
@@ -64,13 +75,23 @@ class LessonViewSet(RecordViewSet):
         ("Résultat", "outcome"),
     ]
     sections = [
-        ("Constat", ["crisis", "kind", "finding"]),
+        ("Constat", ["crisis", "audit", "indicator", "kind", "finding"]),
         ("Suite", ["action", "responsible", "due_on", "done_on", "outcome"]),
     ]
 
     def saved(self, lesson, user):
         tell_responsible(lesson)
         return lesson
+
+
+def lessons_of(record, name):
+    """The section of the sheet of an audit or an indicator. name: the column of Lesson that leads to it."""
+    rows = [
+        [link(one, one.get_backoffice_url()), one.responsible or "", french_date(one.due_on), one.standing]
+        for one in record.lessons.select_related("responsible")
+    ]
+    add = link("Noter un constat et sa suite", reverse("lesson:add", query={name: record.pk}))
+    return Listing("Suites", ["Constat", "Qui", "Pour le", "État"], [*rows, [add, "", "", ""]])
 
 
 @sheet_buttons.register

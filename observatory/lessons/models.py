@@ -1,7 +1,8 @@
-"""One thing a crisis taught, and what follows from it."""
+"""One thing that a crisis or an evaluation taught, and what follows from it."""
 
 from django.core.exceptions import ValidationError
 from django.db import models
+from django.db.models import Q
 from django.urls import reverse
 
 from association.people.models import Person
@@ -14,6 +15,15 @@ from observatory.texts import without_patient
 class LessonQuerySet(models.QuerySet):
     def overdue(self):
         return self.filter(done_on=None, due_on__lt=today())
+
+    def of_evaluation(self, year):
+        """The actions that follow an audit or a public indicator, not done before a year, noted by its
+        report.
+        """
+        about = Q(audit__ended_on__year__lte=year) | Q(indicator__public=True, noted_on__year__lte=year + 1)
+        return (
+            self.filter(about, Q(done_on=None) | Q(done_on__year__gte=year)).exclude(action="").order_by("pk")
+        )
 
 
 def text(name, **options):
@@ -29,11 +39,31 @@ class Lesson(models.Model):
         Crisis, models.PROTECT, null=True, blank=True, related_name="lessons", verbose_name="crise",
         limit_choices_to={"begun_at__isnull": False},
     )  # fmt: skip
+    audit = models.ForeignKey(
+        "observatory.PracticeAudit",
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="lessons",
+        verbose_name="audit",
+    )
+    indicator = models.ForeignKey(
+        "observatory.Indicator",
+        models.PROTECT,
+        null=True,
+        blank=True,
+        related_name="lessons",
+        verbose_name="indicateur",
+    )
+    noted_on = models.DateField("noté le", default=today, editable=False)
     kind = models.CharField("constat", max_length=10, choices=Kind, default=Kind.FAILED)
     title = models.CharField("en une ligne", max_length=160, validators=[without_patient])
     finding = text("ce qui s’est passé", help_text="Rien sur un patient.")
     action = text(
-        "ce qui s’ensuit", blank=True, help_text="S’il y a une suite, dites aussi qui et pour quand."
+        "ce qui s’ensuit",
+        blank=True,
+        help_text="Dites aussi qui et pour quand. Après un audit ou un indicateur, le rapport d’activité la "
+        "publie.",
     )
     responsible = models.ForeignKey(
         Person, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="qui s’en charge",

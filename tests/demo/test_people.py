@@ -19,8 +19,8 @@ from tests.demo.test_demo import FICTION
 
 
 class TestPeople(Demonstrated):
-    def test_there_are_about_five_hundred_all_said_to_be_invented(self):
-        assert Person.objects.count() == 501
+    def test_there_are_some_five_hundred_all_said_to_be_invented(self):
+        assert Person.objects.count() == 561
         assert not Person.objects.exclude(source=SOURCE).exists()
 
     def test_nobody_can_be_reached_nor_mistaken_for_somebody_real(self):

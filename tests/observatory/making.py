@@ -1,6 +1,9 @@
 """Boards, their counts and their sentinels, for tests."""
 
 from datetime import date, timedelta
+from decimal import Decimal
+
+from django.core.files.base import ContentFile
 
 from care.models import TumorBoard
 from observatory.activity.rules import fortnights
@@ -9,7 +12,11 @@ from observatory.deposits import services
 from observatory.deposits.drafts import Draft
 from observatory.deposits.plans import Choices
 from observatory.deposits.rules.tables import Line, Table
-from observatory.models import Cycle, ObservatoryPage, Sentinel
+from observatory.indicators.rules.values import Value
+from observatory.indicators.services import install_usual, record_value
+from observatory.models import Cycle, FinanceLine, Indicator, ObservatoryPage, Sentinel
+from observatory.reports.services import editions, writing
+from observatory.returns.services import collections
 from observatory.sentinels.services import answers, links, syntheses
 from tests import factories
 from tests.care import making as care
@@ -73,10 +80,9 @@ def answer(cycle, one, **said):
     return answers.record_answer(cycle=cycle, organisation=one.organisation, said=said, sentinel=one)
 
 
-def published(text):
-    """A bulletin of three years, whose second board is late, and the synthesis of a cycle, which it
-    returns.
-    """
+def every_page(home, text):
+    """The addresses of a bulletin whose second board is late, of a synthesis and of a report."""
+    page(home)
     first, second = board(), board(centre=care.centre(display_name=f"3C {text[:140]}"))
     last = fortnights.ended_by(factories.today())
     deliver({number: {first: 40 + number % 7, second: 20} for number in range(last - 60, last)})
@@ -86,4 +92,37 @@ def published(text):
     for _ in range(3):
         answer(cycle, sentinel(), patients=2)
     syntheses.publish(cycle=cycle, text=text)
-    return cycle
+    edition = published_report(factories.today().year - 1, text)
+    below = ("", "depuis-le-debut/", "methode/", f"sentinelles/{cycle.pk}/", f"rapports/{edition.pk}/")
+    return [f"/observatoire/{one}" for one in below]
+
+
+def report(year, text="Une bonne année."):
+    """One that nothing is lacking from."""
+    made = writing.open_report(year=year)
+    made.chapters.filter(topic__in=("mot", "evaluation")).update(text=text, written_at=factories.now())
+    FinanceLine.objects.create(report=made, kind="subvention", label="ARS", actual=1000)
+    writing.attach(report=made, title="Comptes", file=ContentFile(b"%PDF-1.4 comptes", "comptes.pdf"))
+    return made
+
+
+def published_report(year, text="Une bonne année."):
+    report(year, text)
+    edition = editions.freeze(kind="rapport", year=year, accepted=True)
+    editions.set_published(edition=edition, published=True)
+    return edition
+
+
+def value(code, year, *numbers, **said):
+    """Record a value of a shipped indicator."""
+    said = {"status": "connu", "source": "Essai"} | said
+    numbers = Value(*map(Decimal, numbers)) if numbers else None
+    record_value(indicator=Indicator.objects.get(code=code), year=year, value=numbers, **said)
+
+
+def collection(*codes, year=2026):
+    """Open one, due in 30 days."""
+    install_usual()
+    due_on = factories.today() + timedelta(days=30)
+    asked = Indicator.objects.filter(code__in=codes)
+    return collections.open_collection(title="Données", year=year, due_on=due_on, indicators=asked)

@@ -2,6 +2,7 @@
 
 import re
 from datetime import date, timedelta
+from html import unescape
 
 import pytest
 from django.db.models import Sum
@@ -30,7 +31,7 @@ SENTENCE = "−21 % : données manquantes du 3C C, −1,8 % à périmètre const
 
 
 def read(client, address, query=None):
-    return " ".join(re.sub("<[^>]*>", " ", shown(client.get(address, query))).split())
+    return " ".join(unescape(re.sub("<[^>]*>", " ", shown(client.get(address, query)))).split())
 
 
 def mails(kind):

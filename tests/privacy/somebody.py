@@ -48,8 +48,12 @@ PLAIN = {
     models.DecimalField: 20,
     models.IntegerField: 1,
 }
+#: Optional for the table, wanted by one of its constraints.
+NEEDED = ("care.Entry.organisation", "observatory.Forwarding.alert")
 #: What else a row must say to hold together: by the name of the column, or of its table and the column.
 WANTED = {
+    "observatory.Alert.cause": "real",
+    "observatory.IndicatorValue.numerator": 1,
     "end": time(12),
     "ends_at": datetime(2024, 1, 6, tzinfo=UTC),
     "exempt_on": date(2024, 1, 5),
@@ -197,7 +201,7 @@ class Rows:
         to = field.related_model
         if to is ContentType:
             return ContentType.objects.get_for_model(Person)
-        optional = field.null and to not in (Person, User) and str(field) != "care.Entry.organisation"
+        optional = field.null and to not in (Person, User) and str(field) not in NEEDED
         if field.remote_field.parent_link or optional:
             return None
         return self.of(to)

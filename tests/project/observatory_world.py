@@ -11,15 +11,24 @@ from observatory.models import (
     Answer,
     BoardAlias,
     Bulletin,
+    Chapter,
     Cycle,
     Difficulty,
+    Edition,
     ExcludedPeriod,
+    Highlight,
     Lesson,
+    PracticeAudit,
+    Return,
+    Sending,
     Sentinel,
 )
+from observatory.reports.services import editions, sending
+from observatory.returns.services.links import path_of
 from observatory.sentinels.services import links, syntheses
 from tests import factories
 from tests.observatory import making
+from training.catalogue.models import Course
 
 REPORTED = "signale-par-une-sentinelle"
 
@@ -45,6 +54,30 @@ def build(canary):
             syntheses.publish(cycle=cycle, text="Un bloc manque.")
     Difficulty.objects.update(text=REPORTED)
     Sentinel.objects.filter(pk=sentinels[2].pk).update(successor_name=REPORTED)
+    evaluation(factories.today().year - 1)
+
+
+def evaluation(year):
+    """A return to fill, an audit, a report that was published, sent, then corrected."""
+    making.collection("pps.remis", year=year)
+    Return.objects.update(objection=REPORTED, address=f"{REPORTED}@exemple.invalid")
+    PracticeAudit.objects.create(title="Un audit", method=REPORTED)
+    Highlight.objects.create(year=year, topic="qualite", title="Un fait", on=date(year, 5, 4))
+    edition = making.published_report(year)
+    Sending.objects.create(edition=edition, to="member", organisation=sentinel().organisation, name=REPORTED)
+    editions.freeze(kind="tableau", year=year, accepted=True)
+
+
+def return_token():
+    return path_of(Return.objects.first()).split("/")[-2]
+
+
+def own_token():
+    return sending.path_of(Sending.objects.get()).split("/")[-2]
+
+
+def published():
+    return Edition.objects.published().get()
 
 
 def sentinel():
@@ -58,10 +91,24 @@ def token():
 def inside(path):
     """The part of a URL below the page of the observatory."""
     row = Cycle.objects.published().get() if "sentinelles" in path else Bulletin.objects.get()
-    return path.replace("<int:pk>", str(row.pk))
+    return path.replace("<int:pk>", str((published() if "rapports" in path else row).pk)).replace(
+        "<slug:what>", "csv"
+    )
 
 
 ADDRESSES = {
+    ("/donnees-a-rendre/", "token"): return_token,
+    ("/votre-annee/", "token"): own_token,
+    ("/demander-le-rapport/", "pk"): lambda: published().pk,
+    ("/admin/collection/rendu/", "pk"): lambda: Return.objects.first().pk,
+    ("/admin/report/chapitre/", "pk"): lambda: Chapter.objects.first().pk,
+    ("/admin/report/fait/", "pk"): lambda: Highlight.objects.get().pk,
+    ("/admin/report/etoile/", "kind"): lambda: "formation",
+    ("/admin/report/etoile/", "pk"): lambda: Course.objects.first().pk,
+    ("/admin/edition/publier/", "pk"): lambda: Edition.objects.get(published_on=None).pk,
+    ("/admin/edition/", "kind"): lambda: "rapport",
+    ("/admin/edition/", "year"): lambda: published().year,
+    ("/admin/edition/", "what"): lambda: "envois",
     ("/sentinelle/", "token"): token,
     ("/admin/cycle/reponse/", "pk"): lambda: Answer.objects.filter(cycle=Cycle.objects.current()).first().pk,
     ("/admin/cycle/corriger/", "pk"): lambda: Cycle.objects.published().get().pk,

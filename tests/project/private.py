@@ -41,8 +41,14 @@ UNREAD = {
 
 #: Editors choose authors by their names, among the people; the local mailbox is open to whoever sits at the
 #: machine, and exists nowhere else; who signed up has the link of the video conference, and who runs the
-#: session its list.
-MET_ON_PURPOSE = ("/admin/referentiels/personnes/", "/boite-locale/", "/inscription/", "/presence/")
+#: session its list; who has the link of a return reads what the network says of it.
+MET_ON_PURPOSE = (
+    "/admin/referentiels/personnes/",
+    "/boite-locale/",
+    "/inscription/",
+    "/presence/",
+    "/donnees-a-rendre/",
+)
 
 OF_THE_MEMBERS = [
     organisations.Organisation,
@@ -121,6 +127,11 @@ OF_THE_OBSERVATORY = [
     observatory.Cycle,
     observatory.Forwarding,
     observatory.Lesson,
+    observatory.Indicator,
+    observatory.IndicatorValue,
+    observatory.Collection,
+    observatory.Chapter,
+    observatory.Edition,
 ]
 
 #: Records → who must leave them as they are.

@@ -72,6 +72,8 @@ def sent():
         "letters_stop": (letters.token_of(speaking, letter), speaking),
         # These know an address, and nobody's record.
         "care_validation": (care_world.token(), None),
+        "return_page": (observatory_world.return_token(), None),
+        "own_page": (observatory_world.own_token(), None),
         "care_keep": (care_world.keeper_token(), None),
         "follow_application": application,
         "correct_application": application,

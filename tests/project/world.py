@@ -67,6 +67,7 @@ from tests.project import (
 
 #: Put in everything the public must never read; it must not turn up anywhere it may not.
 CANARY = "CANARI"
+SUBJECTS = (registration_world, billing_world, quality_world, newsletter_world, care_world, observatory_world)
 
 
 def build():
@@ -88,16 +89,7 @@ def build():
     group_rooms()
     membership_year()
     knowledge_world.build()
-    governance_world.build(CANARY)
-    training_world.build(CANARY)
-    for subject in (
-        registration_world,
-        billing_world,
-        quality_world,
-        newsletter_world,
-        care_world,
-        observatory_world,
-    ):
+    for subject in (governance_world, training_world, *SUBJECTS):
         subject.build(CANARY)
     traffic()
     editorial_desk()

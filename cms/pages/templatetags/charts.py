@@ -146,9 +146,11 @@ def _down(number, marks):
 
 
 def _segments(xs, numbers, marks):
-    """The straight lines from each point to the next; a missing number leaves a gap."""
+    """The straight lines from each point to the next; a missing number leaves a gap. One alone is a dot."""
     dots = [(x, _down(n, marks) if n is not None else None) for x, n in zip(xs, numbers, strict=True)]
-    return [(*start, *end) for start, end in pairwise(dots) if None not in (start[1], end[1])]
+    lines = [(*start, *end) for start, end in pairwise(dots) if None not in (start[1], end[1])]
+    joined = {x for line in lines for x in line[::2]}
+    return lines + [(x, y, x, y) for x, y in dots if y is not None and x not in joined]
 
 
 def _worded(labels):

@@ -110,13 +110,16 @@ def _reads(campaigns):
     return dict(rows.values_list("page").annotate(Sum("count")))
 
 
+def _documents_of(issue):
+    """Their keys, from the body as it is stored: reading its blocks would ask for all that they point to."""
+    blocks = [block["value"] for block in issue.body.raw_data if block["type"] == "documents"]
+    items = [item for block in blocks for item in block["documents"]]
+    return {item["value"] if isinstance(item, dict) else item for item in items} - {None}
+
+
 def _downloads(campaigns):
     """{mailing: downloads of its documents, from the month it left on}."""
-    documents = {
-        one.pk: {document.pk for block in one.issue.body if block.block_type == "documents"
-                 for document in block.value["documents"] if document}
-        for one in campaigns if one.began_at
-    }  # fmt: skip
+    documents = {one.pk: _documents_of(one.issue) for one in campaigns if one.began_at}
     found, wanted = Counter(), set().union(*documents.values())
     if not wanted:
         return found

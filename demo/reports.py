@@ -1,0 +1,108 @@
+"""Two activity reports that are published, and one that is being written. Texts and accounts are invented."""
+
+from datetime import timedelta
+
+from django.core.files.base import ContentFile
+from django.utils import timezone
+
+from association.organisations.models import Organisation
+from association.records.dated import today
+from cms.documents import pdf
+from cms.pages.models import NewsPage
+from demo import returns
+from demo.writing import proper
+from observatory.models import Edition, FinanceLine, Highlight, Sending
+from observatory.reports.own_pages import OwnPages
+from observatory.reports.services import editions, writing
+
+#: The demonstration has the life of the association for these.
+YEARS = (2024, 2025, 2026)
+TEXTS = {
+    "mot": "Le réseau compte [[membres.nombre]] membres. Ensemble, ils ont présenté [[rcp.dossiers]] "
+    "dossiers en "
+    "réunion de concertation.\nMerci à celles et ceux qui donnent de leur temps aux groupes de travail. "
+    "(Texte de "
+    "démonstration.)",
+    "groupes": "Les [[groupes.nombre]] groupes réunissent [[groupes.participants]] personnes, de tous les "
+    "métiers.",
+    "organisation": "Les RCP suivies ont tenu [[rcp.seances]] séances, de [[rcp.par_seance]] dossiers en "
+    "moyenne. "
+    "Le nombre de dossiers est en hausse de [[rcp.dossiers.evolution]].",
+    "qualite": "Il se passe [[delai.traitement]] en moyenne entre la RCP et le premier traitement, pour une "
+    "cible de "
+    "[[delai.traitement.cible]].",
+    "evaluation": "Le quorum est atteint dans [[rcp.quorum]] des séances. Le dispositif d’annonce touche "
+    "[[annonce.acces]] des nouveaux patients : c’est là que le réseau porte son effort.",
+}
+#: Kind, label, euros of the first year.
+ACCOUNTS = [
+    ("subvention", "Agence régionale de santé (montant inventé)", 1_480_000),
+    ("subvention", "Appels à projets", 92_000),
+    ("produit", "Cotisations et formations", 64_000),
+    ("charge", "Personnel", 1_205_000),
+    ("charge", "Dossier communicant", 268_000),
+    ("charge", "Locaux, réunions, déplacements", 151_000),
+]
+
+
+def make(staff, coordinator):
+    returns.make(staff, YEARS)
+    for rank, year in enumerate(YEARS):
+        report, is_closed = writing.open_report(year=year, user=staff), year != YEARS[-1]
+        written = {"written_at": timezone.now(), "written_by": coordinator}
+        for topic, text in TEXTS.items():
+            if is_closed or topic not in ("mot", "evaluation"):
+                report.chapters.filter(topic=topic).update(text=proper(text), **written)
+        report.chapters.update(owner=coordinator, due_on=None if is_closed else today() + timedelta(days=50))
+        report.finances.all().delete()
+        FinanceLine.objects.bulk_create(
+            FinanceLine(
+                report=report,
+                sort_order=order,
+                kind=kind,
+                label=label,
+                budget=euros * (100 + 2 * rank) // 100,
+                actual=euros * (99 + 2 * rank + order % 2) // 100,
+            )
+            for order, (kind, label, euros) in enumerate(ACCOUNTS)
+        )
+        accounts = pdf.compile("tables", {"title": f"Comptes annuels {year}", "about": "", "parts": []})
+        writing.attach(
+            report=report, title=f"Comptes annuels {year}", file=ContentFile(accounts, f"comptes-{year}.pdf")
+        )
+        Highlight.objects.bulk_create(
+            Highlight(
+                year=year,
+                topic="information",
+                title=page.title,
+                on=page.published_on,
+                starred=f"actualite-{page.pk}",
+            )
+            for page in NewsPage.objects.live().filter(published_on__year=year).order_by("published_on")[::4]
+        )
+        if is_closed:
+            _publish(year, staff)
+
+
+def _publish(year, staff):
+    """The last report went to the members; their messages are long gone."""
+    for kind in Edition.Kind.values[: 1 + (year == YEARS[1])]:
+        edition = editions.freeze(kind=kind, year=year, accepted=True, user=staff)
+        vote = editions.votes_for(edition).filter(text__contains=f"rapport moral de l’année {year}").first()
+        is_report = kind == Edition.Kind.REPORT
+        editions.approve(edition=edition, resolution=vote if is_report else None, user=staff)
+        editions.set_published(edition=edition, published=True, user=staff)
+        if is_report and year == YEARS[1]:
+            pages = OwnPages(year)
+            Sending.objects.bulk_create(
+                Sending(
+                    edition=edition,
+                    to=Sending.To.MEMBER,
+                    organisation=one,
+                    address=f"membre{one.pk}@demo.invalid",
+                    page=pages.of(one.pk),
+                    written=True,
+                    left_on=today(),
+                )
+                for one in Organisation.objects.members()
+            )

@@ -1,0 +1,170 @@
+"""Three collections, all invented; the last is open: 35 expected, 31 in, 28 on time. Targets, and an
+audit.
+"""
+
+from datetime import date, timedelta
+from decimal import Decimal
+
+from association.groups.models import GroupMeeting
+from association.organisations.models import Organisation
+from association.records.dated import today
+from care.models import Keeper, TumorBoard
+from demo.boards import SECRETARY
+from demo.chance import lots_of
+from knowledge.models import GuidelinePage
+from observatory.audits.services import begin
+from observatory.indicators import entry, services
+from observatory.indicators.figures import as_value
+from observatory.indicators.rules.values import Unit, Value
+from observatory.indicators.sources import SOURCES, boards
+from observatory.indicators.sources.year import Year
+from observatory.models import Collection, Indicator, IndicatorValue, Lesson, Return, Target
+from observatory.returns.services.links import write_about
+
+FACILITIES, WAITING, LATE, TO_VALIDATE = 13, 4, 3, 3
+#: Code → (least, most, what a year adds): of the count, the rate or the delay.
+RANGES = {
+    "pps.remis": (200, 900, 25), "annonce.acces": (52, 78, 2.5), "support.acces": (35, 65, 3),
+    "patients.satisfaction": (82, 95, 0.3), "essais.inclusions": (1, 70, 1),
+    "delai.traitement": (19, 34, -1.1), "delai.radiotherapie": (22, 38, 0.8),
+}  # fmt: skip
+TARGETS = {"rcp.quorum": 88, "annonce.acces": 70, "delai.traitement": 25, "referentiels.en_retard": 0}
+TITLE = "Données annuelles"
+
+
+def make(staff, years):
+    services.install_usual()
+    indicators = Indicator.objects.in_bulk(field_name="code")
+    centres = list(Organisation.objects.filter(pk__in=TumorBoard.objects.values("centre")).order_by("pk"))
+    facilities = list(
+        Organisation.objects.filter(pk__in=TumorBoard.objects.values("organisation")).order_by("pk")[
+            :FACILITIES
+        ]
+    )
+    hers = Keeper.objects.get(person__user__email=SECRETARY).organisation
+    places = [
+        hers,
+        *lots_of("collecte").sample(
+            [one for one in centres + facilities if one != hers], len(centres) + FACILITIES - 1
+        ),
+    ]
+    for rank, year in enumerate(years):
+        _collect(year, rank, places, centres, indicators, is_open=year == years[-1])
+        services.record_value(
+            indicator=indicators["equipe.effectif"], year=year, status="connu",
+            value=Value(Decimal("20.5") + rank),
+            source="Registre du personnel (démonstration)", user=staff,
+        )  # fmt: skip
+    meeting = (
+        GroupMeeting.objects.filter(state="held", group__code="3c-qualite").order_by("starts_at").first()
+    )
+    Target.objects.bulk_create(
+        Target(
+            indicator=indicators[code],
+            year=year,
+            number=number,
+            adopted_at=meeting,
+            ars_on=date(year, 1, 3),
+            inca_on=date(year, 1, 3),
+        )
+        for year in years
+        for code, number in TARGETS.items()
+    )
+    services.define(
+        indicator=indicators["support.acces"], from_year=years[1], adopted_at=meeting,
+        source="Données rendues par les 3C",
+        numerator="Patients dont les besoins ont été évalués avec la grille régionale",
+        denominator="Nouveaux patients",
+    )  # fmt: skip
+    _audit(years[-1])
+
+
+def _collect(year, rank, places, centres, indicators, is_open):
+    due_on = (
+        today() - timedelta(days=5) if is_open else min(date(year + 1, 2, 15), today() - timedelta(days=60))
+    )
+    collection = Collection.objects.create(
+        title=TITLE, year=year, opened_on=due_on - timedelta(days=45), due_on=due_on,
+        closed_on=None if is_open else due_on + timedelta(days=21),
+    )  # fmt: skip
+    weights, returns, values = boards.grouped(Year(year - 1), "cases"), [], []
+    counts = Year(year)
+    counted = {
+        code: SOURCES[code].by_centre(counts) for code in ("rcp.seances", "rcp.dossiers", "rcp.quorum")
+    }
+    for place, organisation in enumerate(places):
+        asked = [
+            one
+            for one in indicators.values()
+            if one.asked_of == ("3c" if organisation in centres else "etablissements")
+        ]
+        one = Return(
+            collection=collection,
+            organisation=organisation,
+            asked=[each.pk for each in asked],
+            weight=weights.get(organisation.pk),
+        )
+        returns.append(one)
+        if is_open and place < WAITING:
+            continue
+        one.submitted_on = due_on + timedelta(days=2 if WAITING <= place < WAITING + LATE else -6)
+        one.state = (
+            Return.State.SUBMITTED if is_open and place < WAITING + TO_VALIDATE else Return.State.VALIDATED
+        )
+        for indicator in asked:
+            value = _value(indicator, organisation, rank, counted)
+            first, second = (
+                "" if number is None else str(number) for number in entry.typed(indicator, value)
+            )
+            reason = "" if value else "non-concerne"
+            one.cells[indicator.code] = {"first": first, "second": second, "reason": reason, "why": ""}
+            if one.state == Return.State.VALIDATED and indicator.code not in counted:
+                numerator, denominator = value or (None, None)
+                values.append(
+                    IndicatorValue(
+                        indicator=indicator, organisation=organisation, year=year, status=reason or "connu",
+                        numerator=numerator, denominator=denominator, source=str(collection),
+                    )
+                )  # fmt: skip
+    Return.objects.bulk_create(returns)
+    IndicatorValue.objects.bulk_create(values)
+    if is_open:
+        write_about(returns[:WAITING], "reminder", once=0)
+
+
+def _value(indicator, organisation, rank, counted):
+    if indicator.code in counted:
+        return as_value(counted[indicator.code].get(organisation.pk))
+    chance = lots_of(f"{indicator.code} {organisation.name}")
+    if indicator.code == "delai.radiotherapie" and chance.random() < 0.4:
+        return None
+    least, most, step = RANGES[indicator.code]
+    number, patients = (
+        Decimal(round(chance.uniform(least, most) + step * rank)),
+        Decimal(chance.randint(150, 900) + 9 * rank),
+    )
+    if indicator.unit == Unit.COUNT:
+        return Value(number)
+    return Value(
+        number * patients if indicator.unit == Unit.DAYS else Decimal(round(number * patients / 100)),
+        patients,
+    )
+
+
+def _audit(year):
+    guideline = GuidelinePage.objects.get(title="Bilan avant chirurgie du rectum")
+    audit = begin(title="Chirurgie du rectum\u00a0: le bilan (démonstration)", guideline=guideline)
+    audit.method, audit.ended_on = (
+        "Vingt dossiers tirés au sort dans six établissements.",
+        min(date(year, 10, 15), today()),
+    )
+    audit.save()
+    for measure, met in zip(audit.measures.all(), (116, 94), strict=False):
+        measure.sample, measure.met = 120, met
+        measure.save()
+    Lesson.objects.create(
+        audit=audit, title="La proposition est remise trop tard",
+        finding="Une fois sur cinq, après sept jours. (Démonstration.)",
+        action="Prévoir la consultation dès l’inscription en RCP.", due_on=today() + timedelta(days=120),
+        responsible=Lesson.objects.exclude(responsible=None).first().responsible,
+    )  # fmt: skip

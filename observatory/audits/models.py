@@ -1,0 +1,97 @@
+"""An audit and its measures."""
+
+import re
+from decimal import Decimal
+
+from django.db import models
+from django.db.models import F, Q
+from django.urls import reverse
+from modelcluster.fields import ParentalKey
+from modelcluster.models import ClusterableModel
+from wagtail.models import Orderable
+
+from cms.backoffice.days import believable
+from knowledge.models import GuidelinePage
+from observatory.indicators.rules.values import SMALLEST, Unit, in_words
+from observatory.texts import without_patient
+
+RATE = re.compile(r"\s*(?:≥|>=?|au moins)?\s*(\d{1,3}(?:[.,]\d+)?)\s*%\s*")
+
+
+class PracticeAudit(ClusterableModel):
+    title = models.CharField("nom", max_length=160)
+    guideline = models.ForeignKey(
+        GuidelinePage, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="référentiel"
+    )
+    method = models.TextField(
+        "échantillon et méthode", max_length=2000, blank=True, validators=[without_patient],
+        help_text="Quels établissements, quelle période, comment les dossiers sont tirés. Rien sur un "
+        "patient.",
+    )  # fmt: skip
+    ended_on = models.DateField(
+        "terminé le", null=True, blank=True, validators=[believable],
+        help_text="Ses résultats entrent alors dans le rapport de cette année-là.",
+    )  # fmt: skip
+
+    class Meta:
+        verbose_name = "audit de pratiques"
+        verbose_name_plural = "audits de pratiques"
+        ordering = ["-pk"]
+        default_permissions = ("add", "change", "view")
+
+    def __str__(self):
+        return self.title
+
+    def get_backoffice_url(self):
+        return reverse("practiceaudit:inspect", args=[self.pk])
+
+
+class PracticeMeasure(Orderable):
+    audit = ParentalKey(
+        PracticeAudit, on_delete=models.CASCADE, related_name="measures", verbose_name="audit"
+    )
+    criterion = models.CharField("critère", max_length=300)
+    target = models.CharField("cible", max_length=60, blank=True)
+    sample = models.PositiveSmallIntegerField("dossiers examinés", null=True, blank=True)
+    met = models.PositiveSmallIntegerField("dont conformes", null=True, blank=True)
+
+    class Meta(Orderable.Meta):
+        verbose_name = "mesure"
+        verbose_name_plural = "mesures"
+        default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(sample=None, met=None)
+                | Q(sample__isnull=False, met__isnull=False, sample__gt=0, met__lte=F("sample")),
+                name="measure_within_its_sample",
+                violation_error_message="Donnez les deux nombres\u00a0: les dossiers conformes sont parmi "
+                "les dossiers examinés.",
+            )
+        ]
+
+    def __str__(self):
+        return self.criterion
+
+    @property
+    def result(self):
+        return (
+            f"{in_words(100 * Decimal(self.met) / self.sample, Unit.PERCENT)} de {self.sample} dossiers"
+            if self.sample
+            else ""
+        )
+
+    @property
+    def public_result(self):
+        """Without its sample where one to four files could be told from it."""
+        if self.sample < SMALLEST:
+            return "Trop peu de dossiers"
+        is_telling = any(0 < files < SMALLEST for files in (self.met, self.sample - self.met))
+        return f"{round(100 * self.met / self.sample)}\u00a0%" if is_telling else self.result
+
+    @property
+    def is_missed(self):
+        """Whether it is below a target that is a rate; of any other target, people judge."""
+        rate = RATE.fullmatch(self.target)
+        return (
+            bool(rate and self.sample) and 100 * self.met < Decimal(rate[1].replace(",", ".")) * self.sample
+        )

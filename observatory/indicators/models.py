@@ -1,0 +1,236 @@
+"""Indicators, their definitions, their values and their targets."""
+
+from django.core.validators import MaxValueValidator, MinValueValidator, RegexValidator
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+
+from association.groups.models import GroupMeeting
+from association.organisations.models import Organisation, Partnership
+from cms.backoffice.account_field import account_field
+from cms.backoffice.days import believable
+from observatory.indicators.rules.values import Unit, Value
+
+YEARS = [MinValueValidator(2000), MaxValueValidator(2100)]
+
+
+def year_field(name="année", **options):
+    return models.PositiveSmallIntegerField(name, validators=YEARS, **options)
+
+
+def amount(name, **options):
+    return models.DecimalField(
+        name, max_digits=14, decimal_places=2, validators=[MinValueValidator(0)], **options
+    )
+
+
+def adopted_at(name):
+    return models.ForeignKey(
+        GroupMeeting, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name=name,
+        limit_choices_to={"state": "held"},
+    )  # fmt: skip
+
+
+class Topic(models.TextChoices):
+    """The chapters of the activity report, in their order."""
+
+    FOREWORD = "mot", "Mot de la présidence"
+    NETWORK = "reseau", "Le réseau et ses membres"
+    BODIES = "instances", "Les instances"
+    TEAM = "equipe", "L’équipe et les partenaires"
+    GROUPS = "groupes", "Les groupes de travail"
+    ORGANISATION = "organisation", "Axe 1\u00a0: organisation des soins"
+    QUALITY = "qualite", "Axe 2\u00a0: qualité et référentiels"
+    EXPERTISE = "expertise", "Axe 3\u00a0: expertise et projets"
+    INFORMATION = "information", "Axe 4\u00a0: information et formation"
+    INDEPENDENCE = "independance", "Indépendance"
+    EVALUATION = "evaluation", "Auto-évaluation"
+    FINANCES = "finances", "Bilan financier et comptes"
+
+
+class Indicator(models.Model):
+    class Domain(models.TextChoices):
+        """Those of the evaluation of a network (circular DHOS/CNAMTS/INCA/2007/357)."""
+
+        WORKING = "fonctionnement", "Organisation et fonctionnement"
+        PARTICIPATION = "participation", "Participation des acteurs"
+        PRACTICE = "pratiques", "Impact sur les pratiques"
+
+    class AskedOf(models.TextChoices):
+        CENTRES = "3c", "Aux 3C"
+        FACILITIES = "etablissements", "Aux établissements autorisés"
+
+    code = models.CharField(
+        "code", max_length=40, unique=True,
+        validators=[RegexValidator(r"\A[a-z0-9_]+(\.[a-z0-9_]+)?\Z",
+        "Minuscules, chiffres et un point au plus.")],
+        help_text="Comme «\u00a0rcp.dossiers\u00a0». Les textes du rapport le citent\u00a0: il ne change "
+        "plus.",
+    )  # fmt: skip
+    label = models.CharField("nom", max_length=160)
+    unit = models.CharField("unité", max_length=12, choices=Unit, default=Unit.COUNT)
+    topic = models.CharField("chapitre du rapport", max_length=15, choices=Topic, default=Topic.EVALUATION)
+    domain = models.CharField("domaine d’évaluation", max_length=15, choices=Domain, default=Domain.PRACTICE)
+    asked_of = models.CharField("demandé chaque année", max_length=15, choices=AskedOf, blank=True)
+    lower_is_better = models.BooleanField("plus c’est bas, mieux c’est", default=False)
+    of_patients = models.BooleanField(
+        "compte des patients", default=False, help_text="Moins de 5 n’est jamais publié."
+    )
+    headline = models.BooleanField("parmi les chiffres de l’année", default=False)
+    in_grid = models.BooleanField("dans la grille de l’INCa", default=False)
+    public = models.BooleanField(
+        "publié", default=True, help_text="Sinon, il reste hors du rapport et du tableau de bord publiés."
+    )
+    in_use = models.BooleanField("suivi", default=True)
+
+    class Meta:
+        verbose_name = "indicateur"
+        verbose_name_plural = "indicateurs"
+        ordering = ["pk"]
+        default_permissions = ("add", "change", "view")
+
+    def __str__(self):
+        return self.label
+
+    def definition_of(self, year):
+        """The Definition in force that year; before the first, the first. None without any."""
+        definitions = list(self.definitions.all())
+        return next(
+            (one for one in reversed(definitions) if one.from_year <= year), next(iter(definitions), None)
+        )
+
+    def breaks_in(self, year):
+        """Whether that year cannot be compared with the one before."""
+        definition = self.definition_of(year)
+        return definition != self.definition_of(year - 1) and not definition.comparable
+
+    def get_backoffice_url(self):
+        return reverse("indicator:inspect", args=[self.pk])
+
+
+class Definition(models.Model):
+    """Never changed: a later one follows it, from the same year or another."""
+
+    indicator = models.ForeignKey(
+        Indicator, models.CASCADE, related_name="definitions", verbose_name="indicateur"
+    )
+    version = models.PositiveSmallIntegerField("version")
+    from_year = year_field("à partir de l’année")
+    numerator = models.CharField("ce qui est compté", max_length=300)
+    denominator = models.CharField("rapporté à", max_length=300, blank=True)
+    details = models.TextField("ce qui est inclus ou exclu", max_length=1000, blank=True)
+    source = models.CharField("source", max_length=200)
+    partnership = models.ForeignKey(
+        Partnership,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        verbose_name="accord avec cette source",
+    )
+    adopted_at = adopted_at("adoptée à la réunion")
+    adopted_by = models.CharField(
+        "ou adoptée par", max_length=120, blank=True, help_text="Une instance, l’INCa…"
+    )
+    comparable = models.BooleanField("comparable aux années précédentes", default=False)
+
+    class Meta:
+        verbose_name = "définition d’indicateur"
+        verbose_name_plural = "définitions d’indicateurs"
+        ordering = ["from_year", "version"]
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(fields=["indicator", "version"], name="definition_numbered_once")
+        ]
+
+    def __str__(self):
+        return f"{self.numerator}{f' ÷ {self.denominator}' if self.denominator else ''}"
+
+
+class ValueQuerySet(models.QuerySet):
+    def standing(self):
+        """Those that no later line corrects."""
+        return self.filter(correction=None)
+
+
+class IndicatorValue(models.Model):
+    """Never changed: a correction is another line, which names this one."""
+
+    class Status(models.TextChoices):
+        KNOWN = "connu", "Définitif"
+        PROVISIONAL = "provisoire", "Provisoire ou estimé"
+        NOT_CONCERNED = "non-concerne", "Non concerné"
+        UNAVAILABLE = "non-disponible", "Non disponible"
+        WITHDRAWN = "retire", "Retiré"
+
+    class Quarter(models.IntegerChoices):
+        YEAR = 0, "Toute l’année"
+        FIRST = 1, "1er trimestre"
+        SECOND = 2, "2e trimestre"
+        THIRD = 3, "3e trimestre"
+        FOURTH = 4, "4e trimestre"
+
+    indicator = models.ForeignKey(Indicator, models.PROTECT, related_name="values", verbose_name="indicateur")
+    #: None for the region.
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="structure"
+    )
+    year = year_field()
+    quarter = models.PositiveSmallIntegerField("période", choices=Quarter, default=Quarter.YEAR)
+    status = models.CharField("état", max_length=15, choices=Status, default=Status.KNOWN)
+    numerator = amount("numérateur", null=True)
+    denominator = amount("dénominateur", null=True)
+    source = models.CharField("source", max_length=200)
+    comment = models.CharField("commentaire", max_length=500, blank=True)
+    corrects = models.OneToOneField("self", models.PROTECT, null=True, related_name="correction")
+    recorded_at = models.DateTimeField("noté le", auto_now_add=True)
+    recorded_by = account_field("noté par")
+
+    objects = ValueQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "valeur d’indicateur"
+        verbose_name_plural = "valeurs d’indicateurs"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(status__in=("connu", "provisoire"), numerator__isnull=False)
+                | (~Q(status__in=("connu", "provisoire")) & Q(numerator=None)),
+                name="value_or_its_reason",
+            )
+        ]
+
+    def __str__(self):
+        return f"{self.indicator}, {self.year}"
+
+    @property
+    def value(self):
+        return None if self.numerator is None else Value(self.numerator, self.denominator)
+
+
+class Target(models.Model):
+    """The objective of a year, which the ARS and the INCa validate (circular DHOS/CNAMTS/INCA/2007/357)."""
+
+    indicator = models.ForeignKey(
+        Indicator, models.CASCADE, related_name="targets", verbose_name="indicateur"
+    )
+    year = year_field()
+    number = amount("cible")
+    adopted_at = adopted_at("adoptée à la réunion")
+    ars_on = models.DateField("validée par l’ARS le", null=True, blank=True, validators=[believable])
+    inca_on = models.DateField("validée par l’INCa le", null=True, blank=True, validators=[believable])
+
+    class Meta:
+        verbose_name = "cible"
+        verbose_name_plural = "cibles"
+        ordering = ["-year"]
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["indicator", "year"], name="target_one_a_year")]
+
+    def __str__(self):
+        return f"{self.indicator}, {self.year}"
+
+    @property
+    def validations(self):
+        return " et ".join(name for name, day in (("ARS", self.ars_on), ("INCa", self.inca_on)) if day)

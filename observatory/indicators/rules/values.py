@@ -1,0 +1,101 @@
+"""A value and its words. A ratio keeps its numerator and its denominator, so that ratios can be pooled."""
+
+from decimal import ROUND_HALF_UP, Decimal
+from statistics import median
+from typing import NamedTuple
+
+from django.db.models import TextChoices
+
+#: Fewer patients than this are not published; a median is told from so many values.
+SMALLEST = FEWEST_FOR_A_MEDIAN = 5
+#: A larger move since last year wants a sentence.
+LARGE_MOVE = Decimal("0.3")
+
+
+class Unit(TextChoices):
+    COUNT = "nombre", "Nombre"
+    PERCENT = "pourcentage", "Pourcentage"
+    MEAN = "moyenne", "Moyenne"
+    DAYS = "jours", "Délai moyen, en jours"
+    EUROS = "euros", "Euros"
+
+
+RATIOS = {Unit.PERCENT, Unit.MEAN, Unit.DAYS}
+SIGNS = {Unit.PERCENT: "\u00a0%", Unit.DAYS: "\u00a0jours", Unit.EUROS: "\u00a0€"}
+
+
+class Value(NamedTuple):
+    """denominator: None for a count or an amount. Of a mean, the numerator is the sum."""
+
+    numerator: Decimal
+    denominator: Decimal | None = None
+
+    def number(self, unit):
+        """As it is read: 51.9 for a percentage. None where the denominator is zero."""
+        if unit not in RATIOS:
+            return Decimal(self.numerator)
+        if not self.denominator:
+            return None
+        return Decimal(self.numerator) * (100 if unit == Unit.PERCENT else 1) / Decimal(self.denominator)
+
+
+def pooled(values):
+    """One Value of several: 9/10 and 100/200 are 109/210, not the mean of two rates. None of none."""
+    if not values:
+        return None
+    denominators = [one.denominator for one in values]
+    return Value(sum(one.numerator for one in values), None if None in denominators else sum(denominators))
+
+
+def rounded(number, unit):
+    step = Decimal(1) if unit == Unit.EUROS else Decimal("0.1")
+    return Decimal(number).quantize(step, ROUND_HALF_UP)
+
+
+def in_words(number, unit):
+    """« 49 120 », « 51,9 % », « 21 jours »; empty for None."""
+    if number is None:
+        return ""
+    text = f"{rounded(number, unit):,f}".removesuffix(".0")
+    return text.replace(",", "\u202f").replace(".", ",").replace("-", "−") + SIGNS.get(unit, "")
+
+
+def move(now, before, unit):
+    """Since the year before, to a tenth: in points for a percentage, else in per cent. None where unknown."""
+    if now is None or before is None or (not before and unit != Unit.PERCENT):
+        return None
+    return rounded(now - before if unit == Unit.PERCENT else (now / before - 1) * 100, Unit.MEAN)
+
+
+def move_in_words(moved, unit):
+    """« +15,3 % », « −2,1 points », « stable »; empty for None."""
+    if moved is None:
+        return ""
+    if not moved:
+        return "stable"
+    sign = f"\u00a0point{'s' * (abs(moved) >= 2)}" if unit == Unit.PERCENT else "\u00a0%"
+    return f"{moved:+f}".replace("-", "−").replace(".", ",") + sign
+
+
+def moved_much(now, before):
+    """Whether a number is more than 30 % away from that of last year."""
+    return None not in (now, before) and abs(now - before) > LARGE_MOVE * abs(before)
+
+
+def anonymous_median(numbers):
+    """None of too few: each could work out the others."""
+    return median(numbers) if len(numbers) >= FEWEST_FOR_A_MEDIAN else None
+
+
+def hidden_cells(counts):
+    """The keys of {key: count} that are not published beside their total.
+
+    Those from 1 to 4; then the next smallest, until two at least are hidden and make five together.
+    """
+    hidden = {key for key, count in counts.items() if 0 < count < SMALLEST}
+    others = sorted(
+        (key for key in counts if key not in hidden), key=lambda key: (not counts[key], counts[key])
+    )
+    while hidden and others and (len(hidden) < 2 or sum(counts[key] for key in hidden) < SMALLEST):
+        hidden.add(others.pop(0))
+    return hidden

@@ -1,0 +1,232 @@
+"""Figures of what the network publishes, teaches, audits and spends."""
+
+from collections import Counter
+
+from django.db.models import Count, Sum
+from django.utils import timezone
+
+from cms.french import counted
+from cms.pages.models import NewsPage
+from cms.traffic.yearly_figures import yearly_series
+from knowledge.drugs.backoffice.sheets_by_year import by_year as drug_sheets_by_year
+from knowledge.guidelines.rules.lifecycle import State
+from knowledge.models import GuidelineFeedback, GuidelineRevision, GuidelineVersion
+from newsletter.sending.models import Campaign
+from observatory.audits.models import PracticeAudit, PracticeMeasure
+from observatory.indicators.rules.values import SMALLEST, Unit, in_words
+from observatory.reports.models import FinanceLine
+from observatory.sentinels.models import Answer, Difficulty
+from training.catalogue.models import CourseSession
+from training.charter import register
+from training.quality.yearly_figures import followed, uncounted
+from training.registration.models import Opinion
+from training.registration.models.opinions import Moment
+
+
+def _guidelines(year):
+    """{page: (the day its version of then was validated, the day it was to be revised)}, of those online."""
+    versions = GuidelineVersion.objects.filter(
+        validated_on__lte=year.day, published_at__isnull=False, page__live=True
+    )
+    versions = versions.exclude(
+        page__standing__state=State.WITHDRAWN, page__standing__state_since__lte=year.day
+    )
+    return {
+        page: days
+        for page, *days in versions.order_by("number").values_list("page", "validated_on", "review_due")
+    }
+
+
+def guidelines(year):
+    return len(year.once(_guidelines))
+
+
+def overdue_guidelines(year):
+    """As on their list, one whose revision has begun is not."""
+    opened = GuidelineRevision.objects.filter(opened_on__lte=year.day).order_by("opened_on")
+    revised = dict(opened.values_list("page", "opened_on"))
+    return sum(
+        due < year.day and revised.get(page, on) <= on for page, (on, due) in year.once(_guidelines).items()
+    )
+
+
+def validated_guidelines(year):
+    return GuidelineVersion.objects.filter(validated_on__year=year.number, published_at__isnull=False).count()
+
+
+def feedback(year):
+    return GuidelineFeedback.objects.filter(received_at__year=year.number).count()
+
+
+def audits(year):
+    return PracticeAudit.objects.filter(ended_on__year=year.number).count()
+
+
+def _measures(year):
+    return PracticeMeasure.objects.filter(audit__ended_on__year=year.number, sample__isnull=False)
+
+
+def adherence(year):
+    found = _measures(year).filter(sample__gte=SMALLEST).aggregate(met=Sum("met"), sample=Sum("sample"))
+    return (found["met"], found["sample"]) if found["sample"] else None
+
+
+def audits_tables(year):
+    rows = [
+        (one.audit.title, one.criterion, one.public_result, one.target)
+        for one in _measures(year).select_related("audit").order_by("audit_id", "sort_order")
+    ]
+    return [("Audits de pratiques", ["Audit", "Critère", "Résultat", "Cible"], rows)]
+
+
+def sentinel_answers(year):
+    found = Answer.objects.filter(cycle__opened_on__year=year.number).aggregate(
+        all=Count("pk"), given=Count("answered_at")
+    )
+    return found["given"], found["all"]
+
+
+def _difficulties(year):
+    new = Difficulty.objects.filter(answer__cycle__opened_on__year=year.number, lasting=False)
+    return Counter(Difficulty.Theme(theme).label for theme in new.values_list("theme", flat=True))
+
+
+def difficulties(year):
+    return year.once(_difficulties).total()
+
+
+def sentinels_tables(year):
+    return [
+        (
+            "Difficultés nouvelles, par thème",
+            ["Thème", "Signalements"],
+            year.once(_difficulties).most_common(),
+        )
+    ]
+
+
+def _traffic(year):
+    return {
+        one.measure: each.count for one in yearly_series() for each in one.years if each.year == year.number
+    }
+
+
+def visits(year):
+    return year.once(_traffic).get("visits")
+
+
+def downloads(year):
+    return year.once(_traffic).get("downloads")
+
+
+def news(year):
+    return NewsPage.objects.live().filter(published_on__year=year.number).count()
+
+
+def drug_sheets(year):
+    return next((row[-1] for row in drug_sheets_by_year(year.day) if row[0] == year.number), 0)
+
+
+def letters(year):
+    return Campaign.objects.begun().filter(approved_at__year=year.number).values("issue").distinct().count()
+
+
+def sessions(year):
+    ours = CourseSession.objects.going_on().filter(course__provider__is_network=True)
+    return ours.filter(starts_at__year=year.number, ends_at__lt=timezone.now()).count()
+
+
+def _followed(year):
+    return followed(year.number)
+
+
+def _uncounted(year):
+    return uncounted(year.number).count()
+
+
+def unnamed(year):
+    lacking = year.once(_uncounted)
+    return (
+        f"Hors places sans nom ou sans présence notée, dans {counted(lacking, 'session')}" if lacking else ""
+    )
+
+
+def learners(year):
+    return len(year.once(_followed))
+
+
+def hours(year):
+    return sum(one.hours for one in year.once(_followed))
+
+
+def satisfaction(year):
+    given = Opinion.objects.filter(moment=Moment.HOT, session__starts_at__year=year.number)
+    found = given.aggregate(marks=Sum("useful"), number=Count("useful"))
+    return (found["marks"], found["number"]) if found["number"] else None
+
+
+def _charters(year):
+    return [one for one in register.latest_versions(register.dossiers(year=year.number)) if one.own]
+
+
+def industry_share(year):
+    meter = register.meter(year.once(_charters))
+    return meter.industry, meter.budget
+
+
+def funders_tables(year):
+    given = Counter()
+    for dossier in year.once(_charters):
+        for line in dossier.lines:
+            given[line.payer] += line.counted
+    return [
+        (
+            "Qui a financé les formations",
+            ["Financeur", "Montant"],
+            [(name, in_words(sum_, Unit.EUROS)) for name, sum_ in given.most_common() if sum_],
+        )
+    ]
+
+
+def _finances(year):
+    return list(FinanceLine.objects.filter(report__year=year.number))
+
+
+def _actual(year, spent):
+    amounts = [one.actual for one in year.once(_finances) if one.is_spent == spent and one.actual is not None]
+    return sum(amounts) if amounts else None
+
+
+def income(year):
+    return _actual(year, spent=False)
+
+
+def spending(year):
+    return _actual(year, spent=True)
+
+
+def finances_tables(year):
+    def shown(amount):
+        return "–" if amount is None else in_words(amount, Unit.EUROS)
+
+    tables = [
+        (
+            title,
+            ["Poste", "Budget", "Réalisé"],
+            [
+                (one.label, shown(one.budget), shown(one.actual))
+                for one in year.once(_finances)
+                if one.kind == kind
+            ],
+        )
+        for kind, title in FinanceLine.Kind.choices
+    ]
+    if None not in (income(year), spending(year)):
+        tables.append(
+            (
+                "Résultat",
+                ["Exercice", "Produits moins charges"],
+                [(str(year.number), shown(income(year) - spending(year)))],
+            )
+        )
+    return tables

@@ -1,0 +1,28 @@
+"""The year that figures are counted for."""
+
+from dataclasses import dataclass, field
+from datetime import date
+
+from association.records.dated import today
+
+
+@dataclass
+class Year:
+    """What is a state (members, groups) is read on its last day; today, while it lasts."""
+
+    number: int
+    _read: dict = field(default_factory=dict)
+
+    @property
+    def day(self):
+        return min(date(self.number, 12, 31), today())
+
+    @property
+    def is_over(self):
+        return self.number < today().year
+
+    def once(self, read):
+        """read(self), which several figures share: it is done once."""
+        if read not in self._read:
+            self._read[read] = read(self)
+        return self._read[read]

@@ -1,0 +1,337 @@
+"""« Éditions »: freezing one, its vote, its publication, its sending, and what moved since."""
+
+import re
+
+from django import forms
+from django.http import Http404
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.html import format_html_join
+from django.views.generic import View
+from wagtail.admin.views.generic import PermissionCheckedMixin
+
+from cms.backoffice import exports
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import link
+from cms.backoffice.transitions import ActView, TransitionView
+from cms.backoffice.views.inspection import Folded, Listing, Notice, RecordInspectView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.french import counted, french_date
+from observatory.indicators.services import FIRST_YEAR
+from observatory.models import Edition, ObservatoryPage, Report, Sending
+from observatory.reports.content import Content, moves_since
+from observatory.reports.downloads import download
+from observatory.reports.services import editions, sending
+
+SENT = ["À", "Qui", "Adresse", "Le", "État"]
+HEADINGS = {Sending.To.MEMBER: "Membres", Sending.To.AUTHORITY: "ARS et INCa", Sending.To.REQUEST: "Demandes"}
+
+
+class FreezeForm(forms.Form):
+    reason = forms.CharField(
+        label="Ce que cette édition corrige", max_length=300, required=False, help_text="Publié avec elle."
+    )
+    accepted = forms.BooleanField(
+        label="J’ai lu ces remarques, et j’arrête l’édition quand même", required=False
+    )
+    seen = forms.CharField(widget=forms.HiddenInput)
+
+
+class FreezeView(ActView):
+    label, icon = "Arrêter une édition", "lock"
+    permission_required = "add"
+    form_class = FreezeForm
+    template_name = "backoffice/observatory/freeze.html"
+    done_message = "l’édition est arrêtée. Relisez son PDF, puis publiez-la."
+    outcome = [
+        "Textes et chiffres sont figés, avec un PDF et une empreinte. Une correction sera une nouvelle "
+        "édition.",
+        "Rien n’est encore publié ni envoyé.",
+    ]
+
+    @cached_property
+    def content(self):
+        kind, year = self.kwargs["kind"], self.kwargs["year"]
+        if kind not in Edition.Kind.values or not FIRST_YEAR < year <= 2100:
+            raise Http404
+        if kind == Edition.Kind.REPORT:
+            get_object_or_404(Report, year=year)
+        return Content(kind, year)
+
+    @cached_property
+    def objections(self):
+        return self.content.objections()
+
+    def get_page_subtitle(self):
+        return f"{Edition.Kind(self.content.kind).label} {self.content.year}"
+
+    def back_url(self):
+        report = self.content.report
+        return (
+            report.get_backoffice_url()
+            if report
+            else reverse("observatory_dashboard", query={"annee": self.content.year})
+        )
+
+    def get_initial(self):
+        return {"seen": editions.fingerprint(self.content.whole())}
+
+    def get_form(self):
+        form = super().get_form()
+        if not self.objections:
+            del form.fields["accepted"]
+        if not Edition.objects.published().filter(kind=self.content.kind, year=self.content.year).exists():
+            del form.fields["reason"]
+        return form
+
+    def form_invalid(self, form):
+        form.data = form.data.copy()
+        form.data["seen"] = form.initial["seen"]
+        return super().form_invalid(form)
+
+    def perform(self, data):
+        return editions.freeze(kind=self.content.kind, year=self.content.year, user=self.request.user, **data)
+
+
+class VoteField(forms.ModelChoiceField):
+    def label_from_instance(self, resolution):
+        meeting = resolution.item.meeting
+        return f"{meeting.body.short_name or meeting.body}, {meeting.starts_at:%d/%m/%Y}\u00a0: {resolution}"
+
+
+class ApproveView(TransitionView):
+    slug, label, icon = "approuver", "Lier le vote", "check"
+    service, subject = staticmethod(editions.approve), "edition"
+    outcome = ["Le site dira quelle instance a approuvé cette édition, et quand."]
+
+    @classmethod
+    def possible(cls, edition):
+        return edition.kind == Edition.Kind.REPORT
+
+    def get_form(self):
+        form = super().get_form()
+        form.fields["resolution"] = VoteField(
+            editions.votes_for(self.object), label="Résolution adoptée", required=False, empty_label="Aucune",
+            initial=self.object.resolution,
+            help_text=f"Celles de l’assemblée et du conseil, depuis {self.object.year + 1}.",
+        )  # fmt: skip
+        return form
+
+
+class PublishView(TransitionView):
+    slug, label, icon, main = "publier", "Publier", "globe", True
+    done_message = "l’édition est publiée."
+
+    @classmethod
+    def possible(cls, edition):
+        return edition.published_on is None and not edition.superseded
+
+    def consequences(self):
+        edition, said = (
+            self.object,
+            [
+                "Tout le monde peut la lire sur le site, avec son PDF, ses chiffres et ses annexes. Aucun "
+                "e-mail ne part."
+            ],
+        )
+        if edition.kind == Edition.Kind.REPORT and not edition.resolution_id:
+            said.append("Le site dira qu’elle n’est pas encore approuvée, jusqu’à ce que vous liiez le vote.")
+        return said if ObservatoryPage.address() else [*said, ObservatoryPage.OFFLINE]
+
+    def perform(self, data):
+        editions.set_published(
+            edition=self.object, published=self.object.published_on is None, user=self.request.user
+        )
+        return self.object
+
+
+class WithdrawView(PublishView):
+    slug, label, icon, main, serious = "retirer", "Retirer du site", "cross", False, True
+    done_message = "l’édition est retirée du site."
+
+    @classmethod
+    def possible(cls, edition):
+        return edition.published_on is not None
+
+    def consequences(self):
+        return [
+            "Les liens déjà envoyés ne l’ouvrent plus. Pour une simple erreur, arrêtez plutôt une nouvelle "
+            "édition."
+        ]
+
+
+class SendForm(forms.Form):
+    members = forms.BooleanField(label="Aux membres", required=False, initial=True)
+    authorities = forms.CharField(
+        label="À l’ARS, à l’INCa", max_length=2000, required=False, widget=forms.Textarea({"rows": 2}),
+        help_text="Une adresse e-mail par ligne. Le PDF leur est joint.",
+    )  # fmt: skip
+
+    def clean_authorities(self):
+        return [
+            forms.EmailField(max_length=254).clean(one).lower()
+            for one in re.findall(r"[^\s,;]+", self.cleaned_data["authorities"])
+        ]
+
+
+class SendView(TransitionView):
+    slug, label, icon, main = "envoyer", "Envoyer", "mail", True
+    form_class = SendForm
+    service, subject = staticmethod(sending.send), "edition"
+    done_message = "les messages se préparent. Cette fiche dit où en est chacun."
+
+    @classmethod
+    def possible(cls, edition):
+        return edition.published_on is not None and not edition.superseded
+
+    def get_initial(self):
+        last = Sending.objects.filter(to=Sending.To.AUTHORITY).last()
+        known = Sending.objects.filter(to=Sending.To.AUTHORITY, edition=last.edition_id) if last else ()
+        return {"authorities": "\n".join(one.address for one in known)}
+
+    def consequences(self):
+        readers = list(sending.members_to_serve(self.object).values())
+        own = (
+            ", chacun avec sa page «\u00a0Votre année dans le réseau\u00a0»"
+            if self.object.kind == Edition.Kind.REPORT
+            else ""
+        )
+        said = [
+            f"{counted(sum(map(bool, readers)), 'membre')} à qui écrire{own}. Personne ne la reçoit deux "
+            "fois."
+        ]
+        return said + (
+            [f"Sans adresse, et notés comme tels\u00a0: {counted(readers.count(None), 'membre')}."]
+            if None in readers
+            else []
+        )
+
+
+class FileView(PermissionCheckedMixin, View):
+    model = None
+    permission_required = "view"
+
+    def get(self, request, pk, what):
+        edition = get_object_or_404(Edition, pk=pk)
+        if what == "envois":
+            return exports.download(
+                "csv", f"envois-{edition.kind}-{edition.year}", SENT, sendings_of(edition), whole=True
+            )
+        return download(edition, what)
+
+
+def sendings_of(edition):
+    rows = edition.sendings.select_related("organisation", "message").defer(
+        "page", "message__text", "message__html"
+    )
+    return [
+        [
+            one.get_to_display(),
+            str(one.organisation or one.name),
+            one.address,
+            french_date(one.asked_on),
+            one.standing,
+        ]
+        for one in rows
+    ]
+
+
+class EditionSheet(RecordInspectView):
+    @cached_property
+    def moves(self):
+        return [] if self.object.superseded else moves_since(self.object)
+
+    def get_summary(self):
+        one = self.object
+        return f"Publiée le {french_date(one.published_on)}" if one.published_on else "Arrêtée, non publiée"
+
+    def get_notices(self):
+        if self.object.superseded:
+            return [Notice("Une édition plus récente la corrige.", "info")]
+        if not self.object.sendings.exists() and (earlier := self.sent_earlier()):
+            return [
+                Notice(
+                    f"L’édition {earlier.number} a été envoyée\u00a0: une fois publiée, envoyez aussi "
+                    "celle-ci."
+                )
+            ]
+        return (
+            [
+                Notice(
+                    "Des chiffres ont changé depuis. Cette édition reste telle quelle\u00a0: voyez plus bas."
+                )
+            ]
+            if self.moves
+            else []
+        )
+
+    def sent_earlier(self):
+        one = self.object
+        earlier = Edition.objects.filter(kind=one.kind, year=one.year, number__lt=one.number)
+        return earlier.filter(sendings__isnull=False).defer("content").first()
+
+    def address(self, what):
+        return reverse("edition:file", args=[self.object.pk, what])
+
+    def get_sections(self):
+        edition, sent = self.object, sendings_of(self.object)
+        files = [("PDF", self.address("pdf")), ("Chiffres (CSV)", self.address("csv"))]
+        files += [
+            (one["title"], self.address(f"annexe-{rank}"))
+            for rank, one in enumerate(edition.content["annexes"], start=1)
+        ]
+        if edition.published_on and (page := ObservatoryPage.address()):
+            files.append(("Sur le site", f"{page}rapports/{edition.pk}/"))
+        files += [("Preuve des envois (CSV)", self.address("envois"))] if sent else []
+        links = format_html_join(" · ", "{}", ((link(*one),) for one in files))
+        facts = [
+            ("À lire", lambda one: links),
+            "frozen_on",
+            "frozen_by",
+            "reason",
+            ("Approuvée par", lambda one: one.approval),
+            "sha256",
+        ]
+        sections = [self.facts("Édition", facts)]
+        if self.moves:
+            again = link(
+                "Arrêter une édition corrigée", reverse("edition:freeze", args=[edition.kind, edition.year])
+            )
+            sections.append(
+                Listing(
+                    "Ce qui changerait",
+                    ["Indicateur", "Imprimé", "Aujourd’hui"],
+                    [*self.moves, (again, "", "")],
+                )
+            )
+        for to in Sending.To:
+            if rows := [row[1:] for row in sent if row[0] == to.label]:
+                left = sum(row[-1].startswith("Remis") for row in rows)
+                sections.append(Folded(f"{HEADINGS[to]}\u00a0: {left} remis sur {len(rows)}", SENT[1:], rows))
+        return sections
+
+
+class EditionViewSet(RecordViewSet):
+    model = Edition
+    icon = "lock"
+    menu_label = "Éditions"
+    add_enabled = edit_enabled = False
+    inspect_view_class = EditionSheet
+    form_fields = ()
+    transitions = (PublishView, SendView, ApproveView, WithdrawView)
+    list_display = [
+        "__str__",
+        DayColumn("frozen_on", label="Arrêtée le"),
+        DayColumn("published_on", label="Publiée le"),
+    ]
+    screens = (
+        ("arreter/<slug:kind>/<int:year>/", FreezeView, "freeze"),
+        ("fichier/<int:pk>/<slug:what>/", FileView, "file"),
+    )
+
+    def get_queryset(self, request):
+        return Edition.objects.with_superseded()
+
+
+edition_screens = EditionViewSet()

@@ -1,0 +1,61 @@
+"""Asking for a report without an account; a member's own page, by its link."""
+
+from django import forms
+from django.http import Http404
+from django.shortcuts import get_object_or_404
+from django.views.generic import TemplateView
+
+from cms.backoffice.private_files import made_file
+from cms.pages.personal_link_pages import LinkPage
+from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
+from cms.pages.visitor_forms import AddressForm, VisitorFormView
+from observatory.models import Edition, ObservatoryPage
+from observatory.reports import papers
+from observatory.reports.services import sending
+
+
+class RequestForm(AddressForm):
+    name = forms.CharField(label="Votre nom, votre organisme", max_length=160, required=False)
+
+
+class RequestView(VisitorFormView):
+    template_name = "observatory/request.html"
+    form_class = RequestForm
+    counted_as, thanks = "report_request", "report_request_sent"
+
+    def find(self, pk):
+        self.edition = get_object_or_404(Edition.objects.published().defer("content"), pk=pk)
+        if not ObservatoryPage.address():
+            raise Http404
+
+    def get_context_data(self, **kwargs):
+        address = f"{ObservatoryPage.address()}rapports/{self.edition.pk}/"
+        return super().get_context_data(**kwargs) | {"edition": self.edition, "address": address}
+
+    def take(self, data):
+        sending.request(edition=self.edition, address=data["email"], name=data["name"])
+
+
+class RequestSentView(RequestView):
+    http_method_names = ["get", "head"]
+    sent = True
+
+
+class OwnPage(LinkPage, TemplateView):
+    template_name = "observatory/link/own_page.html"
+    over_template = "observatory/link/over.html"
+    over_status = 410
+
+    def opens(self, token):
+        self.sending = sending.sending_of(token)
+        return self.sending is not None
+
+    def get(self, request, token):
+        if "pdf" not in request.GET:
+            return self.render_to_response(
+                {"sending": self.sending, "observatory": ObservatoryPage.address()}
+            )
+        if is_over_limit_for(str(self.sending.pk), "own_page", limit=20, seconds=HOUR):
+            return too_many_requests(request)
+        file = papers.own_page(self.sending)
+        return made_file(file.content, file.name)

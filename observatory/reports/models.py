@@ -1,0 +1,257 @@
+"""The report of a year while it is written; its editions; to whom each went."""
+
+import hashlib
+import json
+
+from django.conf import settings
+from django.db import models
+from django.urls import reverse
+from modelcluster.fields import ParentalKey
+from modelcluster.models import ClusterableModel
+from wagtail.models import Orderable
+
+from association.governance.models import Resolution
+from association.organisations.models import Organisation
+from association.records.dated import today
+from cms.backoffice.account_field import account_field
+from cms.backoffice.days import believable
+from cms.backoffice.models.imports import private_storage
+from cms.outbox.models import Message
+from observatory.indicators.models import Topic, amount, year_field
+from observatory.sentinels.models import new_key
+
+LEGAL_BASIS = (
+    "Rapport établi selon la circulaire DHOS/CNAMTS/INCA/2007/357 relative aux réseaux régionaux de "
+    "cancérologie."
+)
+
+
+class Report(ClusterableModel):
+    year = year_field(unique=True, editable=False)
+    legal_basis = models.CharField(
+        "base légale, en tête du rapport", max_length=300, default=LEGAL_BASIS, blank=True
+    )
+
+    class Meta:
+        verbose_name = "rapport d’activité"
+        verbose_name_plural = "rapports d’activité"
+        ordering = ["-year"]
+        default_permissions = ("add", "change", "view")
+
+    def __str__(self):
+        return f"Rapport d’activité {self.year}"
+
+    def get_backoffice_url(self):
+        return reverse("report:inspect", args=[self.pk])
+
+
+class Chapter(models.Model):
+    report = models.ForeignKey(Report, models.CASCADE, related_name="chapters", verbose_name="rapport")
+    topic = models.CharField("chapitre", max_length=15, choices=Topic)
+    text = models.TextField("texte", max_length=20000, blank=True)
+    owner = models.ForeignKey(
+        settings.AUTH_USER_MODEL,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="+",
+        verbose_name="confié à",
+    )
+    due_on = models.DateField("pour le", null=True, blank=True, validators=[believable])
+    written_at = models.DateTimeField("écrit le", null=True, editable=False)
+    written_by = account_field("écrit par")
+
+    class Meta:
+        verbose_name = "chapitre"
+        verbose_name_plural = "chapitres"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [models.UniqueConstraint(fields=["report", "topic"], name="chapter_once_a_report")]
+
+    def __str__(self):
+        return self.get_topic_display()
+
+    def get_backoffice_url(self):
+        return reverse("report:chapter", args=[self.pk])
+
+
+class Highlight(models.Model):
+    """Something starred « pour le rapport », or a publication noted by hand. Its words are its own from then
+    on.
+    """
+
+    year = models.PositiveSmallIntegerField("année", editable=False)
+    topic = models.CharField("chapitre", max_length=15, choices=Topic)
+    title = models.CharField("en une ligne", max_length=300)
+    on = models.DateField("le", validators=[believable])
+    url = models.URLField("adresse où le lire", max_length=300, blank=True)
+    #: « actualite-12 »; empty for what was typed.
+    starred = models.CharField(max_length=40, blank=True, editable=False)
+
+    class Meta:
+        verbose_name = "fait marquant"
+        verbose_name_plural = "faits marquants"
+        ordering = ["on", "pk"]
+        default_permissions = ("add",)
+        constraints = [
+            models.UniqueConstraint(fields=["starred"], condition=~models.Q(starred=""), name="starred_once")
+        ]
+
+    def __str__(self):
+        return self.title
+
+
+class FinanceLine(Orderable):
+    class Kind(models.TextChoices):
+        GRANT = "subvention", "Subventions"
+        INCOME = "produit", "Autres produits"
+        SPENDING = "charge", "Charges"
+
+    report = ParentalKey(Report, on_delete=models.CASCADE, related_name="finances", verbose_name="rapport")
+    kind = models.CharField("nature", max_length=12, choices=Kind)
+    label = models.CharField("poste ou financeur", max_length=160)
+    budget = amount("budget, en euros", null=True, blank=True)
+    actual = amount("réalisé, en euros", null=True, blank=True)
+
+    class Meta(Orderable.Meta):
+        verbose_name = "ligne des comptes"
+        verbose_name_plural = "lignes des comptes"
+        default_permissions = ()
+
+    def __str__(self):
+        return self.label
+
+    @property
+    def is_spent(self):
+        return self.kind == self.Kind.SPENDING
+
+
+class Annex(models.Model):
+    """A PDF that goes with the report. Taken off it, it stays with the editions that have it."""
+
+    report = models.ForeignKey(Report, models.CASCADE, related_name="annexes", verbose_name="rapport")
+    title = models.CharField("titre", max_length=160)
+    file = models.FileField("fichier", storage=private_storage, upload_to="observatory/")
+    sha256 = models.CharField(max_length=64)
+    withdrawn = models.BooleanField("retirée", default=False)
+
+    class Meta:
+        verbose_name = "annexe"
+        verbose_name_plural = "annexes"
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return self.title
+
+
+def checksum(content, pdf):
+    """Of the content of an edition, which names the checksums of its annexes, and of its PDF."""
+    written = json.dumps(content, sort_keys=True, ensure_ascii=False).encode()
+    return hashlib.sha256(written + hashlib.sha256(pdf).digest()).hexdigest()
+
+
+class EditionQuerySet(models.QuerySet):
+    def published(self):
+        return self.exclude(published_on=None)
+
+    def with_superseded(self):
+        """With superseded: whether a later edition of the same is published."""
+        same = {"kind": models.OuterRef("kind"), "year": models.OuterRef("year")}
+        later = Edition.objects.published().filter(number__gt=models.OuterRef("number"), **same)
+        return self.annotate(superseded=models.Exists(later))
+
+
+class Edition(models.Model):
+    """Its content, its file and their checksum never change: a correction is the next edition."""
+
+    class Kind(models.TextChoices):
+        REPORT = "rapport", "Rapport d’activité"
+        DASHBOARD = "tableau", "Tableau de bord"
+
+    kind = models.CharField("nature", max_length=10, choices=Kind)
+    year = year_field()
+    number = models.PositiveSmallIntegerField("édition")
+    reason = models.CharField("ce qui est corrigé", max_length=300, blank=True)
+    #: As content.py writes it.
+    content = models.JSONField("contenu")
+    file = models.FileField("fichier", storage=private_storage, upload_to="observatory/")
+    sha256 = models.CharField("empreinte (SHA-256)", max_length=64)
+    frozen_on = models.DateField("arrêtée le", default=today)
+    frozen_by = account_field("arrêtée par")
+    resolution = models.ForeignKey(
+        Resolution, models.PROTECT, null=True, related_name="+", verbose_name="approuvée par le vote"
+    )
+    published_on = models.DateField("publiée le", null=True)
+    #: How many of its figures would read otherwise today.
+    moved = models.PositiveSmallIntegerField("chiffres changés depuis", default=0)
+
+    objects = EditionQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "édition"
+        verbose_name_plural = "éditions"
+        ordering = ["-year", "kind", "-number"]
+        default_permissions = ("add", "change", "view")
+        constraints = [
+            models.UniqueConstraint(fields=["kind", "year", "number"], name="edition_numbered_once")
+        ]
+
+    def __str__(self):
+        return f"{self.get_kind_display()} {self.year}" + (
+            f", édition {self.number}" if self.number > 1 else ""
+        )
+
+    def later(self):
+        return Edition.objects.filter(kind=self.kind, year=self.year, number__gt=self.number)
+
+    @property
+    def approval(self):
+        """« Assemblée générale, 19/06/2026 »; empty before."""
+        meeting = self.resolution and self.resolution.item.meeting
+        return f"{meeting.body}, le {meeting.starts_at:%d/%m/%Y}" if meeting else ""
+
+    def get_backoffice_url(self):
+        return reverse("edition:inspect", args=[self.pk])
+
+
+class Sending(models.Model):
+    """An edition, to one reader: the proof that it was sent. Of a member, its own page as it was."""
+
+    class To(models.TextChoices):
+        MEMBER = "member", "Membre"
+        AUTHORITY = "authority", "ARS ou INCa"
+        REQUEST = "request", "Demande"
+
+    edition = models.ForeignKey(Edition, models.PROTECT, related_name="sendings", verbose_name="édition")
+    to = models.CharField("à", max_length=10, choices=To)
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, null=True, related_name="+", verbose_name="membre"
+    )
+    #: Empty for a member that nobody can be written to for.
+    address = models.EmailField("adresse e-mail", blank=True)
+    name = models.CharField("nom, organisme", max_length=160, blank=True)
+    page = models.JSONField("votre année", default=list)
+    link_key = models.CharField(max_length=32, default=new_key)
+    asked_on = models.DateField("demandé le", default=today)
+    written = models.BooleanField("écrit", default=False)
+    message = models.ForeignKey(Message, models.SET_NULL, null=True, related_name="+")
+    #: Copied from the message, which is not kept as long.
+    left_on = models.DateField("remis au serveur de courrier le", null=True)
+
+    class Meta:
+        verbose_name = "envoi d’une édition"
+        verbose_name_plural = "envois des éditions"
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return f"{self.edition}, {self.organisation or self.get_to_display()}"
+
+    @property
+    def standing(self):
+        if self.left_on:
+            return f"Remis le {self.left_on:%d/%m/%Y}"
+        if self.message:
+            return self.message.get_state_display()
+        return "Non remis" if self.written else "En préparation" if self.address else "Sans adresse"

@@ -1,0 +1,75 @@
+"""Opening a collection, reminding who is late, closing it."""
+
+from django.db import transaction
+
+from association.organisations.models import Organisation
+from association.records.dated import today
+from care.entries.models.keepers import CENTRE
+from cms.backoffice import audit
+from cms.backoffice.errors import Refusal
+from observatory.indicators.sources import boards
+from observatory.indicators.sources.year import Year
+from observatory.models import Collection, Indicator, ObservatorySettings, Return
+from observatory.returns.services.links import write_about
+
+#: Days after the day it is due.
+REMINDERS = (7, 0, -15)
+
+
+def expected_of(kind):
+    """The organisations that an Indicator.AskedOf means today."""
+    organisations = Organisation.objects.open()
+    centres = {"type__code": CENTRE}
+    return (
+        organisations.filter(**centres)
+        if kind == Indicator.AskedOf.CENTRES
+        else organisations.authorised().exclude(**centres)
+    )
+
+
+@transaction.atomic
+def open_collection(*, title, year, due_on, indicators, user=None):
+    """Ask these indicators of those they are asked of, who are fixed from now on. Raises Refusal."""
+    ObservatorySettings.locked()
+    if Collection.objects.filter(title=title, year=year).exists():
+        raise Refusal("Une collecte de ce nom existe déjà pour cette année.")
+    collection, before, returns = (
+        Collection.objects.create(title=title, year=year, due_on=due_on),
+        Year(year - 1),
+        [],
+    )
+    for kind, by in (
+        (Indicator.AskedOf.CENTRES, "centre"),
+        (Indicator.AskedOf.FACILITIES, "board__organisation"),
+    ):
+        if asked := [one.pk for one in indicators if one.asked_of == kind]:
+            weights = boards.grouped(before, "cases", by)
+            returns += [
+                Return(collection=collection, organisation=one, asked=asked, weight=weights.get(one.pk))
+                for one in expected_of(kind)
+            ]
+    if not returns:
+        raise Refusal("Aucun 3C ni établissement autorisé n’est concerné.")
+    write_about(Return.objects.bulk_create(returns), "opening")
+    audit.record(collection, "observatory.open_collection", user=user)
+    return collection
+
+
+def remind(on=None):
+    """Write 15 days before, on the day, and a week after, to whoever has not sent theirs: each once."""
+    on = on or today()
+    for collection in Collection.objects.filter(closed_on=None):
+        late = (on - collection.due_on).days
+        step = next((days for days in REMINDERS if late >= days), None)
+        if step is not None and (collection.opened_on - collection.due_on).days < step and late < step + 7:
+            awaited = collection.returns.awaited().select_related("organisation", "collection")
+            write_about(list(awaited), "reminder", once=step)
+
+
+@transaction.atomic
+def set_closed(*, collection, closed, user=None):
+    """Take no more returns, its totals being final; or take them again."""
+    Collection.objects.filter(pk=collection.pk).update(closed_on=today() if closed else None)
+    audit.record(
+        collection, "observatory.close_collection" if closed else "observatory.open_collection", user=user
+    )

@@ -1,0 +1,201 @@
+"""Each figure that the site counts, worked out again from the export of a screen, as staff would."""
+
+import csv
+from decimal import Decimal
+from io import StringIO
+
+from django.db.models import Sum
+
+from association.governance.models import Meeting
+from association.membership.models import Signature
+from association.records.dated import today
+from cms.pages.models import NewsPage
+from knowledge.models import GuidelineVersion
+from observatory.models import FinanceLine, PracticeMeasure, SeenTotal
+from training.catalogue.models import Course
+from training.registration.models import Opinion
+
+
+def number(text):
+    return Decimal(text.replace(",", ".") or 0)
+
+
+class Screens:
+    """Of the present year. A figure that no screen has is read from the rows that sheets show one by one."""
+
+    def __init__(self, client):
+        self.client, self.year = client, today().year
+
+    def rows(self, address, dated="", query=None, **equal):
+        """Those of an export. dated: the column that must be of this year."""
+        content = self.client.get(f"/admin/{address}/", {"export": "csv"} | (query or {})).getvalue()
+        rows = csv.DictReader(StringIO(content.decode("utf-8-sig")), delimiter=";")
+        rows = [row for row in rows if not dated or str(self.year) in row[dated]]
+        return [row for row in rows if all(row[name] in wanted.split("|") for name, wanted in equal.items())]
+
+    def total(self, rows, column):
+        return sum(number(row[column]) for row in rows)
+
+    def members_on(self, day):
+        view = self.client.get("/admin/reports/adherents-par-college/", {"le": day}).context["view"]
+        return {one.organisation for one in view.comparison.days[0]}
+
+    def moved(self):
+        return self.members_on(today()), self.members_on(f"{self.year - 1}-12-31")
+
+    def sittings(self):
+        return self.rows("meeting", "Début", État="Procès-verbal approuvé|Procès-verbal rédigé|Levée")
+
+    def voters(self):
+        meetings = Meeting.objects.filter(starts_at__year=self.year).exclude(closed_at=None)
+        voters = [
+            one for meeting in meetings for one in meeting.participants.voting().prefetch_related("presences")
+        ]
+        return sum(bool(one.presences.all()) for one in voters), len(voters)
+
+    def attendance(self):
+        (row,) = self.rows("groupes/participation", query={"par": "year", "annee": self.year}) or [None]
+        present, away = (
+            sum(number(row[name]) for name in names) if row else 0
+            for names in (("Sur place", "À distance"), ("Excusé", "Absent"))
+        )
+        return present, present + away
+
+    def trainees(self, column):
+        rows = self.rows("reports/bilan-pedagogique", query={"annee": self.year}, Ligne="Total")
+        return self.total([row for row in rows if row["Cadre du formulaire"].startswith("F-1")], column)
+
+    def traffic(self, column):
+        return self.total(
+            self.rows("reports/frequentation", query={"tableau": "mois", "periode": self.year}), column
+        )
+
+    def online_guidelines(self):
+        return [
+            row
+            for row in self.rows("referentiels")
+            if row["Pour le public"] not in ("Jamais publié", "Retiré")
+        ]
+
+    def industry(self):
+        meter = self.client.get("/admin/reports/independance-formation/", {"annee": self.year}).context[
+            "whole"
+        ]
+        return meter.industry, meter.budget
+
+    def sessions(self):
+        ours = {one.reference for one in Course.objects.filter(provider__is_network=True)}
+        return [
+            row
+            for row in self.rows("coursesession", "Début", État="Passée")
+            if row["Référence de la formation"] in ours
+        ]
+
+    def sum_of(self, rows, column):
+        return rows.aggregate(total=Sum(column))["total"]
+
+
+def marks(s):
+    given = [
+        one.useful
+        for one in Opinion.objects.filter(moment="hot", session__starts_at__year=s.year)
+        if one.useful
+    ]
+    return sum(given), len(given)
+
+
+def answers(s):
+    cycles = [
+        one for one in s.client.get("/admin/cycle/").context["object_list"] if one.opened_on.year == s.year
+    ]
+    return sum(one.answered for one in cycles), sum(one.asked for one in cycles)
+
+
+def finances(s, *kinds):
+    return s.sum_of(FinanceLine.objects.filter(report__year=s.year, kind__in=kinds), "actual")
+
+
+def measures(s):
+    return tuple(
+        s.sum_of(PracticeMeasure.objects.filter(audit__ended_on__year=s.year), name)
+        for name in ("met", "sample")
+    )
+
+
+#: Code → its number, or the two of a ratio, from Screens.
+OF_THIS_YEAR = {
+    "membres.nombre": lambda s: len(s.rows("membership", Statut="Actif")),
+    "membres.arrivees": lambda s: len(set.difference(*s.moved())),
+    "membres.departs": lambda s: len(set.difference(*reversed(s.moved()))),
+    "membres.signatures": lambda s: sum(one.signed_on.year == s.year for one in Signature.objects.all()),
+    "membres.cotisations": lambda s: (
+        len(s.rows("due", "Année", État="Payée")),
+        len(s.rows("due", "Année", État="Payée|En retard|À appeler|Appelée|Payée en partie")),
+    ),
+    "instances.seances": lambda s: len(s.sittings()),
+    "instances.quorum": lambda s: (
+        sum(row["Sans quorum"] == "non" for row in s.sittings()),
+        len(s.sittings()),
+    ),
+    "instances.presence": Screens.voters,
+    "instances.resolutions": lambda s: len(
+        s.rows("resolution", "Date", État="Adoptée|Rejetée|Élection proclamée")
+    ),
+    "equipe.partenaires": lambda s: len(
+        {row["Organisation"] for row in s.rows("partnership") if not row["Jusqu’au"]}
+    ),
+    "groupes.nombre": lambda s: len(s.rows("groupes/sante")),
+    "groupes.participants": lambda s: s.total(s.rows("groupes/composition", Catégorie="Total"), "Personnes"),
+    "groupes.reunions": lambda s: len(s.rows("groupmeeting", "Début", État="Tenue")),
+    "groupes.presence": Screens.attendance,
+    "rcp.nombre": lambda s: len(s.rows("tumorboard")),
+    "rcp.informatisees": lambda s: (len(s.rows("tumorboard", DCC="oui")), len(s.rows("tumorboard"))),
+    "referentiels.publies": lambda s: len(s.online_guidelines()),
+    "referentiels.valides": lambda s: sum(
+        one.validated_on.year == s.year for one in GuidelineVersion.objects.exclude(published_at=None)
+    ),
+    "referentiels.en_retard": lambda s: sum(
+        row["Révision dépassée"] == "Oui" for row in s.online_guidelines()
+    ),
+    "referentiels.avis": lambda s: len(s.rows("avis-referentiels", "Reçu le")),
+    "audits.nombre": lambda s: sum(
+        one.ended_on.year == s.year for one in s.client.get("/admin/practiceaudit/").context["object_list"]
+    ),
+    "audits.conformite": measures,
+    "sentinelles.reponses": answers,
+    "sentinelles.difficultes": lambda s: sum(
+        "déjà" not in row["Gravité"] and "Résolue" not in row["Gravité"]
+        for row in s.rows("difficulty", "Point du")
+    ),
+    "site.visites": lambda s: s.traffic("Visites"),
+    "site.telechargements": lambda s: s.traffic("Téléchargements"),
+    "site.actualites": lambda s: sum(one.published_on.year == s.year for one in NewsPage.objects.live()),
+    "site.medicaments": lambda s: s.total(
+        s.rows("reports/fiches-medicament", "Année"), "Fiches en fin d’année"
+    ),
+    "lettres.numeros": lambda s: len(
+        {(row["Lettre"], row["Numéro"]) for row in s.rows("reports/resultats-lettres", "Parti le")}
+    ),
+    "formations.sessions": lambda s: len(s.sessions()),
+    "formations.apprenants": lambda s: s.trainees("Nombre"),
+    "formations.heures": lambda s: s.trainees("Heures"),
+    "formations.utilite": marks,
+    "formations.entreprises": Screens.industry,
+    "finances.produits": lambda s: finances(s, "subvention", "produit"),
+    "finances.charges": lambda s: finances(s, "charge"),
+}
+#: Screens show the boards by fortnight: all the years together are all the fortnights together.
+OF_ALL_YEARS = {
+    "rcp.seances": ("meetings",),
+    "rcp.dossiers": ("cases",),
+    "rcp.premieres": ("first_presentations",),
+    "rcp.par_seance": ("cases", "meetings"),
+    "rcp.medecins": ("physicians", "meetings"),
+    "rcp.quorum": ("quorums", "meetings"),
+    "rcp.enregistres": ("recorded", "cases"),
+    "rcp.exhaustivite": ("new_patients",),
+}
+
+
+def of_all_fortnights(columns):
+    return tuple(SeenTotal.objects.delivered().aggregate(total=Sum(name))["total"] for name in columns)

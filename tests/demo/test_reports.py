@@ -1,0 +1,51 @@
+"""Each figure of the report is that of the screen it comes from, on the demonstration."""
+
+from django.core.management import call_command
+
+from association.people.models import User
+from association.records.dated import today
+from observatory.indicators.figures import Readings
+from observatory.indicators.sources import SOURCES
+from observatory.models import Edition, Indicator, Report, Return
+from tests.demo.loaded import Demonstrated
+from tests.demo.screen_figures import OF_ALL_YEARS, OF_THIS_YEAR, Screens, of_all_fortnights
+
+
+class TestReports(Demonstrated):
+    def test_two_reports_are_approved_and_one_is_being_written(self):
+        reports = Edition.objects.published().filter(kind="rapport").exclude(resolution=None)
+        assert ([one.year for one in reports], Report.objects.first().year) == ([2025, 2024], 2026)
+        returns = list(Return.objects.filter(collection__year=2026).select_related("collection"))
+        assert (
+            len(returns),
+            sum(bool(one.submitted_on) for one in returns),
+            sum(one.is_on_time for one in returns),
+        ) == (35, 31, 28)
+        call_command("verify_editions")
+
+    def test_no_figure_is_left_unchecked(self):
+        assert SOURCES.keys() == OF_THIS_YEAR.keys() | OF_ALL_YEARS.keys()
+
+
+def counted(code, year):
+    """What the report would print, as one number or two; nothing counts for zero."""
+    value = Readings(year).of(Indicator.objects.get(code=code)).value
+    return tuple(one for one in value or () if one is not None)
+
+
+def same_as_its_screen(code):
+    def test(self):
+        if code in OF_ALL_YEARS:
+            years = [numbers for year in range(2019, today().year + 1) if (numbers := counted(code, year))]
+            found, shown = tuple(map(sum, zip(*years, strict=True))), of_all_fortnights(OF_ALL_YEARS[code])
+        else:
+            self.client.force_login(User.objects.get(email="administration@demo.invalid"))
+            found, shown = counted(code, today().year), OF_THIS_YEAR[code](Screens(self.client))
+        shown = shown if isinstance(shown, tuple) else (shown,)
+        assert found == shown or not (any(found) or shown[0])
+
+    return test
+
+
+for code in SOURCES:
+    setattr(TestReports, f"test_{code.replace('.', '_')}_is_that_of_its_screen", same_as_its_screen(code))

@@ -1,0 +1,269 @@
+"""Values, their corrections and definitions, what may be published of them; the grid of the INCa; audits."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+from hypothesis import given
+from hypothesis import strategies as st
+
+from care.models import CentreAttachment, TumorBoard
+from observatory.indicators import services
+from observatory.indicators.figures import Figures
+from observatory.indicators.rules import values
+from observatory.indicators.rules.coverage import Expected, coverage_in_words
+from observatory.indicators.rules.values import Unit, Value
+from observatory.indicators.sources import SOURCES
+from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
+from observatory.reports.content import Content
+from observatory.reports.own_pages import OwnPages
+from tests.care import making as care
+from tests.knowledge import making as knowledge
+from tests.observatory import making
+from tests.observatory.test_activity import read
+from tests.observatory.test_verdicts import plain
+from tests.queries import queries_of
+from tests.racing import at_once, without_locks
+
+
+@pytest.fixture
+def usual(manager):
+    manager.post(reverse("indicator:install"))
+    return Indicator.objects.in_bulk(field_name="code")
+
+
+def figure(code, year=2026):
+    return Figures(year).of(Indicator.objects.get(code=code))
+
+
+def test_ratios_are_pooled_not_averaged():
+    assert (
+        plain(
+            values.in_words(values.pooled([Value(9, 10), Value(100, 200)]).number(Unit.PERCENT), Unit.PERCENT)
+        )
+        == "51,9 %"
+    )
+    assert plain(values.in_words(Value(103, 113).number(Unit.PERCENT), Unit.PERCENT)) == "91,2 %"
+
+
+def test_a_total_says_its_completeness_punctuality_and_coverage():
+    expected = [Expected(True, rank < 28, 78) for rank in range(31)] + [Expected(False, False, 170.5)] * 4
+    assert (
+        plain(coverage_in_words(expected)) == "31 réponses sur 35 (88,6 %), 80 % à temps, 78 % de l’activité"
+    )
+
+
+def test_moves_in_words():
+    def said(now, before, unit=Unit.COUNT):
+        return plain(values.move_in_words(values.move(Decimal(now), Decimal(before), unit), unit))
+
+    assert (said(49_120, 42_592), said(49_120, 6_559)) == ("+15,3 %", "+648,9 %")
+    assert (said(99_999, 100_000), said(3, 0), said(50, 54, Unit.PERCENT)) == ("stable", "", "−4,0 points")
+
+
+def test_a_small_cell_is_hidden_with_a_second_one():
+    assert values.hidden_cells({"a": 95, "b": 22, "c": 3}) == {"b", "c"}
+
+
+@given(st.lists(st.integers(0, 12), min_size=2, max_size=8))
+def test_no_small_cell_can_be_computed_back_from_the_total(counts):
+    hidden = values.hidden_cells(dict(enumerate(counts)))
+    assert all(key in hidden for key, count in enumerate(counts) if 0 < count < 5)
+    assert len(hidden) != 1
+    assert not hidden or sum(counts[key] for key in hidden) >= 5 or len(hidden) == len(counts)
+
+
+def test_everything_the_site_counts_has_its_words_and_an_empty_year_reads(manager, usual):
+    assert SOURCES.keys() <= usual.keys()
+    assert "Inconnu" in read(manager, reverse("observatory_dashboard"))
+    services.install_usual()
+    assert Indicator.objects.count() == len(usual)
+
+
+def test_a_correction_adds_a_line_and_can_be_withdrawn(manager, usual):
+    act = reverse("indicator:valeur", args=[usual["membres.nombre"].pk])
+    said = {"year": 2026, "quarter": 0, "status": "connu", "source": "Archives"}
+    for typed in ("1 180", "181", "181"):
+        manager.post(act, said | {"first": typed})
+    assert (figure("membres.nombre").text, IndicatorValue.objects.count()) == ("181", 2)
+    assert "1 180 Corrigé" in read(manager, usual["membres.nombre"].get_backoffice_url())
+    assert manager.post(act, said).context["form"].errors
+    manager.post(act, said | {"status": "retire"})
+    assert figure("membres.nombre").reading.source == "Registre des adhésions"
+
+
+def test_quarters_make_a_provisional_year_until_there_are_four(usual):
+    for quarter in (1, 2, 3):
+        making.value("pps.remis", 2026, 10, quarter=quarter)
+    assert (figure("pps.remis").text, figure("pps.remis").reading.provisional) == ("30", True)
+
+
+def test_a_changed_definition_breaks_the_curve_and_the_percentage(manager, usual):
+    indicator = usual["pps.remis"]
+    for year, number in ((2024, 100), (2025, 110), (2026, 220)):
+        making.value("pps.remis", year, number)
+    manager.post(
+        reverse("indicator:definir", args=[indicator.pk]),
+        {"from_year": 2026, "numerator": "PPS ou PPAC", "source": "3C"},
+    )
+    assert (figure("pps.remis").change, plain(figure("pps.remis", 2025).change)) == (
+        "rupture de série",
+        "+10,0 %",
+    )
+    assert indicator.definition_of(2025).version == 1
+    assert "Depuis 2021 Depuis 2026" in read(manager, indicator.get_backoffice_url())
+
+
+def test_a_missing_reply_is_no_fall(usual):
+    big, small = care.centre(), care.centre()
+    for centre, year, number in ((big, 2025, 900), (small, 2025, 100), (small, 2026, 110)):
+        making.value("pps.remis", year, number, organisation=centre)
+    assert plain(figure("pps.remis").change) == "+10,0 % (mêmes structures)"
+
+
+def test_meetings_count_in_their_year_for_their_centre_of_then(usual):
+    place = care.facility()
+    before, now = care.centre(place), care.centre()
+    CentreAttachment.objects.update(end_on=date(2027, 1, 1))
+    board = making.board(centre=now, organisation=place)
+    meetings = [(board, date(2026, 12, 30), 12_100, 12_100), (board, date(2027, 1, 4), 4, 1)]
+    making.deposit(meetings, date(2026, 12, 28), date(2027, 1, 10), ("cases", "new_patients"))
+    making.value("cancers.incidence", 2026, 15_000)
+    assert plain(figure("rcp.exhaustivite").text) == "80,7 %"
+    by_centre = [Figures(year).now.by_organisation(usual["rcp.dossiers"]) for year in (2026, 2027)]
+    assert by_centre == [{before.pk: (12_100, None)}, {now.pk: (4, None)}]
+
+
+def test_the_dashboard_hides_small_numbers_of_patients(usual):
+    for name, number in (("A", 95), ("B", 22), ("C", 3)):
+        making.value("essais.inclusions", 2026, number, organisation=care.centre(display_name=f"3C {name}"))
+    making.value("annonce.acces", 2026, 2, 40)
+    content = Content("tableau", 2026)
+    (table,) = [one for chapter in content.whole()["chapters"] for one in chapter["tables"]]
+    assert sorted(table["rows"]) == [["3C A", "95"], ["3C B", "masqué"], ["3C C", "masqué"]]
+    assert content.by_code["essais.inclusions"]["value"] == "120"
+    assert [content.by_code["annonce.acces"][name] for name in ("value", "number")] == ["masqué", ""]
+
+
+def test_the_grid_comes_in_after_a_preview_and_goes_out_with_its_values(manager, usual):
+    def send(text):
+        return manager.post(
+            reverse("indicator:grid"), {"year": 2026, "file": SimpleUploadedFile("g.csv", text.encode())}
+        )
+
+    head = "code;libellé;définition;numérateur;dénominateur;unité;périodicité;source;cible\n"
+    assert "Ligne 2" in send(head + "I1;Taux;;Vus;;%;an;3C;80").content.decode()
+    preview = send(head + "I1;Taux de PPS;;PPS remis;Patients;%;annuelle;3C;80 %")
+    assert not Indicator.objects.filter(code="i1").exists()
+    for _ in range(2):
+        manager.post(reverse("indicator:grid"), preview.context["form"].initial)
+    making.value("i1", 2026, 412, 500)
+    assert figure("i1").outcome == "atteinte"
+    out = manager.get(reverse("observatory_dashboard"), {"export": "csv"}).content.decode("utf-8-sig")
+    assert out.splitlines()[1].startswith(
+        "i1;Taux de PPS;;PPS remis;Patients;pourcentage;annuelle;3C;80,00;2026;82,4;412"
+    )
+    assert "Même définition" in send(out).content.decode()
+
+
+def test_a_target_keeps_who_validated_it_until_a_grid_changes_it(manager, usual):
+    indicator = usual["delai.traitement"]
+    manager.post(
+        reverse("indicator:cible", args=[indicator.pk]),
+        {"year": 2026, "number": "25", "ars_on": "05/01/2026"},
+    )
+    making.value("delai.traitement", 2026, 2600, 100)
+    assert (Target.objects.get().validations, figure("delai.traitement").outcome) == ("ARS", "non atteinte")
+    services.set_target(indicator=indicator, year=2026, number=Decimal(30))
+    assert Target.objects.get().validations == ""
+
+
+def test_the_criteria_of_a_guideline_become_measures_with_what_follows(manager, usual, site):
+    page = knowledge.published(
+        site, criteria=[("criterion", {"criterion": "Bilan complet", "target": "95 %", "source": ""})]
+    ).page
+    for _ in range(2):
+        manager.post(reverse("practiceaudit:add"), {"title": "Rectum", "guideline": page.pk})
+    audit = PracticeAudit.objects.get()
+    edit = reverse("practiceaudit:edit", args=[audit.pk])
+    said = {
+        "title": "Rectum",
+        "ended_on": "15/10/2026",
+        "measures-TOTAL_FORMS": 1,
+        "measures-INITIAL_FORMS": 1,
+    }
+    measure = {
+        "id": audit.measures.get().pk,
+        "criterion": "Bilan complet",
+        "target": "95 %",
+        "ORDER": 1,
+        "sample": 20,
+    }
+    said |= {f"measures-0-{name}": value for name, value in measure.items()}
+    assert "parmi les dossiers examinés" in manager.post(edit, said | {"measures-0-met": 21}).content.decode()
+    manager.post(edit, said | {"measures-0-met": 17})
+    assert "1 critère sous la cible, et aucune suite" in read(manager, audit.get_backoffice_url())
+    Lesson.objects.create(audit=audit, title="Bilans incomplets", action="Une liste à cocher.")
+    making.report(2026)
+    whole = str(Content("rapport", 2026).whole())
+    assert "'Bilan complet', '85\\xa0%'" in whole
+    assert "Une liste à cocher." in whole
+
+
+def test_screens_ask_as_much_for_2_centres_as_for_8(manager, usual):
+    def asked(more):
+        for _ in range(more):
+            making.value("pps.remis", 2026, 10, organisation=care.centre())
+            PracticeAudit.objects.create(title="Audit")
+        names = ("observatory_dashboard", "indicator:index", "practiceaudit:index")
+        return [
+            queries_of(manager, one)
+            for one in (*map(reverse, names), usual["pps.remis"].get_backoffice_url())
+        ]
+
+    assert asked(2) == asked(6)
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+def test_two_values_at_once_leave_one_standing():
+    services.install_usual()
+
+    def race(year):
+        acts = [lambda number=number: making.value("pps.remis", year, number) for number in (1, 2)]
+        at_once(*acts, before=[(IndicatorValue, "save")])
+        return IndicatorValue.objects.standing().filter(year=year).count()
+
+    assert race(2025) == 1
+    with without_locks():
+        assert race(2026) == 2
+
+
+def test_what_a_centre_returned_takes_the_place_of_what_was_counted_for_it(usual):
+    returned, counted = care.centre(display_name="3C A"), care.centre(display_name="3C B")
+    boards = [making.board(centre=one) for one in (returned, counted, counted, None)]
+    making.deliver({making.NOW - 20: dict(zip(boards, (12, 22, 3, 3), strict=True))})
+    making.value("rcp.dossiers", 2026, 4000, organisation=returned)
+    assert figure("rcp.dossiers").number == 4028
+    tables = [one for chapter in Content("tableau", 2026).whole()["chapters"] for one in chapter["tables"]]
+    assert sorted(row[0] for row in tables[0]["rows"] if row[1] == "masqué") == ["3C B", "Hors 3C"]
+    assert [row[2] for row in OwnPages(2026).of(counted.pk)[-1]["rows"]] == ["masqué"] * 2
+
+
+def test_a_break_made_by_mistake_is_undone_by_the_next_definition(usual):
+    said = {"indicator": usual["pps.remis"], "from_year": 2026, "numerator": "PPS", "source": "3C"}
+    services.define(**said)
+    services.define(comparable=True, **said)
+    assert not Indicator.objects.get(code="pps.remis").breaks_in(2026)
+
+
+def test_what_is_true_of_the_day_alone_is_written_down_as_the_year_ends(usual, clock):
+    making.board()
+    assert figure("rcp.informatisees").number is None
+    clock.move_to(care.at(2028, 1, 1, 3).timestamp())
+    for _ in range(2):
+        services.keep_year_end()
+    TumorBoard.objects.update(uses_dcc=True)
+    assert [figure("rcp.informatisees", year).number for year in (2027, 2028)] == [0, 100]

@@ -1,0 +1,277 @@
+"""Sentences that know their figures; an edition frozen, checked, published, sent, corrected."""
+
+import pytest
+from django.core.management import CommandError, call_command
+from django.test import Client
+from django.urls import reverse
+from hypothesis import given
+from hypothesis import strategies as st
+
+from cms.backoffice.errors import Refusal
+from cms.backoffice.roles import Role
+from cms.outbox.models import Message
+from cms.pages.models import NewsPage
+from observatory.models import Edition, Highlight, Indicator, Report, Sending
+from observatory.reports.content import Content
+from observatory.reports.rules import marks
+from observatory.reports.services import editions, sending, writing
+from tests import factories
+from tests.documents.reading import read as read_pdf
+from tests.observatory import making
+from tests.observatory.test_activity import mails, read
+from tests.observatory.test_verdicts import plain
+from tests.public_site import add_news
+from tests.queries import queries_of
+
+FIGURES = {
+    "rcp.dossiers": {"value": "48 000", "before": "50 000", "target": "", "move": "-4.0", "change": "−4,0 %"},
+    "membres": {"value": "180", "before": "150", "target": "", "move": "20.0", "change": "+20,0 %"},
+}
+
+
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        (
+            "Les dossiers sont en hausse de [[rcp.dossiers.evolution]].",
+            "« hausse » est écrit à côté de −4,0 %.",
+        ),
+        ("Une hausse, avec [[rcp.dossiers]] dossiers.", "« hausse » est écrit à côté de −4,0 %."),
+        ("En hausse de −4 %.", "« hausse » est écrit à côté de −4 %."),
+        ("Les membres restent stables ([[membres.evolution]]).", "« stables » est écrit à côté de +20,0 %."),
+        ("[[rcp.dosiers]]", "[[rcp.dosiers]] n’est pas un chiffre publié de ce rapport."),
+        ("[[membres.cible]]", "[[membres.cible]] n’a pas de valeur cette année."),
+        ("[[membres] membres", "Des crochets [[ ]] ne sont pas refermés."),
+        (
+            "Les membres augmentent ([[membres.evolution]]) et les dossiers baissent "
+            "([[rcp.dossiers.evolution]]).",
+            None,
+        ),
+        ("Pas de hausse : [[rcp.dossiers.evolution]].", None),
+        ("Une hausse était attendue. Il y a [[rcp.dossiers]] dossiers.", None),
+        ("L’équipe augmente, mais les dossiers font [[rcp.dossiers.evolution]].", None),
+    ],
+)
+def test_words_that_contradict_their_figure(text, said):
+    assert [plain(one.text) for one in marks.objections(text, FIGURES)] == ([said] if said else [])
+
+
+@given(
+    st.lists(
+        st.sampled_from(["[[", "]]", "membres", ".avant", ".cible", " hausse ", ".", "-4 %", "\n"]),
+        max_size=12,
+    )
+)
+def test_a_text_that_nothing_stops_is_printed_without_a_mark(pieces):
+    text = "".join(pieces)
+    assert any(one.stops for one in marks.objections(text, FIGURES)) or "[[" not in marks.filled(
+        text, FIGURES
+    )
+
+
+def test_a_report_is_not_frozen_over_an_objection_that_nobody_read(site):
+    report = making.report(2026, "[[pps.remis]] programmes, en hausse.")
+    with pytest.raises(Refusal, match="n’existe pas"):
+        editions.freeze(kind="rapport", year=2026, accepted=True)
+    making.value("pps.remis", 2025, 100)
+    making.value("pps.remis", 2026, 96)
+    with pytest.raises(Refusal, match="signalé"):
+        editions.freeze(kind="rapport", year=2026)
+    report.chapters.exclude(text="").update(text="[[pps.remis]] programmes.")
+    with pytest.raises(Refusal, match="vient de changer"):
+        editions.freeze(kind="rapport", year=2026, seen="avant")
+    edition = editions.freeze(kind="rapport", year=2026)
+    with edition.file.open("rb") as file:
+        paper = read_pdf(file.read())
+    assert paper.tagged
+    assert "96 programmes." in paper.words
+    with pytest.raises(Refusal, match="Rien n’a changé"):
+        editions.freeze(kind="rapport", year=2026)
+    assert Client().get(f"/observatoire/rapports/{edition.pk}/pdf/").status_code == 404
+
+
+def test_a_value_corrected_after_freezing_proposes_an_edition_beside_the_old(manager):
+    making.report(2026)
+    making.value("pps.remis", 2026, 96)
+    first = editions.freeze(kind="rapport", year=2026)
+    manager.post(reverse("edition:publier", args=[first.pk]))
+    making.value("pps.remis", 2026, 69)
+    for _ in range(2):
+        editions.compare_editions()
+    (mail,) = mails("moved")
+    assert "69, au lieu de 96" in mail.text
+    assert "remis 96 69 Arrêter une édition corrigée" in read(manager, first.get_backoffice_url())
+    with pytest.raises(Refusal, match="ce que celle-ci corrige"):
+        editions.freeze(kind="rapport", year=2026)
+    editions.set_published(
+        edition=editions.freeze(kind="rapport", year=2026, reason="Les PPS."), published=True
+    )
+    old = f"/observatoire/rapports/{first.pk}/"
+    assert "Corrigé depuis Lire l’édition 2" in read(Client(), old)
+    assert ";2026;96;" in Client().get(f"{old}csv/").content.decode()
+    manager.post(
+        reverse("report:detacher", args=[Report.objects.get().pk]),
+        {"annex": first.content["annexes"][0]["key"]},
+    )
+    assert Client().get(f"{old}annexe-1/").getvalue() == b"%PDF-1.4 comptes"
+
+
+def test_the_command_finds_an_edition_that_was_touched(site):
+    edition = making.published_report(2026)
+    call_command("verify_editions")
+    Edition.objects.update(content=edition.content | {"title": "Autre"})
+    with pytest.raises(CommandError, match="1 of 1"):
+        call_command("verify_editions")
+    Edition.objects.update(content=edition.content)
+    edition.file.storage.delete(edition.file.name)
+    assert editions.fault_of(edition) == "a file is missing"
+
+
+def test_an_indicator_that_is_not_public_is_nowhere_in_an_edition(site):
+    making.report(2026)
+    making.value("pps.remis", 2026, 98_765)
+    Indicator.objects.filter(code="pps.remis").update(public=False)
+    assert all("765" not in str(Content(kind, 2026).whole()["chapters"]) for kind in Edition.Kind.values)
+
+
+def test_each_member_gets_it_once_with_its_own_page_and_the_sending_is_proved(manager):
+    ours, theirs, silent = (
+        factories.member(factories.OrganisationFactory(email=one)).organisation
+        for one in ("a@x.invalid", "b@x.invalid", "")
+    )
+    factories.group_role(factories.working_group(name="Thorax"), organisation=ours)
+    edition = making.published_report(2026)
+    for _ in range(2):
+        manager.post(
+            reverse("edition:envoyer", args=[edition.pk]), {"members": "on", "authorities": "ars@x.invalid"}
+        )
+        sending.write_waiting(edition.pk)
+    found = {one.address: one for one in mails("edition")}
+    assert (len(mails("edition")), set(found)) == (3, {"a@x.invalid", "b@x.invalid", "ars@x.invalid"})
+    assert "Thorax 1 0" in read_pdf(bytes(found["a@x.invalid"].attachments.get().content)).words
+    pages = {
+        one.organisation: read(Client(), sending.path_of(one)) for one in Sending.objects.filter(to="member")
+    }
+    assert ("Thorax" in pages[ours], "Thorax" in pages[theirs]) == (True, False)
+    Message.objects.update(state="accepted", settled_at=factories.now())
+    sending.note_departures()
+    Message.objects.all().delete()
+    assert "Membres : 2 remis sur 3" in read(manager, edition.get_backoffice_url())
+    silent.email = "c@x.invalid"
+    silent.save()
+    sending.send(edition=edition, members=True)
+    sending.note_departures()
+    assert [one.address for one in mails("edition")] == ["c@x.invalid"]
+    manager.post(reverse("edition:retirer", args=[edition.pk]))
+    assert Client().get(sending.path_of(Sending.objects.filter(to="member").first())).status_code == 410
+
+
+def test_a_request_is_served_and_logged_once(manager):
+    edition = making.published_report(2026)
+    for _ in range(2):
+        Client().post(
+            reverse("report_request", args=[edition.pk]), {"email": "presse@x.invalid", "name": "La Dépêche"}
+        )
+    assert f"/observatoire/rapports/{edition.pk}/" in Message.objects.get(kind="observatory.requested").text
+    assert "La Dépêche" not in mails("requested")[0].text
+    assert "La Dépêche presse@x.invalid" in read(manager, edition.get_backoffice_url())
+
+
+def test_an_owner_writes_their_chapter_alone_and_nobody_is_overwritten(manager, staff, clock):
+    chapter, other, *_ = making.report(2026).chapters.all()
+    owner, client = staff(Role.TRAINING_MANAGER, email="louis@x.invalid"), Client()
+    said = {"text": "", "seen": writing.mark_of(chapter), "owner": owner.pk, "due_on": "01/03/2027"}
+    manager.post(chapter.get_backoffice_url(), said)
+    for _ in range(2):
+        writing.remind_owners()
+    assert [one.address for one in mails("chapter")] == ["louis@x.invalid"] * 2
+    client.force_login(owner)
+    assert client.get(other.get_backoffice_url()).status_code == 302
+    chapter.refresh_from_db()
+    seen = writing.mark_of(chapter)
+    client.post(chapter.get_backoffice_url(), {"text": "Le sien.", "seen": seen, "owner": ""})
+    assert (
+        "a changé ce texte"
+        in manager.post(
+            chapter.get_backoffice_url(), said | {"text": "Le mien.", "seen": seen}
+        ).content.decode()
+    )
+    chapter.refresh_from_db()
+    assert (chapter.text, chapter.owner) == ("Le sien.", owner)
+    following = writing.open_report(year=2027)
+    assert "Le texte de l’an passé Le sien." in read(manager, following.chapters.first().get_backoffice_url())
+    assert (following.chapters.first().owner, following.finances.get().actual) == (owner, None)
+
+
+def test_a_star_put_during_the_year_is_in_the_draft_of_january(site, staff_client):
+    add_news(site, 1)
+    news, client = NewsPage.objects.get(), staff_client(Role.COMMUNICATION_OFFICER)
+    star = reverse("report:star", args=["actualite", news.pk])
+    assert star in client.get(reverse("wagtailadmin_pages:edit", args=[news.pk])).content.decode()
+    form = client.get(star).context["form"]
+    for _ in range(2):
+        client.post(star, {field.name: field.value() for field in form})
+    making.report(2026)
+    (chapter,) = [one for one in Content("rapport", 2026).whole()["chapters"] if one["highlights"]]
+    assert (chapter["key"], chapter["highlights"][0]["title"]) == ("information", news.title)
+    client.post(star, {"retirer": ""})
+    meeting = factories.group_meeting()
+    assert client.get(reverse("report:star", args=["reunion", meeting.pk])).status_code == 302
+    assert not Highlight.objects.exists()
+
+
+def test_an_edition_asks_as_much_for_2_members_as_for_8(manager):
+    edition = making.published_report(2026)
+
+    def asked(more):
+        for _ in range(more):
+            factories.member()
+        sending.send(edition=edition, members=True)
+        return [
+            queries_of(manager, one)
+            for one in (edition.get_backoffice_url(), reverse("edition:index"), reverse("report:index"))
+        ]
+
+    assert asked(2) == asked(6)
+
+
+def test_a_word_says_the_sign_and_a_typed_number_is_pointed_out():
+    text = (
+        "En baisse de [[rcp.dossiers.evolution]], soit [[rcp.dossiers.evolution]], en 2026 : 9 377 "
+        "programmes."
+    )
+    assert marks.filled(text, FIGURES).startswith("En baisse de 4,0 %, soit −4,0 %")
+    assert marks.typed_numbers(text) == ["9 377"]
+
+
+def test_last_years_correction_is_a_move_and_a_draft_supersedes_nothing(manager):
+    making.report(2026)
+    for year, number in ((2025, 100), (2026, 110)):
+        making.value("pps.remis", year, number)
+    first = editions.freeze(kind="rapport", year=2026)
+    editions.set_published(edition=first, published=True)
+    making.value("pps.remis", 2025, 200)
+    editions.freeze(kind="rapport", year=2026, reason="2025")
+    page = read(manager, first.get_backoffice_url())
+    assert "remis, an passé 100 200" in page
+    assert "Envoyer" in page
+
+
+def test_a_member_is_not_written_to_again_unless_its_message_failed(site):
+    member = factories.member(factories.OrganisationFactory(email="a@x.invalid")).organisation
+    edition = making.published_report(2026)
+    sending.send(edition=edition, members=True)
+    type(member).objects.update(email="b@x.invalid")
+    assert not sending.members_to_serve(edition)
+    sending.write_waiting(edition.pk)
+    Message.objects.update(state="cancelled")
+    assert sending.members_to_serve(edition)[member.pk].address == "b@x.invalid"
+
+
+def test_the_search_finds_the_edition_that_stands(site, django_capture_on_commit_callbacks):
+    with django_capture_on_commit_callbacks(execute=True):
+        edition = making.published_report(2026)
+    assert (
+        f"/observatoire/rapports/{edition.pk}/"
+        in Client().get("/recherche/", {"q": "rapport d’activité"}).text
+    )

@@ -1,0 +1,214 @@
+"""A return from its first mail to its validation."""
+
+from datetime import date
+from io import BytesIO
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+from django.urls import reverse
+from openpyxl import load_workbook
+
+from association.merging.services.merging import merge
+from cms.backoffice.errors import Refusal
+from observatory.indicators.services import install_usual
+from observatory.models import Collection, Indicator, IndicatorValue, Return
+from observatory.returns.services import collections, returns
+from observatory.returns.services.links import path_of
+from tests.care import making as care
+from tests.observatory import drill, files, making
+from tests.observatory.test_activity import mails, read
+from tests.observatory.test_indicators import figure
+from tests.observatory.test_verdicts import plain
+from tests.queries import queries_of
+
+ASKED = ("rcp.dossiers", "pps.remis", "annonce.acces")
+
+
+@pytest.fixture
+def one(manager):
+    """The return of a 3C that gave 200 programmes last year, and whose boards counted 18 files."""
+    centre = care.centre(display_name="3C Sud")
+    care.secretary(centre)
+    install_usual()
+    making.value("pps.remis", 2025, 200, organisation=centre)
+    making.deliver({making.NOW - 20: {making.board(centre=centre): 18}})
+    return making.collection(*ASKED).returns.get()
+
+
+def cells(**typed):
+    """cells(pps_remis={"first": 210}), with an answer for the others."""
+    usual = {
+        "rcp_dossiers": {"first": 18},
+        "pps_remis": {"first": 210},
+        "annonce_acces": {"reason": "non-disponible"},
+    }
+    keys = {code.replace(".", "_"): pk for code, pk in Indicator.objects.values_list("code", "pk")}
+    return {
+        f"{what}_{keys[code]}": value
+        for code, said in (usual | typed).items()
+        for what, value in said.items()
+    }
+
+
+def post(one, act="envoyer", revision=None, more=None, **typed):
+    one.refresh_from_db()
+    said = (
+        {"acte": act, "revision": one.revision if revision is None else revision}
+        | cells(**typed)
+        | (more or {})
+    )
+    response = Client().post(path_of(one), said, follow=True)
+    one.refresh_from_db()
+    return response
+
+
+def decide(manager, one, act, **said):
+    one.refresh_from_db()
+    return manager.post(one.get_backoffice_url(), {"acte": act, "revision": one.revision} | said)
+
+
+def test_the_form_has_what_the_site_knows_and_last_year_beside(one):
+    (mail,) = mails("return")
+    assert mail.address == "maryse@3c.invalid"
+    page = Client().get(path_of(one))
+    assert 'value="18"' in page.content.decode()
+    assert "An passé : 200" in read(Client(), path_of(one))
+    assert 'value="200"' in post(one, "an-passe", pps_remis={}).content.decode()
+    assert (one.revision, one.cells) == (0, {})
+
+
+@pytest.mark.parametrize(
+    ("typed", "said"),
+    [
+        ({"pps_remis": {}}, "Donnez un chiffre, même zéro"),
+        ({"pps_remis": {"first": 261}}, "Dites pourquoi en une phrase"),
+        ({"pps_remis": {"first": 210, "reason": "non-concerne"}}, "pas les deux"),
+        ({"annonce_acces": {"first": 12, "second": 10}}, "ne peut pas dépasser"),
+        ({"annonce_acces": {"first": 12}}, "Il faut les deux nombres"),
+    ],
+)
+def test_what_is_not_sent_yet_is_kept_as_a_draft(one, typed, said):
+    assert said in post(one, **typed).content.decode()
+    assert one.state == "to_fill"
+    post(one, "brouillon", **typed)
+    assert one.cells
+
+
+def test_sent_back_then_validated_it_counts_from_its_first_day(manager, one, clock):
+    post(one, pps_remis={"first": 2100, "why": "Deux infirmières de plus."})
+    assert figure("pps.remis").number is None
+    decide(manager, one, "renvoyer", objection="2 100 ou 210 ?")
+    assert "2 100 ou 210" in read(Client(), path_of(one))
+    clock.move_to(care.at(2027, 4, 2, 9).timestamp())
+    post(one)
+    with pytest.raises(Refusal):
+        returns.validate(one=one, revision=one.revision - 1)
+    returns.validate(one=one, revision=one.revision)
+    pps = figure("pps.remis")
+    assert (pps.text, plain(pps.reading.coverage)) == ("210", "1 réponse sur 1 (100 %), 100 % à temps")
+    assert figure("annonce.acces").reading.coverage.startswith("0 réponse sur 1")
+    assert len(mails("return")) == 3
+
+
+def test_who_is_expected_is_frozen_and_not_concerned_is_not_missing(manager, one):
+    care.centre()
+    post(one, annonce_acces={"reason": "non-concerne"})
+    decide(manager, one, "valider")
+    assert "1 reçus au moins une fois sur 1 attendus" in read(manager, one.collection.get_backoffice_url())
+    assert figure("annonce.acces").reading.coverage == ""
+
+
+def test_two_people_typing_at_once_are_told(one):
+    post(one, "brouillon")
+    assert "Quelqu’un d’autre" in post(one, revision=0, pps_remis={"first": 205}).content.decode()
+    assert one.cells["pps.remis"]["first"] == "210"
+
+
+def test_it_is_taken_back_until_validated_and_not_after_closing(manager, one):
+    post(one)
+    post(one, "reprendre")
+    assert one.is_open
+    manager.post(reverse("collection:clore", args=[one.collection_id]))
+    assert "cette collecte est close" in post(one).content.decode()
+    manager.post(reverse("collection:rouvrir", args=[one.collection_id]))
+    post(one)
+    assert one.state == "submitted"
+
+
+def test_the_spreadsheet_goes_out_and_comes_back_and_no_other_file(one):
+    book = load_workbook(BytesIO(Client().get(path_of(one), {"tableur": ""}).content))
+    book.active["E3"], book.active["G4"] = 215, "non concerné"
+    book.save(content := BytesIO())
+    page = post(one, "tableur", more={"counts_file": SimpleUploadedFile("d.xlsx", content.getvalue())})
+    form = page.context["form"]
+    assert [form[name].value() for name in cells()] == ["18", "215", "non-concerne"]
+    page = post(
+        one, "tableur", more={"counts_file": SimpleUploadedFile(*files.raw_export())}
+    ).content.decode()
+    assert "pas le tableur téléchargé ici" in page
+    assert drill.traces_in([("page", page)]) == []
+
+
+def test_the_median_is_told_from_five_and_names_nobody(manager, one):
+    post(one)
+    decide(manager, one, "valider")
+    for number in (10, 20, 333):
+        making.value("pps.remis", 2026, number, organisation=care.centre())
+    assert "210 200 –" in read(Client(), path_of(one))
+    making.value("pps.remis", 2026, 44, organisation=care.centre())
+    assert "210 200 44" in read(Client(), path_of(one))
+
+
+def test_three_reminders_and_none_once_it_is_sent(one):
+    def after(*days):
+        for day in days:
+            collections.remind(date(2027, *day))
+        return len(mails("return")) - 1
+
+    assert (after((3, 15)), after((3, 16), (3, 17), (3, 30)), after((3, 31), (4, 1))) == (0, 1, 2)
+    post(one)
+    assert after((4, 7)) == 2
+
+
+def test_another_address_closes_the_former_link_and_mon_espace_shows_ones_own(manager, one):
+    former = path_of(one)
+    decide(manager, one, "adresse", address="remplacante@3c.invalid")
+    assert Client().get(former).status_code == 410
+    assert "remplacante@3c.invalid" in [mail.address for mail in mails("return")]
+    client = Client()
+    client.force_login(one.organisation.directory_keepers.get().person.user)
+    assert "Données 2026 : 3C Sud" in read(client, "/espace/")
+    client.force_login(care.secretary(care.centre(), "autre@3c.invalid"))
+    assert "3C Sud" not in read(client, reverse("espace_reports"))
+
+
+def test_a_centre_entered_twice_keeps_the_return_it_sent(manager):
+    kept, absorbed = care.centre(), care.centre()
+    sent = making.collection(*ASKED).returns.get(organisation=absorbed)
+    post(sent)
+    decide(manager, sent, "valider")
+    merge(model="organisations.Organisation", kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+    assert (Return.objects.get(), {one.organisation for one in IndicatorValue.objects.all()}) == (
+        sent,
+        {kept},
+    )
+
+
+def test_a_collection_is_opened_once_and_asks_as_much_for_2_as_for_8(manager):
+    def asked(more, year):
+        for _ in range(more):
+            care.secretary(centre := care.centre(), f"s{centre.pk}@3c.invalid")
+        said = {
+            "title": "Données",
+            "year": year,
+            "due_on": "01/04/2027",
+            "indicators": Indicator.objects.get(code="pps.remis").pk,
+        }
+        for _ in range(2):
+            manager.post(reverse("collection:add"), said)
+        sheet = Collection.objects.get(year=year).get_backoffice_url()
+        return [queries_of(manager, address) for address in (reverse("collection:index"), sheet)]
+
+    install_usual()
+    assert asked(2, 2025) == asked(6, 2026)
