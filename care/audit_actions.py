@@ -21,6 +21,8 @@ audit.register(
         "care.withdraw": "Retrait de l’annuaire",
         "care.publish_in_crisis": "Publiée en urgence",
         "care.send_needs": "Envoyé à l’autorité",
+        "care.answer_need": "Demande suivie",
+        "care.pass_on": "Transmis à l’INCa",
         "care.answer_report": "Signalement traité",
     },
     fields={"session": "séance"},

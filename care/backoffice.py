@@ -1,5 +1,6 @@
 """What the directories ask of staff: cards of the home page, the report of what lacks, a facility's sheet."""
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.text import slugify
@@ -91,10 +92,15 @@ def outdated_prints(user):
 
 
 @home_cards.register(permission="care.change_regionalneed")
-def needs_to_send(user):
-    needs = list(RegionalNeed.objects.filter(closed_on=None, sent_on=None))
+def needs_to_see(user):
+    """Those of members that have no answer yet; those that the authority or INCa has not had."""
+    to_send = Q(sent_on=None, topic__in=(*RegionalNeed.FOR_AUTHORITY, RegionalNeed.Topic.NATIONAL))
+    unanswered = Q(state=RegionalNeed.State.RECEIVED, organisation__isnull=False)
+    needs = list(RegionalNeed.objects.filter(to_send | unanswered, closed_on=None))
     lines = [(str(need), need.get_backoffice_url()) for need in needs[:FIRST]]
-    return home_cards.Card("Besoins à dire à l’autorité", len(needs), reverse("regionalneed:index"), lines)
+    return home_cards.Card(
+        "Besoins à traiter ou à transmettre", len(needs), reverse("regionalneed:index"), lines
+    )
 
 
 @home_cards.register(permission="care.manage_validationbatch")

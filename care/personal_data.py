@@ -95,10 +95,11 @@ declare_table(
 )
 declare_table(
     "care.RegionalNeed",
-    "Besoins de la région dont le texte cite la personne",
+    "Demandes faites par la personne, ou qui la citent",
     why="Dire à l’autorité de tutelle ce qui manque à la région",
     kept="Sans limite\u00a0: archives de l’association",
     erasure=Erasure.ANONYMISE,
+    account=("asked_by",),
     texts=("title", "description", "outcome"),
     describe={"Besoin": "title", "Précisions": "description"},
 )

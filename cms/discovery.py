@@ -26,6 +26,7 @@ NAMES = {
     "espace_menu": "the menu and the cards of Mon espace (association.people.espace)",
     "membership_traces": "what shows that a membership was no mistake (association.membership)",
     "merging": "what follows when two records become one (association.merging)",
+    "objections": "who refused the mailings of the network (cms.outbox.objections)",
     "permissions": "what each role may do (cms.backoffice.roles)",
     "person_gone": "what ends when somebody dies or leaves the profession (association.people.endings)",
     "personal_data": "what each table holds of people, how long, and what erasure does (cms.privacy)",

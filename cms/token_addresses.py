@@ -27,6 +27,7 @@ BEFORE_TOKENS = (
     "espace/profil/adresses/confirmer",
     "inscription",
     "interets",
+    "lecture",
     "lettre/choix",
     "lettre/confirmer",
     "lettre/stop",

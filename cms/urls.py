@@ -8,6 +8,7 @@ from wagtail.documents import urls as wagtaildocs_urls
 
 from association.membership.confirmations.public_page import ConfirmationView
 from association.people.declaration_link_page import AskedDeclarationPage
+from association.people.experts import ExpertsView
 from association.people.public_profile import PublicProfileView
 from cms import views
 from cms.jobs.views import health
@@ -32,6 +33,7 @@ urlpatterns = [
     path("compte/second-facteur/", include("allauth.mfa.urls")),
     path("compte/tiers/", include("allauth.socialaccount.urls")),
     path("boite-locale/", include("cms.outbox.urls")),
+    path("personnes/", ExpertsView.as_view(), name="experts"),
     path("personnes/<slug:slug>/", PublicProfileView.as_view(), name="public_profile"),
     path("declaration/<str:token>/", AskedDeclarationPage.as_view(), name="declaration_asked"),
     path("recherche/", include("cms.search.urls")),
@@ -43,6 +45,7 @@ urlpatterns = [
     path("espace/besoins/", include("care.coverage.espace")),
     path("espace/rcp/", include("care.boards.espace.pages")),
     path("", include("observatory.urls")),
+    path("", include("steering.urls")),
     path("avis/", include("knowledge.urls")),
     path("espace/groupes/", include("association.groups.espace.urls")),
     path("espace/instances/", include("association.governance.espace.urls")),

@@ -185,6 +185,7 @@ def _of_large_towns(firsts):
                 "Plateforme de génétique moléculaire",
                 {"techniques": "Panel de gènes.", "delay": "Dix jours"},
             )
+            yield at, "emrc", "Équipe mobile de recherche clinique", {"criteria": "Pour ouvrir un essai."}
             yield at, "tumorotheques", "Tumorothèque", {"criteria": "Fragment congelé dans la demi-heure."}
         yield at, "genetique", "Consultation d’oncogénétique", covered | {"delay": "Trois mois"}
         yield at, "education", "Bien prendre son traitement par comprimés", {"price": "gratuit"}

@@ -38,6 +38,7 @@ MENU = [
         ("Gouvernance", "gouvernance"),
         ("Qui dirige le réseau", "instances"),
         ("Qui paie les formations", "financement-formations"),
+        ("Projets et études", "projets"),
         ("Chiffres et rapports", "observatoire"),
         ("Histoire", "histoire"),
         ("L’équipe", "equipe"),
@@ -111,6 +112,9 @@ def make():
     _with_blocks(FormPage.objects.get(slug="contact"), StandardPage.objects.get(slug="missions"))
     governance = StandardPage.objects.get(slug="gouvernance")
     governance.body = [*_kept(governance), body.related("instances", "financement-formations")]
+    governance.body.append(
+        paragraph('<p><a href="/instances/textes-fondateurs/">Les textes fondateurs</a></p>')
+    )
     governance.save()
 
 

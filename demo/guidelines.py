@@ -36,6 +36,11 @@ ANSWERS = {"internal": "remarks", "external": "favourable"}
 CASES = ("standard", "discussed", "recourse")
 WITHDRAWN_BECAUSE = "Remplacé par une recommandation nationale plus récente."
 REVISED_BECAUSE = "Une recommandation imaginaire vient de paraître."
+IN_TOWN = "<p>Au moindre doute, appelez le service qui suit le patient. Ce conseil est inventé.</p>"
+FAMILIES = {
+    "Surveillance à distance entre deux cures": "protocole",
+    "Décision partagée : les documents à remettre": "procedure",
+}
 INK, TEAL, PALE, PAPER = "#12303B", "#0B6E6E", "#E6F1EF", "#FFFFFF"
 
 
@@ -71,7 +76,11 @@ def _page(index, text, theme, group, author):
         search_description=proper(text.introduction)[:160],
         audience="everyone" if text.patient else "professionals",
         owner=author,
-        body=[paragraph(f"<h2>{title}</h2><p>{words}</p>") for title, words in text.sections],
+        family=FAMILIES.get(text.title, GuidelinePage.Family.GUIDELINE),
+        body=[
+            *(paragraph(f"<h2>{title}</h2><p>{words}</p>") for title, words in text.sections),
+            ("callout", {"tone": "info", "title": "En ville", "text": proper(IN_TOWN)}),
+        ],
         situations=[
             ("situation", {"situation": proper(words), "case_class": kind, "note": ""})
             for kind, words in zip(CASES, text.cases, strict=True)
@@ -147,6 +156,8 @@ def _published(page, standing, text, author):
         standing.state, standing.state_since = "published", day
         standing.save()
         PublishPageRevisionAction(revision, user=author).execute(skip_permission_checks=True)
+    first, last = (moment_of(day, 9, 0) for day in (days[0], days[-1]))
+    GuidelinePage.objects.filter(pk=page.pk).update(first_published_at=first, last_published_at=last)
     if text.state == "withdrawn":
         publication.withdraw(standing=standing, reason=WITHDRAWN_BECAUSE, user=author)
     elif text.state == "under_revision":

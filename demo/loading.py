@@ -56,6 +56,7 @@ from demo import (
     site_pages,
     staff,
     statuses,
+    steering,
     traffic,
     trainings,
 )
@@ -194,6 +195,7 @@ def _make(begin):
     begin("Observatoire")
     activity.make(observer)
     sentinels.make(observer)
+    steering.make(administrator, officer)
     frame.make()
     traffic.make()
     begin("Rapports d’activité")

@@ -97,6 +97,7 @@ def _collect(year, rank, places, centres, indicators, is_open):
             one
             for one in indicators.values()
             if one.asked_of == ("3c" if organisation in centres else "etablissements")
+            and not one.code.startswith("criteres.")
         ]
         one = Return(
             collection=collection,

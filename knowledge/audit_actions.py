@@ -16,7 +16,7 @@ GUIDELINES = {
     "knowledge.publish": "Publication d’une version",
     "knowledge.revise": "Révision ouverte",
     "knowledge.withdraw": "Retrait",
-    "knowledge.dispatch": "Diffusion aux membres",
+    "knowledge.dispatch": "Diffusion",
     "knowledge.handle_feedback": "Avis d’un lecteur traité",
 }
 FIELDS = {"state": "état", "reason": "motif"}

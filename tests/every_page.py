@@ -38,6 +38,7 @@ from tests.public_site import (
     publish,
     soon,
 )
+from tests.steering import making as steering
 from tests.training import making as teaching
 from training.catalogue.models import CataloguePage
 from training.charter.models import FundingRegisterPage
@@ -75,6 +76,7 @@ def whole_site():
         *groups(site),
         *directories(site),
         *observing.every_page(site.home, LONG),
+        *steering.every_page(site.home, LONG),
         *governance(site),
         *training(site),
         *letters(site),

@@ -14,6 +14,7 @@ MORE = {
     "/aide/.": 1,  # whether a crisis has opened the directory
     "/rcp/.": 2,  # the ways to the facilities and to the DCC; in the finder, a second search
     "/observatoire/$": 1,  # the latest reports, beside the bulletin and the sentinels
+    "/projets/.": 3,  # phases, steps, partners, papers, grants and calls
     "/adherents/[a-z]": 2,  # which of its sites the directory of facilities has, and where that is
 }
 #: The cache is a table here and Redis elsewhere; a savepoint asks nothing.

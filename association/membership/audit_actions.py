@@ -44,6 +44,7 @@ audit.register(
         "membership.open_campaign": "Campagne de signature ouverte",
         "membership.remind_campaign": "Campagne de signature\u00a0: relance",
         "membership.close_campaign": "Campagne de signature close",
+        "membership.note_network": "Réseau d’entrée noté",
         "membership.open_exclusion": "Procédure de radiation ouverte",
         "membership.summon": "Convocation à une audition",
         "membership.heard": "Adhérent entendu",

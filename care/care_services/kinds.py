@@ -94,6 +94,14 @@ KINDS = {
             markup="MedicalTrial",
         ),
         Kind(
+            "emrc",
+            "Équipes mobiles de recherche clinique (EMRC)",
+            "Elles aident les établissements à ouvrir des essais, et à les proposer près de chez vous.",
+            {"sites": "", "criteria": "quand faire appel à elle"},
+            measured=False,
+            markup="Organization",
+        ),
+        Kind(
             "recours",
             "Recours et second avis",
             "Pour une situation rare ou complexe, une équipe spécialisée donne son avis. Vous pouvez aussi "

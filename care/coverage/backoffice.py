@@ -4,19 +4,21 @@ from django import forms
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.views.generic import View
+from wagtail.admin.forms import WagtailAdminModelForm
+from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
 
 from care.coverage import papers
 from care.coverage.measures import FAR, NEAR, Coverage
-from care.coverage.services import NOTHING, send_needs
+from care.coverage.services import NOTHING, address_to_tell, answer_need, pass_on, send_needs
 from care.models import RegionalNeed, ValidationBatch
 from cms.backoffice import reports
 from cms.backoffice.columns import DayColumn
 from cms.backoffice.display import link, link_to_record
 from cms.backoffice.private_files import made_file
-from cms.backoffice.transitions import ActView
+from cms.backoffice.transitions import ActView, TransitionView
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.views.inspection import Listing
 from cms.backoffice.views.listing import RecordIndexView
@@ -134,7 +136,52 @@ class PaperView(PermissionCheckedMixin, View):
         return made_file(paper.content, paper.name)
 
 
+class AnswerForm(forms.Form):
+    state = forms.ChoiceField(label="État", choices=RegionalNeed.State.choices[1:], widget=forms.RadioSelect)
+    outcome = forms.CharField(label="Votre réponse", max_length=1000, widget=forms.Textarea({"rows": 4}))
+
+
+class AnswerView(TransitionView):
+    slug, label, icon = "repondre", "Répondre", "comment"
+    main = True
+    service, subject = staticmethod(answer_need), "need"
+    form_class = AnswerForm
+
+    def consequences(self):
+        if not self.object.organisation:
+            return ["Le réseau l’a noté lui-même\u00a0: personne n’est prévenu."]
+        address = address_to_tell(self.object)
+        told = (
+            f"Un e-mail part à {address}." if address else "Il n’a pas d’adresse\u00a0: aucun e-mail ne part."
+        )
+        return ["Le membre lit l’état et votre réponse dans Mon espace.", told]
+
+
+class PassOnForm(SendForm):
+    to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’INCa", max_length=254)
+
+
+class PassOnView(TransitionView):
+    slug, label, icon = "transmettre", "Transmettre à l’INCa", "mail"
+    service, subject = staticmethod(pass_on), "need"
+    form_class = PassOnForm
+    outcome = ["Le message donne le besoin, ses précisions et le nom du membre qui le demande."]
+
+    @classmethod
+    def possible(cls, need):
+        return need.topic == RegionalNeed.Topic.NATIONAL and not (need.sent_on or need.closed_on)
+
+
+class NeedForm(WagtailAdminModelForm):
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        # It says to whom the need was sent.
+        self.fields["topic"].disabled = bool(self.instance.sent_on)
+
+
 class NeedList(RecordIndexView):
+    page_title = "Demandes et besoins"
+
     @property
     def header_buttons(self):
         may_send = self.user_has_permission("change") and papers.open_needs().exists()
@@ -145,19 +192,23 @@ class NeedList(RecordIndexView):
 class NeedViewSet(RecordViewSet):
     model = RegionalNeed
     icon = "clipboard-list"
-    menu_label = "Registre des besoins"
+    menu_label = "Demandes et besoins"
     add_label = "Noter un besoin"
     index_view_class, add_view_class = NeedList, NoteView
-    form_fields = ("topic", "title", "description", "organisation", "noted_on", "closed_on", "outcome")
-    list_filter = ("topic",)
+    edit_handler = ObjectList(
+        list(map(FieldPanel, ("topic", "title", "description", "organisation", "noted_on"))),
+        base_form_class=NeedForm,
+    )
+    transitions = (AnswerView, PassOnView)
+    list_filter = ("topic", "state")
     search_fields = ("title", "description", "organisation__search_text")
     select_related = ("organisation",)
     list_display = [
         "title",
         Column("get_topic_display", label="Sujet"),
         Column("organisation", label="Demandé par"),
-        DayColumn("sent_on", label="Envoyé le", sort_key="sent_on"),
-        DayColumn("closed_on", label="Clos le", sort_key="closed_on"),
+        Column("get_state_display", label="État", sort_key="state"),
+        DayColumn("sent_on", label="Transmis le", sort_key="sent_on", classname="bo-wide"),
     ]
     export = [
         ("Sujet", "get_topic_display"),
@@ -165,13 +216,14 @@ class NeedViewSet(RecordViewSet):
         ("Précisions", "description"),
         ("Demandé par", "organisation"),
         ("Noté le", "noted_on"),
+        ("État", "get_state_display"),
         ("Envoyé le", "sent_on"),
         ("Clos le", "closed_on"),
         ("Suite donnée", "outcome"),
     ]
     sections = [
-        ("Besoin", ["topic", "description", "organisation", "noted_on"]),
-        ("Suite", ["sent_on", "closed_on", "outcome"]),
+        ("Besoin", ["topic", "description", "organisation", "asked_by", "noted_on"]),
+        ("Suite", ["state", "sent_on", "closed_on", "outcome"]),
     ]
     screens = (("envoyer/", SendView, "send"), ("document/", PaperView, "paper"))
 

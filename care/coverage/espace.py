@@ -1,17 +1,16 @@
-"""« Ce qui nous manque »: a member asks for video equipment, or for something its patients lack."""
+"""« Ce qui nous manque »: a member asks for support, and follows the answer."""
 
 from django import forms
 from django.contrib import messages
-from django.db.models import Q
 from django.http import Http404
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import path
 from django.views.generic import FormView
 
-from association.organisations.models import Organisation
 from association.people.espace.pages import SpacePage
-from care.boards.querysets import organisations_kept_by
-from care.coverage.services import tell_need
-from care.models import RegionalNeed, TumorBoard
+from care.coverage.services import asking_for, tell_need, withdraw_need
+from care.models import DccDeployment, RegionalNeed
+from cms.backoffice.record_numbers import record_number
 from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
 
 
@@ -34,19 +33,28 @@ class NeedView(SpacePage, FormView):
     form_class = NeedForm
 
     def get_form_kwargs(self):
-        user = self.request.user
-        coordinated = TumorBoard.objects.filter(coordinator__user=user, coordinator__gone_on=None)
-        self.mine = Organisation.objects.filter(
-            Q(pk__in=[row["pk"] for row in organisations_kept_by(user)])
-            | Q(pk__in=coordinated.values("organisation"))
-        )
+        self.mine = asking_for(self.request.user)
         if not self.mine.exists():
             raise Http404
         return super().get_form_kwargs() | {"organisations": self.mine}
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
-        return context | {"needs": RegionalNeed.objects.filter(organisation__in=self.mine)}
+        return context | {
+            "needs": RegionalNeed.objects.filter(organisation__in=self.mine),
+            "deployments": DccDeployment.objects.filter(organisation__in=self.mine).select_related(
+                "organisation"
+            ),
+        }
+
+    def post(self, request):
+        if "retirer" not in request.POST:
+            return super().post(request)
+        theirs = RegionalNeed.objects.filter(organisation__in=asking_for(request.user))
+        withdraw_need(
+            need=get_object_or_404(theirs, pk=record_number(request.POST["retirer"])), user=request.user
+        )
+        return redirect(request.path)
 
     def get_success_url(self):
         return self.request.path
@@ -54,8 +62,8 @@ class NeedView(SpacePage, FormView):
     def form_valid(self, form):
         if is_over_limit_for(str(self.request.user.pk), "regional_need", limit=10, seconds=HOUR):
             return too_many_requests(self.request)
-        tell_need(**form.cleaned_data)
-        messages.success(self.request, "C’est inscrit au registre des besoins du réseau.")
+        tell_need(user=self.request.user, **form.cleaned_data)
+        messages.success(self.request, "C’est transmis au réseau. Sa réponse vous viendra par e-mail.")
         return super().form_valid(form)
 
 

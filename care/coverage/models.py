@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from association.organisations.models import Organisation
 from association.records.dated import today
-from care.entries.models.entries import optional_day
+from cms.backoffice.account_field import account_field
 from cms.backoffice.days import believable
 
 
@@ -15,7 +15,22 @@ class RegionalNeed(models.Model):
     class Topic(models.TextChoices):
         CARE = "offre", "Offre de soins à développer"
         VIDEO = "visio", "Équipement de visioconférence"
+        PLACE = "lieu", "Ouvrir un lieu d’information"
+        BOARD = "rcp", "Créer une RCP"
+        DCC = "dcc", "Accès au DCC"
+        NATIONAL = "national", "Recommandation nationale qui manque"
         SUPPORT = "appui", "Autre appui"
+
+    class State(models.TextChoices):
+        RECEIVED = "recue", "Reçue"
+        WORKING = "en-cours", "En cours"
+        DONE = "aboutie", "Aboutie"
+        DECLINED = "sans-suite", "Sans suite"
+        WITHDRAWN = "retiree", "Retirée"
+
+    #: What the authority is told of; the rest is for the network to do, or for INCa.
+    FOR_AUTHORITY = (Topic.CARE, Topic.VIDEO)
+    OPEN = (State.RECEIVED, State.WORKING)
 
     topic = models.CharField("sujet", max_length=10, choices=Topic)
     title = models.CharField("besoin", max_length=160)
@@ -26,13 +41,11 @@ class RegionalNeed(models.Model):
         Organisation, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="demandé par"
     )
     noted_on = models.DateField("noté le", default=today, validators=[believable])
-    sent_on = models.DateField("envoyé à l’autorité le", null=True, editable=False)
-    closed_on = optional_day(
-        "clos le", help_text="Satisfait ou abandonné\u00a0: il ne part plus à l’autorité."
-    )
-    outcome = models.TextField(
-        "suite donnée", max_length=1000, blank=True, help_text="Le membre qui l’a demandé la lit."
-    )
+    asked_by = account_field("demandé depuis le compte de")
+    state = models.CharField("état", max_length=10, choices=State, default=State.RECEIVED, editable=False)
+    sent_on = models.DateField("transmis le", null=True, editable=False)
+    closed_on = models.DateField("clos le", null=True, editable=False)
+    outcome = models.TextField("dernière réponse", max_length=1000, blank=True, editable=False)
 
     class Meta:
         verbose_name = "besoin de la région"

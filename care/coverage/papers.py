@@ -19,7 +19,8 @@ METHOD = (
 
 
 def open_needs():
-    return RegionalNeed.objects.filter(closed_on=None).select_related("organisation").order_by("topic", "pk")
+    needs = RegionalNeed.objects.filter(closed_on=None, topic__in=RegionalNeed.FOR_AUTHORITY)
+    return needs.select_related("organisation").order_by("topic", "pk")
 
 
 def _rows(needs):

@@ -1,12 +1,16 @@
-"""Needs: told by a member, sent to the authority."""
+"""Needs: told by a member, answered, sent to the authority or to INCa."""
 
 import hashlib
 
 from django.db import transaction
+from django.db.models import Q
 
+from association.membership.representatives.services.recipients import recipient_of
+from association.organisations.models import Organisation
 from association.records.dated import today
+from care.boards.querysets import organisations_kept_by
 from care.coverage import papers
-from care.models import RegionalNeed
+from care.models import RegionalNeed, TumorBoard
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.outbox.services import write
@@ -14,11 +18,72 @@ from cms.outbox.services import write
 NOTHING = "Le registre n’a aucun besoin ouvert."
 
 
-def tell_need(*, organisation, topic, title, description):
+def tell_need(*, organisation, topic, title, description, user=None):
     """Record what a member needs; the same words sent twice are kept once."""
     said = {"organisation": organisation, "topic": topic, "title": title, "description": description}
     if not RegionalNeed.objects.filter(closed_on=None, **said).exists():
-        RegionalNeed.objects.create(**said)
+        RegionalNeed.objects.create(asked_by=user, **said)
+
+
+def address_to_tell(need):
+    """Of whoever asked, while they speak for the organisation; else its usual one. Empty without any."""
+    asker = need.asked_by
+    if (
+        asker
+        and asker.is_active
+        and asker.email
+        and asking_for(asker).filter(pk=need.organisation_id).exists()
+    ):
+        return asker.email
+    usual = need.organisation and recipient_of(need.organisation)
+    return usual.address if usual else ""
+
+
+def asking_for(user):
+    """The organisations in whose name somebody may ask."""
+    coordinated = TumorBoard.objects.filter(coordinator__user=user, coordinator__gone_on=None)
+    return Organisation.objects.filter(
+        Q(pk__in=[row["pk"] for row in organisations_kept_by(user)])
+        | Q(pk__in=coordinated.values("organisation"))
+    )
+
+
+def _move(need, state, outcome, user):
+    changes = {"state": [need.state, state], "outcome": [need.outcome, outcome]}
+    need.closed_on = None if state in RegionalNeed.OPEN else need.closed_on or today()
+    need.state, need.outcome = state, outcome
+    need.save()
+    audit.record(need, "care.answer_need", user=user, changes=changes)
+
+
+@transaction.atomic
+def answer_need(*, need, state, outcome, user=None):
+    """Say where a need stands, and tell whoever asked; a closed one may be opened again.
+
+    The same answer twice is given once.
+    """
+    need = RegionalNeed.objects.select_for_update().get(pk=need.pk)
+    if (need.state, need.outcome) != (state, outcome):
+        _move(need, state, outcome, user)
+        if address := address_to_tell(need):
+            write(
+                kind="care.need_answered", to=address, template="care/need_answered", context={"need": need}
+            )
+
+
+@transaction.atomic
+def withdraw_need(*, need, user):
+    if need := RegionalNeed.objects.select_for_update().filter(pk=need.pk, closed_on=None).first():
+        _move(need, RegionalNeed.State.WITHDRAWN, need.outcome, user)
+
+
+@transaction.atomic
+def pass_on(*, need, to, word, user=None):
+    """Write to INCa of a recommendation that is lacking. Raises Refusal the second time."""
+    if not RegionalNeed.objects.filter(pk=need.pk, sent_on=None, closed_on=None).update(sent_on=today()):
+        raise Refusal("Ce besoin est déjà transmis, ou clos.")
+    write(kind="care.needs", to=to, template="care/need_passed_on", context={"need": need, "word": word})
+    audit.record(need, "care.pass_on", user=user)
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from cms.backoffice.bin.deletions import keep_when_deleted
 from cms.backoffice.display import sheets
 from cms.backoffice.search import search_words
 from cms.backoffice.transitions import ActView
-from cms.backoffice.views.editing import RecordCreateView, RecordEditView
+from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
@@ -46,6 +46,7 @@ class RecordViewSet(ModelViewSet):
     index_view_class = RecordIndexView
     add_view_class = RecordCreateView
     edit_view_class = RecordEditView
+    delete_view_class = RecordDeleteView
     inspect_view_class = RecordInspectView
     history_view_class = RecordHistoryView
     inspect_template_name = "backoffice/record.html"

@@ -115,9 +115,10 @@ def _readable(text):
     """Without control characters, marks nobody sees (what turns a line around, say), nor lone surrogates."""
     text = unicodedata.normalize("NFC", text.replace("\r\n", "\n").replace("\t", " "))
     return "".join(
-        letter
+        # Word's Symbol font pastes « ≥ » or « µ » as private characters: their place stays seen.
+        BOX if unicodedata.category(letter) == "Co" else letter
         for letter in text
-        if letter == "\n" or unicodedata.category(letter) not in ("Cc", "Cf", "Cs", "Co", "Cn")
+        if letter == "\n" or unicodedata.category(letter) not in ("Cc", "Cf", "Cs", "Cn")
     )
 
 

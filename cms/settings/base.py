@@ -65,6 +65,7 @@ INSTALLED_APPS = [
     "newsletter.audiences.apps.AudiencesConfig",
     "newsletter.sending.apps.SendingConfig",
     "observatory.apps.ObservatoryConfig",
+    "steering.apps.SteeringConfig",
     "demo",
     "wagtail.api.v2",
     "wagtail.contrib.forms",

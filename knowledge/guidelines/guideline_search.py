@@ -29,6 +29,7 @@ def published(index):
 
 #: facet → (label, values of a row as {slug: label}).
 FACETS = {
+    "nature": ("Nature", lambda row: {row.family: row.get_family_display()}),
     "localisation": (
         "Localisation",
         lambda row: {row.localisation.slug: row.localisation.name} if row.localisation else {},

@@ -5,8 +5,10 @@ from datetime import timedelta
 from django import forms
 from django.db.models import Count
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets.button import HeaderButton
 
 from association.organisations.backoffice import sections
 from association.records.dated import today
@@ -16,6 +18,7 @@ from cms.backoffice.display import link
 from cms.backoffice.errors import Refusal
 from cms.backoffice.transitions import ActView, TransitionView
 from cms.backoffice.views.inspection import Listing, Notice, RecordInspectView
+from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.french import french_date
 from observatory.indicators.backoffice.acts import year_field
@@ -60,13 +63,23 @@ class OpenView(ActView):
     done_message = "la collecte est ouverte."
 
     def get_initial(self):
-        return {"indicators": OpenForm.base_fields["indicators"].queryset.all()}
+        """?autoevaluation: the six transversal criteria of quality, which are asked apart from the rest."""
+        offered, criteria = OpenForm.base_fields["indicators"].queryset, {"code__startswith": "criteres."}
+        if "autoevaluation" in self.request.GET:
+            return {"title": "Autoévaluation des six critères", "indicators": offered.filter(**criteria)}
+        return {"indicators": offered.exclude(**criteria)}
 
     def consequences(self):
         centres, facilities = (collections.expected_of(kind).count() for kind in Indicator.AskedOf)
+        expected = (
+            f"Sont attendus, selon ce que vous demandez\u00a0: {centres} 3C et {facilities} établissements."
+        )
+        if "autoevaluation" in self.request.GET:
+            expected = (
+                f"{facilities} établissements examinent chacun un échantillon de dossiers, sur six critères."
+            )
         return [
-            f"Sont attendus, selon ce que vous demandez\u00a0: {centres} 3C et {facilities} établissements. "
-            "Cette liste ne changera plus.",
+            f"{expected} Cette liste ne changera plus.",
             "Chacun reçoit son lien aussitôt, puis un rappel 15 jours avant la date, le jour même et une "
             "semaine après.",
         ]
@@ -233,12 +246,22 @@ class ReturnView(ActView):
             )
 
 
+class CollectionList(RecordIndexView):
+    @property
+    def header_buttons(self):
+        if not self.user_has_permission("add"):
+            return []
+        url = reverse("collection:add", query={"autoevaluation": "oui"})
+        return [*super().header_buttons, HeaderButton("Ouvrir l’autoévaluation", url=url, icon_name="tasks")]
+
+
 class CollectionViewSet(RecordViewSet):
     model = Collection
     icon = "form"
     menu_label = "Collectes"
     add_label = OpenView.label
     add_view_class, inspect_view_class = OpenView, CollectionSheet
+    index_view_class = CollectionList
     edit_enabled = False
     form_fields = ()
     transitions = (CloseView, ReopenView)

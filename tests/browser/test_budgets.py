@@ -6,6 +6,7 @@ A page with a map of its own has a budget of its own.
 """
 
 import gzip
+import re
 import time
 from dataclasses import dataclass
 
@@ -40,10 +41,15 @@ MAP = Budget(requests=25, nodes=900, frame=150)
 #: A line for each thing the network holds of people.
 PERSONAL_DATA = Budget(nodes=600)
 
+#: A curve with its table; the chapters of a report, each with its own.
+FIGURES = Budget(nodes=650)
+
 #: What has not the budget of all.
 OWN_BUDGETS = {
     "/": HOME,
     "/donnees-personnelles/": PERSONAL_DATA,
+    "/observatoire/": FIGURES,
+    "/observatoire/rapports/": FIGURES,
     "/adherents/": MAP,
     "/aide/": MAP,
     "/adherents/hopital-de-la-garonne/": MAP,
@@ -83,7 +89,7 @@ class Visit:
         self.wrongs = self.unread(DESKTOP)  # long enough for what its scripts ask for
         page.remove_listener("requestfinished", note)
         self.sizes = [(request.resource_type, transferred(request)) for request in fetched]
-        self.wrongs += self.over(OWN_BUDGETS.get(path.partition("?")[0], Budget()))
+        self.wrongs += self.over(OWN_BUDGETS.get(re.sub(r"(\d+/)?(\?.*)?$", "", path), Budget()))
         self.wrongs += self.moves()
         self.wrongs += faults(answer.text())
         self.wrongs += self.unread(PHONE)

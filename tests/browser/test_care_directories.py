@@ -34,7 +34,7 @@ def test_a_secretary_moves_ascension_thursday_and_cancels_a_day_of_august(signed
         board = making.board()
         page = signed_in(making.secretary(board.organisation))
         page.goto("/espace/")
-        page.get_by_role("link", name="Mes RCP").click()
+        page.get_by_role("link", name="Mes RCP", exact=True).click()
         page.get_by_role("link", name="RCP digestive").click()
         expect(page.get_by_role("listitem").filter(has_text="Jeudi 3 juin")).to_contain_text("Jour férié")
         page.get_by_role("link", name="Déplacer la séance du 3 juin").click()

@@ -305,7 +305,7 @@ def test_a_member_tells_a_need_which_goes_to_the_authority_once(office, client):
             reverse("espace_need"), {"organisation": organisation.pk, "topic": "visio", "title": "Caméra"}
         )
     RegionalNeed.objects.create(topic="appui", title="Réglé", closed_on=factories.today())
-    assert "Besoins à dire" in office.get("/admin/").text
+    assert "Besoins à traiter" in office.get("/admin/").text
     for _ in range(2):
         office.post(url, {"to": "ars@x.invalid"})
     paper, table = Message.objects.get(kind="care.needs").attachments.all()

@@ -74,7 +74,7 @@ class Screens:
         return [
             row
             for row in self.rows("referentiels")
-            if row["Pour le public"] not in ("Jamais publié", "Retiré")
+            if row["Pour le public"] not in ("Jamais publié", "Retiré") and row["Nature"] == "Référentiel"
         ]
 
     def industry(self):
@@ -146,13 +146,19 @@ OF_THIS_YEAR = {
     ),
     "groupes.nombre": lambda s: len(s.rows("groupes/sante")),
     "groupes.participants": lambda s: s.total(s.rows("groupes/composition", Catégorie="Total"), "Personnes"),
+    "groupes.animateurs": lambda s: len(
+        {
+            row["Référence de la personne"]
+            for row in s.rows("grouprole", query={"on": today()}, Rôle="Animateur")
+        }
+    ),
     "groupes.reunions": lambda s: len(s.rows("groupmeeting", "Début", État="Tenue")),
     "groupes.presence": Screens.attendance,
     "rcp.nombre": lambda s: len(s.rows("tumorboard")),
     "rcp.informatisees": lambda s: (len(s.rows("tumorboard", DCC="oui")), len(s.rows("tumorboard"))),
     "referentiels.publies": lambda s: len(s.online_guidelines()),
     "referentiels.valides": lambda s: sum(
-        one.validated_on.year == s.year for one in GuidelineVersion.objects.exclude(published_at=None)
+        one.validated_on.year == s.year for one in GuidelineVersion.objects.filter(page__family="referentiel")
     ),
     "referentiels.en_retard": lambda s: sum(
         row["Révision dépassée"] == "Oui" for row in s.online_guidelines()

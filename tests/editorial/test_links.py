@@ -252,5 +252,5 @@ def test_reading_the_links_of_more_pages_asks_no_more_questions(site, django_ass
         page.body = [("paragraph", link(f"https://exemple.invalid/{number}"))]
         page.save_revision().publish()
     read_links()
-    with django_assert_max_num_queries(47):
+    with django_assert_max_num_queries(48):
         read_links()

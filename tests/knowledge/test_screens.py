@@ -97,7 +97,7 @@ def test_authors_are_chosen_by_name_by_whoever_prepares(site, officer):
 def test_a_dispatch_says_how_many_will_be_written_to(site, editor):
     standing = making.published(site)
     page = editor.get(act(standing, "diffuser")).text
-    assert "0 personne représente" in page
+    assert "Il ne reste personne" in page
 
 
 def test_withdrawing_asks_for_a_reason_the_public_will_read(site, editor):

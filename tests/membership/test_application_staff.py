@@ -51,9 +51,10 @@ def test_staff_see_who_it_looks_like_and_attach_it(visitor, staffer):
 def test_an_unknown_organisation_is_made_from_what_was_typed(visitor):
     application, _ = confirmed(
         visitor, deputy_first_name="Léa", deputy_last_name="Relais", deputy_function="Adjointe",
-        deputy_email="lea@essais.invalid",
+        deputy_email="lea@essais.invalid", joining="network", network="Réseau du Gers",
     )  # fmt: skip
     done = accepted(application)
+    assert done.membership.through == "Réseau du Gers"
     organisation = done.organisation
     assert (organisation.name, organisation.postcode) == ("Association des Essais", "31000")
     assert organisation.representatives.count() == 2

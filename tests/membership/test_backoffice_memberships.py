@@ -104,7 +104,8 @@ def test_only_the_acts_that_make_sense_are_offered(staffer, status, expected):
     if status == "refused":
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
-    assert set(acts(staffer, membership)) == (expected | endings if expected else set())
+    always = endings | {"Noter le réseau d’entrée"}
+    assert set(acts(staffer, membership)) == (expected | always if expected else set())
 
 
 ACTS = [

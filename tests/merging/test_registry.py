@@ -10,7 +10,16 @@ from association.merging.services.merging import merge, pointing_at
 from association.people.models import Consent, ConsentText, Person
 from tests import factories
 
-OURS = ("association.", "care.", "cms.", "knowledge.", "training.", "newsletter.", "observatory.")
+OURS = (
+    "association.",
+    "care.",
+    "cms.",
+    "knowledge.",
+    "training.",
+    "newsletter.",
+    "observatory.",
+    "steering.",
+)
 
 
 def forgotten(kind):

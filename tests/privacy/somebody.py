@@ -49,7 +49,12 @@ PLAIN = {
     models.IntegerField: 1,
 }
 #: Optional for the table, wanted by one of its constraints.
-NEEDED = ("care.Entry.organisation", "observatory.Forwarding.alert")
+NEEDED = (
+    "care.Entry.organisation",
+    "observatory.Forwarding.alert",
+    "steering.Paper.project",
+    "steering.ReadingRound.founding_text",
+)
 #: What else a row must say to hold together: by the name of the column, or of its table and the column.
 WANTED = {
     "observatory.Alert.cause": "real",

@@ -36,6 +36,7 @@ from knowledge.guidelines.services.review_links import token_of as review_token
 from knowledge.models import GuidelinePage, GuidelineReview
 from newsletter.letters.models import Letter, LettersPage
 from observatory.models import ObservatoryPage
+from steering.models import ProjectsPage
 from tests.project import (
     billing_world,
     care_world,
@@ -44,6 +45,7 @@ from tests.project import (
     observatory_world,
     quality_world,
     registration_world,
+    steering_world,
     training_world,
 )
 from tests.project.world import instance_of
@@ -84,6 +86,7 @@ VALUES = (
     | newsletter_world.ADDRESSES
     | care_world.ADDRESSES
     | observatory_world.ADDRESSES
+    | steering_world.ADDRESSES
     | {
         ("/", "page_id"): lambda: page().pk,
         ("/", "page_pk"): lambda: instance_of("wagtailcore.WorkflowPage").page_id,
@@ -283,6 +286,8 @@ def inside_page(path, page):
         )
     if isinstance(page, ObservatoryPage):
         return observatory_world.inside(path)
+    if isinstance(page, ProjectsPage):
+        return steering_world.inside(path)
     if isinstance(page, HelpPage):
         return path.replace("<slug:slug>", care_world.service().slug)
     if isinstance(page, LettersPage):

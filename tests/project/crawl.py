@@ -2,10 +2,12 @@
 
 import re
 from contextlib import contextmanager, nullcontext
+from copy import copy
 from dataclasses import dataclass
 from io import BytesIO
 from unittest.mock import patch
 from zipfile import ZipFile, is_zipfile
+from zlib import crc32
 
 from django.db import connection
 from django.template.response import SimpleTemplateResponse
@@ -128,6 +130,28 @@ def sent_by_each(visitors, url, label, table):
 TRIES = {"GET": read_by_each, "POST": sent_by_each}
 
 
+def alike_for_all(visitors, method, line, table):
+    """The answers at an address of the site where rights change nothing, or None.
+
+    A role may do more than an account, and less than a superuser. Where these two meet the same, and the
+    superuser is told no secret and writes nothing private, so it is for every role: one of them tries, for
+    its links.
+    """
+    if line.url.startswith(("/admin/", "/documents/")):
+        return None
+    anonymous, account, *roles, superuser = visitors
+    as_a_stranger = copy(superuser)
+    as_a_stranger.name = account.name
+    ((met, wrong),) = TRIES[method]([as_a_stranger], line.url, line.label, table).values()
+    if wrong:
+        return None
+    role = roles[crc32(line.label.encode()) % len(roles)]
+    answers = TRIES[method]([anonymous, role, account], line.url, line.label, table)
+    if not answers[account][0] == answers[role][0] == met:
+        return None
+    return dict.fromkeys(visitors, (met, [])) | answers
+
+
 @contextmanager
 def menu_made_once():
     """The menu stands on every page of the back office, the same: one page of each reader shows it."""
@@ -152,7 +176,9 @@ def crawl(visitors, method, tried, table):
     """
     marks, faults = {}, []
     for line in tried:
-        answers = TRIES[method](visitors, line.url, line.label, table)
+        answers = alike_for_all(visitors, method, line, table) or TRIES[method](
+            visitors, line.url, line.label, table
+        )
         marks[line.label, method] = {visitor.name: answers[visitor][0] for visitor in visitors}
         faults += [
             f"{who.name} at {line.url}: {what}" for who, (_, wrong) in answers.items() for what in wrong

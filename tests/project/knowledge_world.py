@@ -26,7 +26,11 @@ def guidelines():
     """A guideline in drafting with a review asked, another published; an opinion nobody else reads."""
     home = HomePage.objects.get()
     index = home.add_child(instance=knowledge.GuidelineIndexPage(title="Référentiels", slug="referentiels"))
-    page = index.add_child(instance=knowledge.GuidelinePage(title="Référentiel publié", slug="publie"))
+    page = index.add_child(
+        instance=knowledge.GuidelinePage(
+            title="Référentiel publié", slug="publie", patient_summary="<p>En bref.</p>"
+        )
+    )
     page.authors.add(knowledge.GuidelineAuthor(person=factories.person(last_name="Autrice")))
     revision = page.save_revision()
     version = page.versions.create(

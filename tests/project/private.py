@@ -11,10 +11,12 @@ from newsletter.audiences import models as audiences
 from newsletter.letters import models as letters
 from newsletter.sending import models as sending
 from observatory import models as observatory
+from steering import models as steering
 from tests.project.governance_world import IN_CAMERA
 from tests.project.knowledge_world import DRAFT
 from tests.project.observatory_world import REPORTED
 from tests.project.registration_world import SIGNING_UP
+from tests.project.steering_world import UNPUBLISHED
 from tests.project.world import CANARY
 from training.catalogue import models as catalogue
 from training.charter import models as charter
@@ -27,6 +29,7 @@ STRANGERS = {*PUBLIC, Role.COMMUNICATION_OFFICER, Role.EDITOR_IN_CHIEF}
 APART = {Role.DIRECTORY_MANAGER, Role.OBSERVATORY_MANAGER}
 WRITING_NOTHING = {*STRANGERS, Role.TRAINING_MANAGER, Role.NEWSLETTER_MANAGER, *APART}
 NOT_OBSERVING = {*PUBLIC, *Role} - {Role.OBSERVATORY_MANAGER, Role.NETWORK_ADMINISTRATOR}
+NOT_STEERING = NOT_OBSERVING - {Role.GOVERNANCE_SECRETARY}
 
 #: What marks a secret → who must not meet it. Who keeps the members reads who sits in the bodies, and
 #: nothing else of them.
@@ -37,6 +40,7 @@ UNREAD = {
     - {Role.TRAINING_MANAGER},
     DRAFT: PUBLIC,
     REPORTED: NOT_OBSERVING,
+    UNPUBLISHED: NOT_STEERING,
 }
 
 #: Editors choose authors by their names, among the people; the local mailbox is open to whoever sits at the
@@ -137,6 +141,10 @@ OF_THE_OBSERVATORY = [
 #: Records → who must leave them as they are.
 UNWRITTEN = [
     (OF_THE_OBSERVATORY, NOT_OBSERVING),
+    (
+        [steering.Agreement, steering.Project, steering.Call, steering.Paper, steering.Disclosure],
+        NOT_STEERING,
+    ),
     (OF_THE_DIRECTORIES, WRITING_NOTHING - {Role.DIRECTORY_MANAGER} | {Role.GOVERNANCE_SECRETARY}),
     (
         OF_THE_LETTERS,

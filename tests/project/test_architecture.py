@@ -9,7 +9,17 @@ from django.apps import apps
 from django.conf import settings
 from django.db import models
 
-OURS = ("cms.", "association.", "care.", "knowledge.", "training.", "newsletter.", "observatory.", "demo.")
+OURS = (
+    "cms.",
+    "association.",
+    "care.",
+    "knowledge.",
+    "training.",
+    "newsletter.",
+    "observatory.",
+    "steering.",
+    "demo.",
+)
 ROOT = Path(settings.BASE_DIR)
 
 

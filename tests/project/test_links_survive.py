@@ -23,6 +23,7 @@ from tests.project import (
     governance_world,
     observatory_world,
     registration_world,
+    steering_world,
     training_world,
     world,
 )
@@ -68,6 +69,7 @@ def sent():
         "guideline_review": (review_token(reviewer), reviewer.person),
         "declaration_asked": (declaration_token(speaking), speaking),
         "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
+        "reading": (steering_world.token(), world.instance_of("steering.Reading").person),
         "letters_choose": (letters.token_of(speaking, letter), speaking),
         "letters_stop": (letters.token_of(speaking, letter), speaking),
         # These know an address, and nobody's record.

@@ -60,7 +60,16 @@ SHORT_LIVED = {
 def test_nothing_else_reads_the_keys():
     """A signature made elsewhere than in cms/keys.py would not outlive its key."""
     found = set()
-    for room in ("cms", "association", "care", "knowledge", "training", "newsletter", "observatory"):
+    for room in (
+        "cms",
+        "association",
+        "care",
+        "knowledge",
+        "training",
+        "newsletter",
+        "observatory",
+        "steering",
+    ):
         for path in (settings.BASE_DIR / room).rglob("*.py"):
             within = path.relative_to(settings.BASE_DIR).as_posix()
             if within.startswith("cms/settings/") or "/migrations/" in within or within == "cms/keys.py":

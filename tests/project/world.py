@@ -62,6 +62,7 @@ from tests.project import (
     observatory_world,
     quality_world,
     registration_world,
+    steering_world,
     training_world,
 )
 
@@ -89,7 +90,7 @@ def build():
     group_rooms()
     membership_year()
     knowledge_world.build()
-    for subject in (governance_world, training_world, *SUBJECTS):
+    for subject in (governance_world, training_world, *SUBJECTS, steering_world):
         subject.build(CANARY)
     traffic()
     editorial_desk()

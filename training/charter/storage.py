@@ -1,7 +1,5 @@
-"""Signed papers are kept where no address of the site leads."""
+"""The name under which the first migrations of training know the private storage."""
 
-from django.core.files.storage import storages
+from cms.private_storage import private_storage
 
-
-def private_storage():
-    return storages["private"]
+__all__ = ["private_storage"]

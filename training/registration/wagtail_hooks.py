@@ -17,6 +17,7 @@ from training.charter.backoffice.funders import funder_chooser, funders
 from training.charter.backoffice.texts import charter_texts, legal_figures, thresholds
 from training.registration.backoffice import cards as cards
 from training.registration.backoffice import session_cards as session_cards
+from training.registration.backoffice import untrained as untrained
 from training.registration.backoffice.registrations import registrations
 from training.registration.backoffice.terms import terms
 

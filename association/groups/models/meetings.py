@@ -1,7 +1,6 @@
 """Meetings of a group: date and place, invitations, answers, attendance."""
 
 from django.conf import settings
-from django.core.files.storage import storages
 from django.db import models
 from django.db.models import F, Q
 
@@ -10,10 +9,7 @@ from association.groups.models.roles import GroupRole
 from association.groups.querysets import GroupMeetingQuerySet, InviteeQuerySet
 from association.organisations.models import Organisation
 from association.people.models import Person
-
-
-def private_storage():
-    return storages["private"]
+from cms.private_storage import private_storage
 
 
 class GroupMeeting(models.Model):

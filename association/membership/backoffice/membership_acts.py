@@ -270,12 +270,27 @@ class MergeView(EndingView):
         ]
 
 
+class NetworkView(TransitionView):
+    slug, label, icon = "reseau", "Noter le réseau d’entrée", "link"
+    permission_required = "decide"
+    service, subject = staticmethod(memberships.note_network), "membership"
+    form_class = forms.NetworkForm
+
+    @classmethod
+    def possible(cls, membership):
+        return not membership.ended_on
+
+    def get_initial(self):
+        return {"through": self.object.through}
+
+
 TRANSITIONS = (
     AdmitView,
     SignView,
     SendLinkView,
     ReinstateView,
     ChangeCollegeView,
+    NetworkView,
     RefuseView,
     SuspendView,
     ResignView,

@@ -115,3 +115,12 @@ class SignatureForm(forms.Form):
                 if not data.get(name):
                     self.add_error(name, "Dites-le, ou cochez la case\u00a0: on ne sait plus.")
         return data
+
+
+class NetworkForm(forms.Form):
+    through = forms.CharField(
+        label="Réseau territorial",
+        max_length=200,
+        required=False,
+        help_text="Vide\u00a0: l’adhésion est directe.",
+    )

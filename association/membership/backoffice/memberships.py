@@ -72,6 +72,7 @@ class MembershipInspectView(RecordInspectView):
                     ("Collège", college),
                     ("Membre depuis", lambda row: since(row.active_from)),
                     ("Jusqu’au", "ended_on"),
+                    "through",
                     "merged_into",
                 ],
             ),
@@ -208,6 +209,7 @@ class MembershipViewSet(RecordViewSet):
         ("Membre depuis le", "active_from"),
         ("Jusqu’au", "ended_on"),
         ("Il manque", lacking),
+        ("Entrée par le réseau", "through"),
     ]
 
     def get_queryset(self, request):

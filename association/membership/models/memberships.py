@@ -38,6 +38,8 @@ class Membership(models.Model):
         related_name="absorbed_memberships",
         verbose_name="fusionné dans",
     )
+    #: Empty for a member who joined directly.
+    through = models.CharField("entrée par le réseau", max_length=200, blank=True, editable=False)
     created_at = models.DateTimeField("saisie le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 

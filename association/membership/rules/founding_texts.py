@@ -15,6 +15,7 @@ class TextKind(TextChoices):
     NETWORK_CHARTER = "network_charter", "Charte du réseau"
     STATUTES = "statutes", "Statuts"
     INTERNAL_RULES = "internal_rules", "Règlement intérieur"
+    SPECIFICATIONS = "specifications", "Cahier des charges"
 
 
 DECISION = "la décision d’admission"
@@ -23,6 +24,7 @@ SIGNED = {
     TextKind.NETWORK_CHARTER: "la charte du réseau signée",
     TextKind.STATUTES: "les statuts signés",
     TextKind.INTERNAL_RULES: "le règlement intérieur signé",
+    TextKind.SPECIFICATIONS: "le cahier des charges signé",
 }
 
 

@@ -252,3 +252,13 @@ def _refuse_ended(membership):
 def _refuse_future(day):
     if day > timezone.localdate():
         raise Refusal("Cette date est dans l’avenir.")
+
+
+@transaction.atomic
+def note_network(*, membership, through, user=None):
+    """Say through which territorial network a member joined; empty: directly."""
+    row = Membership.objects.select_for_update().get(pk=membership.pk)
+    if row.through != through:
+        audit.record(row, "membership.note_network", user=user, changes={"through": [row.through, through]})
+        membership.through = row.through = through
+        row.save(update_fields=["through", "updated_at"])

@@ -4,6 +4,9 @@ from django.db import models
 
 from association.reference.models import ReferenceEntry
 
+#: The codes of general medicine among the specialties (ANS, TRE_R38).
+GENERAL_PRACTICE = ("SM26", "SM53", "SM54")
+
 
 class Profession(ReferenceEntry):
     """A profession. Its code is the register's (two digits), or a word of ours where it has none."""

@@ -3,14 +3,10 @@ contact people.
 """
 
 from django.conf import settings
-from django.core.files.storage import storages
 from django.db import models
 
 from association.people.querysets import RppsEntryQuerySet
-
-
-def private_storage():
-    return storages["private"]
+from cms.private_storage import private_storage
 
 
 class RppsEntry(models.Model):

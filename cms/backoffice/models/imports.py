@@ -1,13 +1,10 @@
 """Tables of an import: the file, its rows, and what it wrote."""
 
 from django.conf import settings
-from django.core.files.storage import storages
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 
-
-def private_storage():
-    return storages["private"]
+from cms.private_storage import private_storage
 
 
 class ImportBatch(models.Model):

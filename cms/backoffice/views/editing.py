@@ -3,12 +3,15 @@
 from django import forms
 from django.contrib.admin.utils import quote
 from django.db import transaction
-from django.shortcuts import get_object_or_404
+from django.db.models import ProtectedError
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 from wagtail.admin.views import generic
 
+from cms.backoffice.allowed_links import may_read
+from cms.backoffice.bin import snapshot
 from cms.backoffice.changes import fingerprint
 
 CHANGED = (
@@ -49,6 +52,23 @@ class RecordCreateView(RecordFormMixin, generic.CreateView):
         items = super().get_breadcrumbs_items()
         items[-1]["label"] = self.get_page_title()
         return items
+
+
+class RecordDeleteView(generic.DeleteView):
+    """Refuses, saying why, what another record cannot do without."""
+
+    def dispatch(self, request, *args, **kwargs):
+        try:
+            if self.user_has_permission(self.permission_required):
+                snapshot.collected([self.object])
+        except ProtectedError as error:
+            holder = next(iter(error.protected_objects))
+            named = f"«\u00a0{holder}\u00a0»" if may_read(type(holder)) else "une autre fiche"
+            messages.error(
+                request, f"Rien n’est supprimé\u00a0: {named} ({holder._meta.verbose_name}) en dépend."
+            )
+            return redirect(self.index_url_name)
+        return super().dispatch(request, *args, **kwargs)
 
 
 class RecordEditView(RecordFormMixin, generic.EditView):

@@ -1,6 +1,7 @@
 """What every page of the site shares: breadcrumb, sharing, search."""
 
 from django.db import models
+from django.utils import timezone
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.admin.panels import MultiFieldPanel
 from wagtail.models import Page
@@ -104,6 +105,14 @@ class BasePage(CorrectableWhenScheduled, Page):
         if user and not skip_permission_checks and revision.as_object().unfinished():
             raise PublishPagePermissionError("This page still has something to complete.")
         return super().publish(revision, user=user, skip_permission_checks=skip_permission_checks, **options)
+
+    @property
+    def changed_on(self):
+        """The day it was last published, where that is later than the first."""
+        if not (self.first_published_at and self.last_published_at):
+            return None
+        day = timezone.localdate(self.last_published_at)
+        return day if day > timezone.localdate(self.first_published_at) else None
 
     @property
     def metadata_description(self):

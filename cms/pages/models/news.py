@@ -172,7 +172,4 @@ class NewsPage(ThemedPage):
     @property
     def updated_on(self):
         """The day the text last changed, when it is later than the day of the news."""
-        if not self.last_published_at:
-            return None
-        day = timezone.localdate(self.last_published_at)
-        return day if day > max(self.published_on, timezone.localdate(self.first_published_at)) else None
+        return self.changed_on if self.changed_on and self.changed_on > self.published_on else None

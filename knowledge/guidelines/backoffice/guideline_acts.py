@@ -1,18 +1,23 @@
 """The actions on a guideline: submit, review, validate, publish, revise, withdraw."""
 
+from collections import defaultdict
+
 from django.contrib import messages
+from django.forms import CheckboxSelectMultiple, MultipleChoiceField
 from django.utils.functional import cached_property
 
 from association.people.services.declaration_requests import GOOD_FOR as DECLARED_WITHIN
 from association.people.services.declaration_requests import ask
 from cms.backoffice.errors import act_on_each
 from cms.backoffice.transitions import TransitionView
-from cms.french import enumeration
+from cms.backoffice.views.inspection import Folded, Listing
+from cms.french import counted, enumeration, french_date
 from knowledge.guidelines.backoffice import guideline_forms as forms
 from knowledge.guidelines.rules.lifecycle import Act, State, is_possible
 from knowledge.guidelines.services import dispatch, publication, review_requests, reviews, validation_checks
 from knowledge.guidelines.services.recipients import dispatch_recipients
 from knowledge.guidelines.services.review_links import GOOD_FOR, STAGE_OF
+from knowledge.models import GuidelineDispatch
 
 PREPARED = State.written() | State.reviewed()
 
@@ -227,23 +232,75 @@ class WithdrawView(GuidelineTransition):
 
 
 class DispatchView(GuidelineTransition):
-    slug, label, icon = "diffuser", "Diffuser aux membres", "mail"
+    slug, label, icon = "diffuser", "Diffuser", "mail"
     permission_required = "dispatch"
     service = staticmethod(dispatch.dispatch)
-    done_message = "il est diffusé."
+
+    def perform(self, data):
+        before = dispatch.messages_of(self.object.current).count()
+        super().perform(data)
+        self.done_message = (
+            f"{counted(dispatch.messages_of(self.object.current).count() - before, 'message')} de plus."
+        )
+        return self.object
 
     @classmethod
     def possible(cls, standing):
         return standing.state == State.PUBLISHED
 
+    @cached_property
+    def left(self):
+        """[(circle, how many addresses)] of those that have not had this version, and have somebody."""
+        counts = ((one, len(dispatch_recipients(one))) for one in dispatch.circles_left(self.object.current))
+        return [(circle, count) for circle, count in counts if count]
+
     def consequences(self):
-        number = len(dispatch_recipients())
-        who = "personne représente" if number < 2 else "personnes représentent"
+        if not self.left:
+            return ["Il ne reste personne à qui l’écrire."]
         return [
-            f"{number} {who} aujourd’hui un membre et ont une adresse\u00a0: un message part à chacune, avec "
-            "l’adresse de la page.",
-            "Une version se diffuse une fois.",
+            "Un message part à chaque adresse, une seule fois pour cette version.",
+            "Les généralistes sont ceux de vos fiches de personnes, sauf qui a refusé les lettres.",
         ]
+
+    def get_form(self):
+        form = super().get_form()
+        choices = [(one.value, f"{one.label} ({counted(count, 'adresse')})") for one, count in self.left]
+        form.fields["circles"] = MultipleChoiceField(
+            label="À qui", choices=choices, widget=CheckboxSelectMultiple
+        )
+        return form
+
+
+class ReachedView(GuidelineTransition):
+    """Reads only: each message about the published version, and what became of it."""
+
+    slug, label, icon = "destinataires", "Voir qui l’a reçu", "group"
+    permission_required = "dispatch"
+    template_name = "backoffice/knowledge/reached.html"
+    http_method_names = ["get", "head"]
+
+    @classmethod
+    def possible(cls, standing):
+        return standing.published
+
+    def get_context_data(self, **kwargs):
+        version = self.object.current
+        sent = GuidelineDispatch.objects.filter(version=version).first()
+        circles = [[sent.Circle(one).label, count] for one, count in sent.circles.items()] if sent else []
+        rows = defaultdict(list)
+        for one in (
+            dispatch.messages_of(version)
+            .only("key", "address", "state", "created_at")
+            .order_by("-state", "address")
+        ):
+            rows[dispatch.circle_of(one)].append(
+                [one.get_state_display(), one.address, french_date(one.created_at)]
+            )
+        sections = [
+            Listing(f"{version}, diffusée à", ["Qui", "Adresses"], circles, "Elle n’a pas été diffusée."),
+            *(Folded(circle.label, ["État", "Adresse", "Écrit le"], found) for circle, found in rows.items()),
+        ]
+        return super().get_context_data(**kwargs) | {"sections": sections}
 
 
 class AskDeclarationsView(GuidelineTransition):
@@ -294,5 +351,6 @@ TRANSITIONS = (
     SendBackView,
     ReviseView,
     DispatchView,
+    ReachedView,
     WithdrawView,
 )

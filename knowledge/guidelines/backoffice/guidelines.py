@@ -23,7 +23,7 @@ from knowledge.guidelines.models.versions import GuidelineStanding
 from knowledge.guidelines.rules.lifecycle import PublicStatus, State
 from knowledge.guidelines.rules.review_dates import REMINDERS
 from knowledge.guidelines.services import validation_checks
-from knowledge.models import GuidelineIndexPage
+from knowledge.models import GuidelineIndexPage, GuidelinePage
 
 CHECKBOXES = forms.CheckboxSelectMultiple
 
@@ -46,6 +46,9 @@ def due_within(months, on=None):
 
 class GuidelineFilterSet(WagtailFilterSet):
     state = django_filters.MultipleChoiceFilter(label="État", choices=State.choices, widget=CHECKBOXES)
+    family = django_filters.ChoiceFilter(
+        label="Nature", field_name="page__family", choices=GuidelinePage.Family
+    )
     localisation = django_filters.ModelChoiceFilter(
         label="Localisation",
         field_name="page__localisation",
@@ -154,6 +157,7 @@ class GuidelineViewSet(RecordViewSet):
         Column("blocked", label="Ce qui empêche de publier", accessor=blocked_of, classname="bo-wide"),
     ]
     export = [
+        ("Nature", "page.get_family_display"),
         ("Référentiel", "page.title"),
         ("Localisation", "page.localisation"),
         ("État", "get_state_display"),

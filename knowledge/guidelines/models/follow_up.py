@@ -59,12 +59,20 @@ class GuidelineReminder(models.Model):
 
 
 class GuidelineDispatch(models.Model):
-    """A version e-mailed to the members, once."""
+    """A version e-mailed, once to each circle."""
+
+    class Circle(models.TextChoices):
+        MEMBERS = "membres", "Représentants des membres"
+        CENTRES = "coordination", "3C et réseaux territoriaux"
+        TOWN = "ville", "Médecins généralistes"
+        PARTNERS = "partenaires", "Partenaires"
 
     version = models.OneToOneField(GuidelineVersion, models.CASCADE, related_name="dispatch")
     sent_at = models.DateTimeField("diffusée le", auto_now_add=True)
     sent_by = account_field("diffusée par", editable=True)
     recipients = models.PositiveIntegerField("destinataires")
+    #: {circle: how many addresses it had}.
+    circles = models.JSONField("diffusée à", default=dict)
 
     class Meta:
         verbose_name = "diffusion d’un référentiel"

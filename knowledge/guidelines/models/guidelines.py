@@ -20,12 +20,14 @@ from wagtail.search import index
 
 from association.groups.models import WorkingGroup
 from association.people.models import Specialty
+from cms.backoffice.private_files import made_file
 from cms.pages.fields import BodyField, optional_key
 from cms.pages.models import Theme, ThemedPage
+from cms.pages.rate_limits import HOUR, is_over_limit, too_many_requests
 from cms.pages.search_text import SHOWN
 from knowledge import api_fields, search_kinds
 from knowledge.drugs.owner_notices import SCHEDULED
-from knowledge.guidelines import blocks, public_page
+from knowledge.guidelines import blocks, papers, public_page
 from knowledge.guidelines.models.versions import GuidelineStanding
 from knowledge.guidelines.page_permissions import GuidelinePagePermissions
 from knowledge.guidelines.rules.lifecycle import PublicStatus, State
@@ -48,6 +50,17 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         INTERREGIONAL = "interregional", "Référentiel interrégional"
         REGIONAL = "regional", "Référentiel régional"
 
+    class Family(models.TextChoices):
+        """All are reviewed, validated and revised the same way."""
+
+        GUIDELINE = "referentiel", "Référentiel"
+        PROTOCOL = "protocole", "Protocole"
+        PROCEDURE = "procedure", "Procédure"
+
+    family = models.CharField(
+        "nature", max_length=12, choices=Family, default=Family.GUIDELINE,
+        help_text="Une procédure n’a besoin ni de localisation, ni de source nationale.",
+    )  # fmt: skip
     localisation = models.ForeignKey(
         Theme,
         models.PROTECT,
@@ -82,6 +95,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     template = "knowledge/guideline_page.html"
     api_fields = [
         *api_fields.GUIDELINE,
+        "family",
         "derivation",
         "source_title",
         "source_url",
@@ -122,8 +136,14 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
 
     text_panels = [
         *ThemedPage.content_panels,
+        "family",
         "localisation",
         "introduction",
+        HelpPanel(
+            "<p>Le résumé d’une page pour la ville reprend le chapeau, les encadrés, les situations "
+            "cliniques et "
+            "le résumé pour les patients\u00a0: mettez l’essentiel dans des encadrés.</p>"
+        ),
         "body",
         "situations",
         "trees",
@@ -233,6 +253,24 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
     def read(self, request):
         preview = getattr(request, "is_preview", False)
         return self.render(request, context_overrides=public_page.page_context(self, preview=preview))
+
+    @property
+    def has_brief(self):
+        return papers.has_brief(self)
+
+    @path("a-imprimer/", name="paper")
+    def paper(self, request, brief=False):
+        standing = public_page.standing_of(self)
+        if not (standing and standing.published) or (brief and not self.has_brief):
+            raise Http404
+        if is_over_limit(request, "guideline_paper", limit=120, seconds=HOUR):
+            return too_many_requests(request)
+        content = papers.document(public_page.page_context(self)["shown"], request, brief=brief)
+        return made_file(content, f"{self.slug}-v{standing.current.number}{'-resume' if brief else ''}.pdf")
+
+    @path("en-une-page/", name="brief")
+    def brief(self, request):
+        return self.paper(request, brief=True)
 
     @path("versions/<int:number>/", name="version")
     def read_version(self, request, number):

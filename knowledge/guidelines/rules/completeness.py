@@ -28,10 +28,12 @@ class Lacking:
 class Content:
     """What the rule reads of a text.
 
+    procedure: it says how the network works, and treats no disease.
     levels: of each source, « national », « international » or other. trees: (title, text
     alternative). declarations: (name of an author, standing on the day: see people's rules).
     """
 
+    procedure: bool = False
     localisation: bool = False
     derivation: str = ""
     source_text: bool = False
@@ -52,7 +54,7 @@ HOLDS = frozenset({"valid", "expiring"})
 def lacking(content):
     """The Lacking of a text, in the order of the page; an empty list: it may be validated."""
     found = []
-    if not content.localisation:
+    if not (content.localisation or content.procedure):
         found.append(Lacking(Lack.LOCALISATION))
     if not content.derivation:
         found.append(Lacking(Lack.DERIVATION))
@@ -61,7 +63,7 @@ def lacking(content):
     if not content.text:
         found.append(Lacking(Lack.TEXT))
     found += [Lacking(Lack.TREE_TEXT, title) for title, text in content.trees if not text.strip()]
-    if not COMPULSORY_LEVELS & set(content.levels):
+    if not (COMPULSORY_LEVELS & set(content.levels) or content.procedure):
         found.append(Lacking(Lack.SOURCE))
     if not content.method:
         found.append(Lacking(Lack.METHOD))

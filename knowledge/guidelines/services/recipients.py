@@ -2,8 +2,17 @@
 
 from association.groups.models import GroupRole
 from association.membership.representatives.models import Representative
+from association.membership.representatives.services.recipients import Recipient, recipients
+from association.organisations.models import Organisation, Partnership
+from association.people.models import Person
+from association.people.models.reference import GENERAL_PRACTICE
 from association.records.dated import covers
+from care.entries.models.keepers import CENTRE
+from cms.outbox import objections
 from cms.pages.models import NetworkSettings
+from knowledge.models import GuidelineDispatch
+
+Circle = GuidelineDispatch.Circle
 
 
 def reminder_recipients(page, on=None):
@@ -23,11 +32,26 @@ def reminder_recipients(page, on=None):
     return found
 
 
-def dispatch_recipients(on=None):
-    """{address: Person} of whoever represents a member that day, each address once."""
+def dispatch_recipients(circle):
+    """{address: Recipient} of a circle today, each address once."""
+    if circle == Circle.MEMBERS:
+        return _of_people(
+            Person.objects.filter(pk__in=Representative.objects.filter(covers()).values("person"))
+        )
+    if circle == Circle.TOWN:
+        found = _of_people(Person.objects.filter(specialties__code__in=GENERAL_PRACTICE, gone_on=None))
+        objecting = objections.among({address: one.record for address, one in found.items()})
+        return {address: one for address, one in found.items() if address not in objecting}
+    keys = Partnership.objects.active().values_list("organisation", flat=True)
+    if circle == Circle.CENTRES:
+        centres = Organisation.objects.filter(type__code__in=(CENTRE, "reseau-territorial"), closed_on=None)
+        keys = centres.values_list("pk", flat=True)
+    return {one.address.lower(): one for one in recipients(keys).values()}
+
+
+def _of_people(people):
     found = {}
-    rows = Representative.objects.filter(covers(on)).select_related("person")
-    for row in rows.prefetch_related("person__emails").order_by("pk"):
-        if address := row.person.preferred_email:
-            found.setdefault(address.lower(), row.person)
+    for person in people.prefetch_related("emails").order_by("pk"):
+        if address := person.preferred_email:
+            found.setdefault(address.lower(), Recipient(address, person.formal_name, person))
     return found

@@ -68,6 +68,7 @@ def lacks(text, on=None, authors=None):
     named = [authors[key] for key in keys_of(text) if key in authors]
     found = lacking(
         Content(
+            procedure=text.get("family") == "procedure",
             localisation=text.get("localisation") is not None,
             derivation=text.get("derivation", ""),
             source_text=bool(text.get("source_title", "").strip() and text.get("source_url")),

@@ -1,14 +1,10 @@
 """Earlier files of a document: kept when it is replaced, never public again."""
 
-from django.core.files.storage import storages
 from django.db import models
 from wagtail.documents import get_document_model
 
 from cms.backoffice.account_field import account_field
-
-
-def private_storage():
-    return storages["private"]
+from cms.private_storage import private_storage
 
 
 class DocumentVersion(models.Model):

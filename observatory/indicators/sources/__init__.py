@@ -38,6 +38,7 @@ SOURCES = {
     "equipe.partenaires": Source(life.partners, "partnership:index"),
     "groupes.nombre": Source(life.groups, "group:index"),
     "groupes.participants": Source(life.participants, "group:index"),
+    "groupes.animateurs": Source(life.leads, "grouprole:index"),
     "groupes.reunions": Source(life.group_meetings, "groupmeeting:index"),
     "groupes.presence": Source(life.group_presence, "groupmeeting:index"),
     "rcp.nombre": Source(boards.boards, "tumorboard:index"),

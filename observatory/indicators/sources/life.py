@@ -108,6 +108,10 @@ def participants(year):
     return composition.insiders(on=year.day).values("person").distinct().count()
 
 
+def leads(year):
+    return composition.insiders(on=year.day).filter(role="lead").values("person").distinct().count()
+
+
 def group_meetings(year):
     return GroupMeeting.objects.filter(state=GroupMeeting.State.HELD, starts_at__year=year.number).count()
 

@@ -26,7 +26,7 @@ from training.registration.models.opinions import Moment
 def _guidelines(year):
     """{page: (the day its version of then was validated, the day it was to be revised)}, of those online."""
     versions = GuidelineVersion.objects.filter(
-        validated_on__lte=year.day, published_at__isnull=False, page__live=True
+        validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
     )
     versions = versions.exclude(
         page__standing__state=State.WITHDRAWN, page__standing__state_since__lte=year.day
@@ -51,7 +51,7 @@ def overdue_guidelines(year):
 
 
 def validated_guidelines(year):
-    return GuidelineVersion.objects.filter(validated_on__year=year.number, published_at__isnull=False).count()
+    return GuidelineVersion.objects.filter(validated_on__year=year.number, page__family="referentiel").count()
 
 
 def feedback(year):

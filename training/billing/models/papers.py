@@ -11,11 +11,11 @@ from association.organisations.models import Organisation
 from association.people.models import Person
 from cms.backoffice.account_field import account_field
 from cms.french import cents
+from cms.private_storage import private_storage
 from training.billing.querysets import PaperQuerySet
 from training.billing.rules.balance import Balance, InvoiceState
 from training.billing.rules.kinds import LETTERS, PaperKind
 from training.catalogue.models import CourseSession
-from training.charter.storage import private_storage
 
 
 class PaperBook(models.Model):

@@ -2,8 +2,8 @@
 
 from django.db import transaction
 
+from cms.private_storage import private_storage
 from training.billing.models import Paper, PaperLine, PaperPayment
-from training.charter.storage import private_storage
 
 
 @transaction.atomic

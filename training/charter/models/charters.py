@@ -7,12 +7,12 @@ from django.db.models import F, Q
 from django.urls import reverse
 
 from cms.backoffice.account_field import account_field
+from cms.private_storage import private_storage
 from training.catalogue.models import Course
 from training.charter.models.texts import CharterText
 from training.charter.querysets import FundingCharterQuerySet
 from training.charter.rules.checksum import checksum
 from training.charter.rules.lifecycle import State
-from training.charter.storage import private_storage
 
 
 class FundingCharter(models.Model):

@@ -6,10 +6,10 @@ from django.db.models import Q
 from association.records.names import folded
 from cms.backoffice.account_field import account_field
 from cms.cleaners import clean_siren
+from cms.private_storage import private_storage
 from cms.typed_texts import CleanedField
 from training.charter.models.texts import CharterText
 from training.charter.querysets import FunderQuerySet
-from training.charter.storage import private_storage
 
 
 class Funder(models.Model):

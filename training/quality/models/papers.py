@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from association.records.dated import today
 from cms.backoffice.days import believable
-from training.charter.storage import private_storage
+from cms.private_storage import private_storage
 from training.quality.national_reference import indicators
 
 

@@ -4,8 +4,8 @@ from django.db import models
 from django.urls import reverse
 
 from cms.backoffice.days import believable
+from cms.private_storage import private_storage
 from training.catalogue.models import Trainer
-from training.charter.storage import private_storage
 
 
 class TrainerPaper(models.Model):

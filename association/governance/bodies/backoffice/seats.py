@@ -12,6 +12,7 @@ from association.governance.bodies.backoffice.body_forms import known_since
 from association.governance.bodies.backoffice.seat_acts import TRANSITIONS
 from association.governance.bodies.backoffice.seat_filters import SeatFilterSet
 from association.governance.bodies.rules.seats import Standing
+from association.governance.bodies.services.mandates import may_sit
 from association.governance.models import Body, Mandate, Seat
 from association.records.dated import today
 from cms.backoffice.days import DayField
@@ -32,6 +33,7 @@ PANELS = [
             FieldRowPanel([FieldPanel("body"), FieldPanel("college")]),
             FieldPanel("label"),
             FieldRowPanel([FieldPanel("office"), FieldPanel("votes")]),
+            FieldPanel("for_general_practitioner"),
             FieldRowPanel([FieldPanel("start_on"), FieldPanel("order")]),
         ],
         heading="Le siège",
@@ -72,6 +74,13 @@ class SeatForm(WagtailAdminModelForm):
     def clean(self):
         """The constraint of the table reads end_on, which is not asked here: Django leaves it to us."""
         data = super().clean()
+        if self.instance.pk and "for_general_practitioner" in self.changed_data:
+            wanted = Seat(for_general_practitioner=data["for_general_practitioner"])
+            for mandate in self.instance.mandates.active().select_related("person"):
+                if not may_sit(wanted, mandate.person):
+                    self.add_error(
+                        "for_general_practitioner", f"{mandate.person} y siège, sans cette spécialité."
+                    )
         if self.instance.end_on is None and data.get("body") and data.get("label"):
             others = Seat.objects.open().exclude(pk=self.instance.pk)
             if others.filter(body=data["body"], label=data["label"]).exists():
@@ -116,6 +125,7 @@ class SeatInspectView(RecordInspectView):
         seat = self.object
         voice = "voix délibérative" if seat.votes else "voix consultative"
         said = [str(seat.body), seat.college and str(seat.college), seat.get_office_display(), voice]
+        said.append(seat.for_general_practitioner and "réservé à un médecin généraliste")
         return " · ".join(filter(None, said))
 
     def get_notices(self):

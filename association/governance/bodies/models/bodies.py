@@ -101,6 +101,11 @@ class Seat(Dated):
     votes = models.BooleanField(
         "voix délibérative", default=True, help_text="Décoché\u00a0: voix consultative."
     )
+    for_general_practitioner = models.BooleanField(
+        "réservé à un médecin généraliste",
+        default=False,
+        help_text="Titulaire et suppléant, d’après leur fiche.",
+    )
     order = models.PositiveSmallIntegerField("ordre", default=0)
 
     objects = SeatQuerySet.as_manager()

@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from association.governance.models import Mandate
+from association.people.models.reference import GENERAL_PRACTICE
 from association.records.term_services import TermService
 from association.records.terms import Objection
 from cms.backoffice import audit
@@ -64,6 +65,8 @@ class MandateService(TermService):
         check_life(row.seat, row.start_on, row.end_on)
         if row.pk is None or "organisation" in changed:
             check_college(row.seat, row.organisation, row.start_on)
+        if row.pk is None or "person" in changed:
+            check_practice(row.seat, row.person)
         super()._refuse(row, changed)
 
 
@@ -75,6 +78,20 @@ def check_life(seat, start_on, end_on):
             f"Ce siège existe du {since} au {seat.end_on:%d/%m/%Y}\u00a0: le mandat s’y tient."
             if seat.end_on
             else f"Ce siège existe depuis le {since}\u00a0: le mandat ne commence pas avant."
+        )
+
+
+def may_sit(seat, person):
+    """A seat may be kept for general practitioners (circular DHOS/CNAMTS/INCA/2007/357)."""
+    return not seat.for_general_practitioner or person.specialties.filter(code__in=GENERAL_PRACTICE).exists()
+
+
+def check_practice(seat, person):
+    """Raise Refusal unless somebody may sit there."""
+    if not may_sit(seat, person):
+        raise Refusal(
+            f"Ce siège est réservé à un médecin généraliste\u00a0: la fiche de {person} n’a pas cette "
+            "spécialité."
         )
 
 

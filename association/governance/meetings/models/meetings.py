@@ -1,6 +1,5 @@
 """Meetings of a body, their agenda and its documents, and the usual agenda of each body."""
 
-from django.core.files.storage import storages
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -11,10 +10,7 @@ from association.governance.meetings.rules.meetings import ItemKind, State
 from association.governance.querysets import AgendaItemQuerySet, MeetingQuerySet
 from cms.backoffice.account_field import account_field
 from cms.backoffice.removed_rows import NotRemoved, Removable
-
-
-def private_storage():
-    return storages["private"]
+from cms.private_storage import private_storage
 
 
 class Meeting(models.Model):

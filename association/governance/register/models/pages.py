@@ -1,5 +1,6 @@
 """The public page of the governing bodies (see bodies/public_directory.py for what it may show)."""
 
+from django.db.models import Exists, OuterRef
 from django.http import Http404
 from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.routable_page.models import RoutablePageMixin, path
@@ -14,8 +15,11 @@ from association.governance.register.public_decisions import (
     with_results,
 )
 from association.membership.directory.models import MembersPage
+from association.membership.models import FoundingText
+from association.records.dated import today
 from cms.pages.models import BasePage
 from cms.pages.pagination import paginate
+from cms.pages.public_documents import public_documents
 from cms.pages.site_sections import section_page
 
 
@@ -37,6 +41,25 @@ class GovernancePage(RoutablePageMixin, BasePage):
             request,
             context_overrides={"bodies": public_directory.public_bodies(public_directory.published())},
         )
+
+    @path("textes-fondateurs/", name="founding_texts")
+    def founding_texts(self, request):
+        """Each version that was adopted, the one in force first."""
+        readable = Exists(public_documents().filter(pk=OuterRef("document")))
+        rows = (
+            FoundingText.objects.filter(adopted_on__lte=today())
+            .select_related("document")
+            .annotate(readable=readable)
+        )
+        texts = [
+            (kind.label, [(one, one.readable) for one in rows if one.kind == kind])
+            for kind in FoundingText.Kind
+        ]
+        context = {
+            "texts": [(name, versions) for name, versions in texts if versions],
+            "breadcrumbs": [*self.breadcrumbs(request), ("Textes fondateurs", "")],
+        }
+        return self.render(request, template="governance/founding_texts.html", context_overrides=context)
 
     @path("<slug:slug>/", name="body")
     def one_body(self, request, slug):

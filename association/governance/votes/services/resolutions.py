@@ -2,7 +2,7 @@
 
 from django.db import transaction
 
-from association.governance.bodies.services.mandates import check_college
+from association.governance.bodies.services.mandates import check_college, check_practice
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.opening_and_closing import note
@@ -76,6 +76,8 @@ def prepare_election(*, item, seats, text="", user=None):
     seats = list(seats)
     if len({(seat.body_id, seat.college_id) for seat in seats}) != 1:
         raise Refusal("Choisissez des sièges d’une même instance et d’un même collège.")
+    if len({seat.for_general_practitioner for seat in seats}) != 1:
+        raise Refusal("Un siège réservé à un médecin généraliste a son élection à part.")
     college = seats[0].college
     number = "un siège" if len(seats) == 1 else f"{len(seats)} sièges"
     of_college = f", collège «\u00a0{college}\u00a0»" if college else ""
@@ -120,6 +122,8 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
     row = _open_to_candidates(resolution)
     for seat in row.seats.select_related("college")[:1]:
         check_college(seat, organisation, day_of(row.item.meeting))
+        for one in filter(None, (person, deputy)):
+            check_practice(seat, one)
     if deputy is not None and deputy == person:
         raise Refusal("Le suppléant est une autre personne que le candidat.")
     former = row.candidates.filter(person=person).first()

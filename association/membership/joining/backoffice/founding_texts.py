@@ -7,12 +7,23 @@ from wagtail.admin.ui.tables import Column, NumberColumn
 from association.membership.models import FoundingText
 from cms.backoffice.columns import DayColumn
 from cms.backoffice.display import link_to_record
-from cms.backoffice.views.inspection import Listing, RecordInspectView
+from cms.backoffice.views.inspection import Listing, Notice, RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.french import french_date
+from cms.pages.public_documents import public_documents
 
 
 class FoundingTextInspectView(RecordInspectView):
+    def get_notices(self):
+        if public_documents().filter(pk=self.object.document_id).exists():
+            return []
+        return [
+            Notice(
+                "Le site nomme ce texte, mais le public ne peut pas le lire\u00a0: donnez-lui un document "
+                "public."
+            )
+        ]
+
     def get_sections(self):
         return [*super().get_sections(), self.signatures_section()]
 

@@ -1,17 +1,13 @@
 """Founding texts and their signatures."""
 
 from django.core.exceptions import ValidationError
-from django.core.files.storage import storages
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
 
 from association.membership.models.membership_rules import MembershipRules
 from association.membership.models.memberships import Membership
 from association.membership.rules.founding_texts import TextKind, signed_by
-
-
-def private_storage():
-    return storages["private"]
+from cms.private_storage import private_storage
 
 
 class FoundingTextQuerySet(models.QuerySet):

@@ -11,7 +11,7 @@ from django.utils import timezone
 from association.membership.joining.rules.applications import ACTS, Act, fingerprint, possible
 from association.membership.joining.services import newcomers
 from association.membership.models import Application
-from association.membership.services.memberships import apply_for_membership
+from association.membership.services.memberships import apply_for_membership, note_network
 from association.organisations.models import Department, Organisation
 from association.organisations.rules.places import department_of
 from cms.backoffice import audit
@@ -180,6 +180,8 @@ def accept(
     membership = apply_for_membership(
         organisation=organisation, college=college or application.college, on=on, user=user
     )
+    if application.joining == Application.Joining.NETWORK:
+        note_network(membership=membership, through=application.network, user=user)
     newcomers.represent(application, organisation, holder=holder, deputy=deputy, user=user)
     application.organisation, application.membership = organisation, membership
     application.answer = ""

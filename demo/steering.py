@@ -1,0 +1,157 @@
+"""What the direction of the demonstration follows. All of it is invented, funders too."""
+
+from datetime import timedelta
+
+from django.core.files.base import ContentFile
+from django.utils.text import slugify
+
+from association.governance.models import Body, Resolution
+from association.groups.models import GroupRole, WorkingGroup
+from association.membership.models import FoundingText, Membership
+from association.organisations.models import Organisation
+from association.people.models import Person
+from association.people.models.reference import GENERAL_PRACTICE
+from association.records.dated import today
+from cms.pages.models import HomePage, NewsIndexPage
+from demo.drugs import document, paper
+from demo.writing import add_page, proper
+from newsletter.letters.models import Letter
+from steering.models import Agreement, Call, Disclosure, Project, ProjectsPage, Routine, WatchItem
+from steering.readings import services as readings
+
+INVENTED = "Démonstration : ce document est inventé."
+FUNDER = "Fondation de l’Exemple (fictive)"
+#: Kind, title, object, [(phase, days from today)], [(step, days, whether it is done)].
+PROJECTS = (
+    ("projet", "Réunions de concertation à distance",
+    "Équiper et former les équipes éloignées des grands centres.",
+     [("reflexion", -900), ("projet", -620), ("notification", -400), ("lancement", -300), ("bilan", 180)],
+     [("Guide d’organisation", -200, True), ("Douze salles équipées", -10, False), ("Rapport final", 170,
+     False)]),
+    ("plan", "Une astreinte de pharmacie partagée",
+    "Trois membres mettent en commun leurs gardes de fin de semaine.",
+     [("lancement", -120)], [("Écrire la procédure d’appel", -60, True), ("Faire le bilan à six mois", 60,
+     False)]),
+    ("etude", "Délais avant une première consultation", "Mesurer l’attente, département par département.",
+     [("lancement", -500), ("termine", -150)], [("Communication au congrès des réseaux", -160, True)]),
+    ("evaluation", "Évaluation externe du réseau",
+    "L’organisation, la participation des membres, l’effet sur les pratiques.",
+     [("lancement", -420), ("bilan", -240)],
+     [("Associer davantage les médecins de ville", -90, True), ("Publier les délais de prise en charge", 90,
+     False)]),
+    ("relecture", "Relecture d’une recommandation nationale",
+    "Réunir l’avis de la région sur un projet de texte.",
+     [("lancement", -20)], [("Chapitre sur le diagnostic", -5, True), ("Chapitre sur le suivi", 15, False)]),
+    ("suivi", "Surveillance alternée après les traitements",
+    "Le médecin traitant assure une consultation sur deux.",
+     [("lancement", -700)], []),
+)  # fmt: skip
+WATCH = (
+    ("Une recommandation imaginaire sur les soins de support", "Institut de l’Exemple", 3),
+    ("Un décret fictif modifie les seuils d’activité", "Journal de l’Exemple", 12),
+)
+
+
+def day(days):
+    return today() + timedelta(days=days)
+
+
+def make(director, officer):
+    add_page(
+        HomePage.objects.get(), officer, ProjectsPage, "Projets", "projets",
+        "Ce que le réseau mène, étudie et fait évaluer. Démonstration : tout est inventé.",
+    )  # fmt: skip
+    leads = [
+        role.person
+        for role in GroupRole.objects.active().filter(role="lead").select_related("person").order_by("pk")
+    ]
+    content = paper(
+        "Texte de démonstration", "Démonstration", INVENTED, ("Objet", "Ce texte tient lieu du vrai.", ())
+    )
+    projects = _projects(leads, content)
+    _agreements(projects["projet"], leads, director, content)
+    Call.objects.create(title="Innover en cancérologie", funder=FUNDER, closes_on=day(18), owner=director)
+    Call.objects.create(
+        title="Études en région", funder=FUNDER, closes_on=day(-600), project=projects["etude"],
+        owner=director,
+        submitted_on=day(-604), asked=30_000, decided_on=day(-530), granted=24_000,
+    )  # fmt: skip
+    Disclosure.objects.create(
+        on=day(-140), recipient="Observatoire de l’Exemple (fictif)", what="Délais médians par département.",
+        purpose="Son tableau de bord régional.", project=projects["etude"],
+    )  # fmt: skip
+    _founding_texts(director, content)
+    Routine.objects.create(kind="page", page=NewsIndexPage.objects.get(), every="fortnightly", owner=officer)
+    Routine.objects.create(
+        kind="lettre", letter=Letter.objects.exclude(cadence="as_needed").first(), owner=officer
+    )
+    for title, source, days in WATCH:
+        WatchItem.objects.create(
+            title=title, source=source, url=f"https://exemple.invalid/{days}", published_on=day(-days)
+        )
+
+
+def _projects(leads, content):
+    invented = Organisation.objects.filter(
+        finess="", pk__in=Membership.objects.values("organisation")
+    ).order_by("pk")[:3]
+    steered = {"body": Body.objects.get(kind="board"), "group": WorkingGroup.objects.order_by("pk").first()}
+    made = {}
+    for lead, (kind, title, summary, phases, steps) in zip(leads, PROJECTS, strict=False):
+        made[kind] = project = Project.objects.create(
+            kind=kind, title=proper(title), summary=proper(f"{summary} Démonstration : projet inventé."),
+            lead=lead,
+            public=kind != "relecture", evaluator="Cabinet de l’Exemple (fictif)" * (kind == "evaluation"),
+            **(steered if kind == "projet" else {}),
+        )  # fmt: skip
+        for name, days in phases:
+            project.phases.create(name=name, on=day(days))
+        for person, (what, days, done) in zip(reversed(leads), steps, strict=False):
+            project.steps.create(
+                title=what, responsible=person, due_on=day(days), done_on=day(days) if done else None
+            )
+    for member in invented:
+        made["plan"].partners.create(organisation=member, brings="Une garde sur trois")
+    for doctor in Person.objects.filter(specialties__code__in=GENERAL_PRACTICE).distinct().order_by("pk")[:8]:
+        made["suivi"].participants.create(person=doctor, start_on=day(-300))
+    for kind, title in (
+        ("suivi", "Fiche de suivi à un an, vierge"),
+        ("evaluation", "Rapport de l’évaluateur"),
+    ):
+        made[kind].papers.create(title=title, file=ContentFile(content, f"{kind}.pdf"), public=True)
+    return made
+
+
+def _agreements(project, leads, director, content):
+    decision = Resolution.objects.filter(state="adopted").order_by("pk").first()
+    for kind, title, start, last, terms in (
+        ("label", "Label du réseau", -1000, 95,
+        {"other_parties": "Autorités nationale et régionale (démonstration)"}),
+        ("subvention", "Subvention des réunions à distance", -400, 330, {"amount": 85_000,
+        "project": project}),
+        ("hebergement", "Hébergement du site", -800, -435, {"other_parties": "Hébergeur fictif",
+        "tacit": True}),
+        ("unite", "Unité de coordination en oncogériatrie", -1500, None,
+         {"person": leads[0], "public": True, "purpose": "Un avis pour les patients âgés (démonstration)."}),
+        ("reseau", "Réseau de soins palliatifs", -700, 400,
+         {"person": leads[1], "public": True,
+         "procedure": "Appelez sa permanence en semaine (démonstration)."}),
+        ("nomination", "Coordination du réseau", -600, 500,
+         {"person": leads[2], "other_parties": "",
+         "decided_by": "Le conseil d’administration (démonstration)"}),
+        ("partenariat", "Partenariat pour l’information des patients", -200, 900, {"decision": decision}),
+    ):  # fmt: skip
+        made = Agreement.objects.create(
+            kind=kind, title=title, start_on=day(start), last_on=last and day(last), owner=director,
+            **{"other_parties": FUNDER} | terms,
+        )  # fmt: skip
+        made.papers.create(title="Texte signé", file=ContentFile(content, f"{kind}.pdf"))
+
+
+def _founding_texts(director, content):
+    for text in FoundingText.objects.filter(document=None):
+        text.document = document(str(text), slugify(str(text)), content, director)
+        text.save(update_fields=["document"])
+    rules = FoundingText.objects.get(kind="internal_rules")
+    asked = readings.open_round(text=rules, bound="equipe", group=None, due_on=day(14), user=director)
+    readings.acknowledge(round=asked, readings=list(asked.readings.all()[:5]))

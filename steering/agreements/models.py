@@ -1,0 +1,158 @@
+"""An agreement (circular DHOS/CNAMTS/INCA/2007/357: « les différentes conventions de fonctionnement »)."""
+
+from django.core.exceptions import ValidationError
+from django.core.validators import MaxValueValidator, MinValueValidator
+from django.db import models
+from django.db.models import F, Q
+from django.urls import reverse
+
+from association.governance.models import Resolution
+from association.organisations.models import Organisation
+from association.people.models import Person
+from association.records.dated import today
+from care.entries.models.entries import optional_day
+from cms.backoffice.account_field import account_field
+from cms.backoffice.days import believable
+from steering import calendar
+from steering.fields import amount, optional, text
+
+
+class AgreementQuerySet(models.QuerySet):
+    def in_force(self):
+        on = today()
+        return self.filter(Q(last_on=None) | Q(last_on__gte=on) | Q(tacit=True), start_on__lte=on)
+
+    def to_renew(self):
+        """A list: those whose end is near or past, and of which nothing is decided."""
+        undecided = self.filter(last_on__isnull=False, not_renewed=False, renewal=None).order_by("last_on")
+        return [one for one in undecided if one.alert]
+
+
+class Agreement(models.Model):
+    class Kind(models.TextChoices):
+        PARTNERSHIP = "partenariat", "Partenariat"
+        NETWORK = "reseau", "Réseau lié"
+        UNIT = "unite", "Unité hébergée"
+        GRANT = "subvention", "Subvention"
+        LABEL = "label", "Label de l’INCa"
+        SERVICE = "hebergement", "Hébergement ou prestation"
+        DATA = "donnees", "Échange de données"
+        APPOINTMENT = "nomination", "Nomination"
+
+    ABOUT = {
+        Kind.PARTNERSHIP: "Avec une institution, une association, un cancéropôle.",
+        Kind.NETWORK: "Gériatrie, douleur, soins palliatifs\u00a0: qui appeler, comment travailler ensemble.",
+        Kind.UNIT: "Oncogériatrie, réseau pédiatrique, pathologistes\u00a0: chacune a qui la coordonne.",
+        Kind.GRANT: "Son montant, le projet qu’elle finance, ses fiches de suivi.",
+        Kind.LABEL: "La convention avec l’INCa et l’ARS, et sa fiche de suivi de chaque année.",
+        Kind.SERVICE: "Locaux, serveurs, logiciels.",
+        Kind.DATA: "Avec un registre, un observatoire, une équipe de recherche.",
+        Kind.APPOINTMENT: "Le coordonnateur du réseau, et la décision qui le nomme.",
+    }
+    #: Those that the site may show.
+    SHOWN = (Kind.UNIT, Kind.NETWORK)
+
+    kind = models.CharField("nature", max_length=12, choices=Kind, editable=False)
+    title = models.CharField("intitulé", max_length=160)
+    organisation = optional(Organisation, "avec")
+    other_parties = models.CharField("autres signataires", max_length=250, blank=True)
+    person = optional(Person, "contact")
+    purpose = text("objet")
+    procedure = text("en pratique", help_text="Qui joindre, quand, et comment.")
+    amount = amount("montant, en euros")
+    project = optional("steering.Project", "projet", related_name="agreements")
+    decision = optional(Resolution, "décision", help_text="Une résolution adoptée en séance.")
+    decided_by = models.CharField(
+        "ou bien, autre décision",
+        max_length=200,
+        blank=True,
+        help_text="«\u00a0Le président, le 3 mars 2026\u00a0».",
+    )
+    signed_on = optional_day("signature le")
+    start_on = models.DateField("à partir du", validators=[believable])
+    last_on = optional_day("jusqu’au", help_text="Ce jour compris. Vide\u00a0: sans fin.")
+    tacit = models.BooleanField("reconduction tacite, d’année en année", default=False)
+    notice_months = models.PositiveSmallIntegerField(
+        "alerte, en mois avant la fin", default=4, validators=[MinValueValidator(1), MaxValueValidator(24)],
+        help_text="Comptez le préavis, et le temps de réunir l’instance. Un second e-mail part à trente "
+        "jours.",
+    )  # fmt: skip
+    owner = account_field("suivi par", editable=True)
+    public = models.BooleanField(
+        "sur le site", default=False,
+        help_text="La page «\u00a0Projets\u00a0» en donne l’intitulé, l’objet et «\u00a0en pratique\u00a0», "
+        "tant qu’elle vaut.",
+    )  # fmt: skip
+    renews = models.OneToOneField(
+        "self",
+        models.SET_NULL,
+        null=True,
+        editable=False,
+        related_name="renewal",
+        verbose_name="fait suite à",
+    )
+    not_renewed = models.BooleanField("sans renouvellement", default=False, editable=False)
+
+    objects = AgreementQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "convention"
+        ordering = ["-start_on", "-pk"]
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(last_on=None) | Q(last_on__gte=F("start_on")),
+                name="agreement_ends_after_it_starts",
+                violation_error_message="La fin vient après le début.",
+            )
+        ]
+
+    def __str__(self):
+        return self.title
+
+    def clean(self):
+        if self.kind == self.Kind.APPOINTMENT:
+            if not (self.decision_id or self.decided_by):
+                raise ValidationError(
+                    {"decision": "Une nomination tient à une décision\u00a0: dites laquelle."}
+                )
+        elif not (self.organisation_id or self.other_parties):
+            raise ValidationError(
+                {"organisation": "Choisissez avec qui, ou écrivez-le dans les signataires."}
+            )
+        if self.kind == self.Kind.GRANT and self.amount is None:
+            raise ValidationError({"amount": "Une subvention a son montant."})
+        same = {name: getattr(self, name) for name in ("kind", "title", "start_on", "organisation_id")}
+        if self.start_on and Agreement.objects.filter(**same).exclude(pk=self.pk).exists():
+            raise ValidationError({"title": "Une fiche a déjà cet intitulé et ce premier jour."})
+        if self.tacit and not self.last_on:
+            raise ValidationError({"last_on": "Donnez la fin de la première période."})
+        if self.tacit and (self.not_renewed or hasattr(self, "renewal")):
+            raise ValidationError({"tacit": "Sa fin est décidée\u00a0: elle ne se reconduit plus."})
+
+    @property
+    def parties(self):
+        named = self.person if self.kind == self.Kind.APPOINTMENT else self.organisation
+        return ", ".join(str(one) for one in (named, self.other_parties) if one)
+
+    @property
+    def ends_on(self):
+        return calendar.term_end(self.last_on, self.tacit, today())
+
+    @property
+    def alert(self):
+        return calendar.renewal_alert(self.ends_on, self.notice_months, today())
+
+    @property
+    def is_settled(self):
+        return self.not_renewed or hasattr(self, "renewal")
+
+    @property
+    def standing(self):
+        if self.ends_on and self.ends_on < today():
+            return "Renouvelée" if hasattr(self, "renewal") else "Terminée" if self.not_renewed else "Échue"
+        if self.start_on > today():
+            return "À venir"
+        return "À renouveler" if self.alert and not self.is_settled else "En vigueur"
+
+    def get_backoffice_url(self):
+        return reverse("agreement:inspect", args=[self.pk])

@@ -1,0 +1,18 @@
+"""What the audit log may say of the records of the app."""
+
+from cms.backoffice import audit
+
+audit.register_app("steering")
+audit.register(
+    {
+        "steering.write_line": "Ligne ajoutée ou corrigée",
+        "steering.remove_line": "Ligne retirée",
+        "steering.renew": "Renouvellement",
+        "steering.end": "Fin sans renouvellement",
+        "steering.ask": "Lecture demandée",
+        "steering.read": "Lecture confirmée",
+        "steering.close": "Demande close",
+        "steering.make_news": "Reprise dans une actualité",
+        "steering.add_to_letter": "Reprise dans une lettre",
+    }
+)

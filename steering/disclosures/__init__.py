@@ -1,0 +1,1 @@
+"""The log of data given to others."""

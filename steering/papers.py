@@ -1,0 +1,38 @@
+"""A file kept with an agreement, a project or an answer to a call."""
+
+from django.db import models
+from django.db.models import Q
+
+from association.records.dated import today
+from cms.private_storage import private_storage
+from steering.fields import optional
+
+
+class Paper(models.Model):
+    SAME = ("title",)
+
+    agreement = optional("steering.Agreement", "convention", models.CASCADE, "papers")
+    project = optional("steering.Project", "projet", models.CASCADE, "papers")
+    call = optional("steering.Call", "appel à projets", models.CASCADE, "papers")
+    title = models.CharField("titre", max_length=160)
+    file = models.FileField(
+        "fichier", storage=private_storage, upload_to="pilotage", help_text="Rien sur un patient."
+    )
+    public = models.BooleanField(
+        "sur le site", default=False, help_text="Tout le monde le télécharge, tant que la fiche est publique."
+    )
+    added_on = models.DateField("joint le", default=today, editable=False)
+
+    class Meta:
+        verbose_name = "pièce"
+        ordering = ["pk"]
+        default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(agreement__isnull=False) | Q(project__isnull=False) | Q(call__isnull=False),
+                name="paper_belongs_to_a_record",
+            )
+        ]
+
+    def __str__(self):
+        return self.title

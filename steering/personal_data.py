@@ -1,0 +1,88 @@
+"""What the records of the direction hold of people: professionals and staff. Never a patient."""
+
+from cms.backoffice.removed_rows import files_go_with_rows
+from cms.privacy.handling import Erasure, declare_table, declare_without_people, until
+from steering.models import Paper
+
+files_go_with_rows(Paper)
+
+ARCHIVED = {
+    "why": "Suivre les conventions et les projets du réseau",
+    "kept": "Sans limite\u00a0: archives de l’association",
+    "erasure": Erasure.ANONYMISE,
+}
+WHILE_KNOWN = {"kept": "Aussi longtemps que la fiche ou le compte de la personne", "erasure": Erasure.DELETE}
+
+declare_table(
+    "steering.Agreement",
+    "Conventions et nominations où la personne figure, ou qu’elle suit",
+    **ARCHIVED,
+    person=("person",),
+    account=("owner",),
+    texts=("title", "other_parties", "purpose", "procedure", "decided_by"),
+    describe={"Intitulé": "title", "À partir du": "start_on", "Jusqu’au": "last_on"},
+)
+declare_table(
+    "steering.Project",
+    "Projets que la personne mène, ou qui la citent",
+    **ARCHIVED,
+    person=("lead",),
+    texts=("title", "summary", "method", "evaluator", "results"),
+    cleared={"lead": None},
+    describe={"Intitulé": "title", "Objet": "summary"},
+)
+declare_table(
+    "steering.Step",
+    "Étapes de projets confiées à la personne, ou qui la citent",
+    **ARCHIVED,
+    person=("responsible",),
+    texts=("title", "outcome"),
+    cleared={"responsible": None},
+    tie=until("done_on"),
+    describe={"Projet": "project__title", "Quoi": "title", "Pour le": "due_on", "Suite": "outcome"},
+)
+declare_table(
+    "steering.Partner",
+    "Rôles de partenaires qui citent la personne",
+    **ARCHIVED,
+    texts=("brings",),
+    describe={"Projet": "project__title", "Rôle": "brings"},
+)
+declare_table(
+    "steering.Paper",
+    "Pièces dont le titre cite la personne",
+    **ARCHIVED,
+    texts=("title",),
+    describe={"Titre": "title", "Jointe le": "added_on"},
+)
+declare_table(
+    "steering.Disclosure",
+    "Transmissions de données qui citent la personne",
+    **ARCHIVED | {"why": "Savoir quelles données ont quitté le réseau"},
+    texts=("recipient", "what", "purpose", "basis"),
+    describe={"Le": "on", "À qui": "recipient", "Quelles données": "what"},
+)
+declare_table(
+    "steering.Participant",
+    "Suivis partagés auxquels la personne prend part",
+    why="Savoir quels médecins de ville prennent part à un suivi partagé",
+    **WHILE_KNOWN,
+    person=("person",),
+    tie=until("last_on"),
+    describe={"Suivi": "project__title", "Depuis le": "start_on", "Jusqu’au": "last_on"},
+)
+declare_table(
+    "steering.Reading",
+    "Textes que la personne a dû lire",
+    why="Prouver que les procédures sont connues de qui doit les suivre",
+    **WHILE_KNOWN,
+    person=("person",),
+    account=("account",),
+    describe={"Demandé le": "round__opened_on", "Lu le": "read_on"},
+)
+declare_without_people(
+    "steering",
+    Call="a call, amounts and dates; only names who in the staff follows it",
+    Routine="a rhythm; only names who in the staff keeps it",
+    WatchItem="what others published",
+)

@@ -1,0 +1,229 @@
+"""« Projets, plans et études », « Appels à projets »."""
+
+from django import forms
+from django.urls import reverse
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
+from wagtail.admin.ui.tables import Column, StatusTagColumn
+
+from association.people.backoffice.choosers import person_chooser
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import link, link_to_record
+from cms.backoffice.views.inspection import Notice
+from cms.backoffice.viewsets import RecordViewSet
+from cms.french import euros
+from steering.backoffice import lines
+from steering.backoffice.kinds import KindCreateView, KindForm, OwnedForm
+from steering.models import Call, Project, ProjectsPage
+from steering.projects.services import tell_responsible
+
+Kind = Project.Kind
+PERSON = person_chooser.widget_class
+
+PHASES = lines.Lines(
+    "phases", "Phases", "Ajouter une phase", dict.fromkeys(["name", "on"]),
+    {"Phase": lambda one: f"{one} (prévue)" if one.is_planned else str(one), "À partir du": "on"},
+)  # fmt: skip
+PARTNERS = lines.Lines(
+    "partners", "Partenaires et membres engagés", "Ajouter un partenaire", dict.fromkeys(["organisation",
+    "brings"]),
+    {"Organisation": "organisation", "Son rôle, ses moyens": "brings"}, related=("organisation",),
+)  # fmt: skip
+PARTICIPANTS = lines.Lines(
+    "participants", "Médecins participants", "Ajouter un médecin", dict.fromkeys(["person", "start_on",
+    "last_on"]),
+    {"Médecin": "person", "Depuis le": "start_on", "Jusqu’au": "last_on"},
+    related=("person",), widgets={"person": PERSON},
+    outcome=("Le site ne donne que le nombre des médecins.",),
+)  # fmt: skip
+PAPERS = {Kind.EVALUATION: "Rapport et pièces", Kind.FOLLOW_UP: "Fiches de suivi, vierges"}
+
+
+def steps(kind):
+    heading, one = Project.STEPS[kind]
+    labels = {
+        Kind.REVIEW: {"title": "Ce qui est à relire", "responsible": "Correspondant", "done_on": "Rendu le"},
+        Kind.EVALUATION: {"title": "Recommandation"},
+    }.get(kind, {})
+    return lines.Lines(
+        "steps",
+        heading,
+        f"Ajouter {one}",
+        dict.fromkeys(["title", "responsible", "due_on", "done_on", "outcome"]) | labels,
+        {"Quoi": "title", "Qui": "responsible", "Pour le": "due_on", "État": "standing", "Suite": "outcome"},
+        related=("responsible",),
+        widgets={"responsible": PERSON},
+        outcome=(
+            "Tant que ce n’est pas fait, la personne choisie reçoit un e-mail, si sa fiche a une adresse, "
+            "puis "
+            "une relance après l’échéance.",
+        ),
+        then=tell_responsible,
+    )
+
+
+class ProjectForm(KindForm):
+    ONLY = {
+        "evaluator": (Kind.EVALUATION,),
+        "legal_frame": (Kind.STUDY,),
+        "method": (Kind.STUDY, Kind.EVALUATION, Kind.FOLLOW_UP),
+        "body": (Kind.PROJECT, Kind.PLAN, Kind.STUDY, Kind.EVALUATION),
+    }
+    NEEDED = {**dict.fromkeys(("body", "group", "lead"), (Kind.PROJECT,)), "evaluator": (Kind.EVALUATION,)}
+    LABELS = {"results": {Kind.EVALUATION: "Conclusions", Kind.REVIEW: "Avis transmis"}}
+
+
+class ProjectSheet(lines.SheetWithLines):
+    def get_summary(self):
+        return " · ".join(filter(None, (self.object.get_kind_display(), self.object.phase_name)))
+
+    def get_notices(self):
+        if not self.object.public or ProjectsPage.address():
+            return []
+        return [
+            Notice(
+                "La page «\u00a0Projets\u00a0» n’est pas encore en ligne\u00a0: voyez «\u00a0Rubriques du "
+                "site\u00a0»."
+            )
+        ]
+
+    def get_sections(self):
+        rows = [[link_to_record(one), who, euros(sum_)] for one, who, sum_ in self.object.funding()]
+        empty = "Une subvention ou un appel retenu paraît ici quand sa fiche nomme ce projet."
+        funded = rows or self.object.kind in (Kind.PROJECT, Kind.STUDY)
+        url = reverse("agreement:add", query={"nature": "subvention", "projet": self.object.pk})
+        add = ("Ajouter une subvention", url) if self.request.user.has_perm("steering.add_agreement") else ()
+        funding = lines.LinesSection("Financement", ["Origine", "Par", "Montant"], rows, empty, add)
+        return [*super().get_sections(), *([funding] if funded else [])]
+
+
+def on_the_site(project):
+    address = project.public and ProjectsPage.address()
+    return link("Voir sa page", f"{address}{project.pk}/") if address else "Non"
+
+
+class ProjectViewSet(RecordViewSet):
+    model = Project
+    icon = "tasks"
+    add_label = "Ajouter un projet, un plan, une étude"
+    add_view_class, inspect_view_class = KindCreateView, ProjectSheet
+    delete_enabled = True
+    list_filter = ("kind", "public")
+    select_related = ("lead",)
+    search_fields = ("title", "summary", "evaluator")
+    ordering = ("-pk",)
+    screens = lines.SCREENS
+    edit_handler = ObjectList(
+        [
+            *map(FieldPanel, ("title", "summary", "evaluator", "method", "legal_frame")),
+            MultiFieldPanel(
+                [
+                    FieldPanel("body", widget=forms.Select),
+                    FieldPanel("group", widget=forms.Select),
+                    FieldPanel("lead", widget=PERSON),
+                ],
+                heading="Pilotage",
+            ),
+            FieldPanel("results"),
+            FieldPanel("public"),
+        ],
+        base_form_class=ProjectForm,
+    )
+    list_display = [
+        "title",
+        Column("get_kind_display", label="Nature", sort_key="kind"),
+        Column("phase_name", label="Phase"),
+        Column("progress", label="Fait", classname="bo-wide"),
+        Column("lead", label="Responsable", classname="bo-wide"),
+    ]
+    export = [
+        ("Intitulé", "title"),
+        ("Nature", "get_kind_display"),
+        ("Objet", "summary"),
+        ("Phase", "phase_name"),
+        ("Fait", "progress"),
+        ("Responsable", "lead"),
+        ("Résultats", "results"),
+    ]
+    sections = [
+        (
+            "En bref",
+            ["summary", "evaluator", "method", "legal_frame", "results", ("Sur le site", on_the_site)],
+        ),
+        ("Pilotage", ["body", "group", "lead"]),
+    ]
+
+    def get_queryset(self, request):
+        return super().get_queryset(request).with_progress()
+
+    def lines_of(self, project):
+        kind = project.kind
+        return [
+            *([PARTICIPANTS] if kind == Kind.FOLLOW_UP else []),
+            steps(kind),
+            PHASES,
+            *([] if kind in (Kind.EVALUATION, Kind.REVIEW) else [PARTNERS]),
+            lines.papers(PAPERS.get(kind, "Pièces"), public=True),
+        ]
+
+
+def in_euros(name):
+    return lambda call: "" if getattr(call, name) is None else euros(getattr(call, name))
+
+
+class CallSheet(lines.SheetWithLines):
+    def get_summary(self):
+        return self.object.standing
+
+
+class CallViewSet(RecordViewSet):
+    model = Call
+    icon = "pick"
+    add_label = "Noter un appel à projets"
+    inspect_view_class = CallSheet
+    delete_enabled = True
+    select_related = ("project",)
+    search_fields = ("title", "funder")
+    screens = lines.SCREENS
+    edit_handler = ObjectList(
+        [
+            *map(FieldPanel, ("title", "funder", "url", "closes_on", "project", "owner", "dropped")),
+            FieldRowPanel([FieldPanel("submitted_on"), FieldPanel("asked")], heading="Notre dossier"),
+            FieldRowPanel([FieldPanel("decided_on"), FieldPanel("granted")], heading="Leur réponse"),
+            FieldPanel("agreement"),
+        ],
+        base_form_class=OwnedForm,
+    )
+    list_display = [
+        "title",
+        Column("funder", label="Financeur", classname="bo-wide"),
+        DayColumn("closes_on", label="Date limite", sort_key="closes_on"),
+        StatusTagColumn("standing", label="État", primary=lambda one: one.standing == "À déposer"),
+    ]
+    export = [
+        ("Appel", "title"),
+        ("Financeur", "funder"),
+        ("Date limite", "closes_on"),
+        ("Projet", "project"),
+        ("État", "standing"),
+        ("Demandé", "asked"),
+        ("Accordé", "granted"),
+    ]
+    sections = [
+        ("Appel", ["funder", "url", "closes_on", "project", "owner"]),
+        (
+            "Dossier",
+            [
+                "submitted_on",
+                ("Demandé", in_euros("asked")),
+                "decided_on",
+                ("Accordé", in_euros("granted")),
+                "agreement",
+            ],
+        ),
+    ]
+
+    def lines_of(self, call):
+        return [lines.papers()]
+
+
+projects, calls = ProjectViewSet(), CallViewSet()

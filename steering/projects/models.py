@@ -1,0 +1,292 @@
+"""A project and its lines; a call for projects."""
+
+from django.core.exceptions import ValidationError
+from django.db import models
+from django.db.models import Count, F, OuterRef, Q, Subquery
+from django.urls import reverse
+
+from association.governance.models import Body
+from association.groups.models import WorkingGroup
+from association.organisations.models import Organisation
+from association.people.models import Person
+from association.records.dated import today
+from care.entries.models.entries import optional_day
+from cms.backoffice.account_field import account_field
+from cms.backoffice.days import believable
+from cms.french import french_date
+from observatory.texts import without_patient
+from steering.fields import amount, optional, text
+
+
+class ProjectQuerySet(models.QuerySet):
+    def with_progress(self):
+        """phase: the last one reached today. to_do, done: how many steps it has, and how many are done."""
+        reached = Phase.objects.filter(project=OuterRef("pk"), on__lte=today()).order_by("-on", "-pk")
+        return self.annotate(
+            phase=Subquery(reached.values("name")[:1]), to_do=Count("steps"), done=Count("steps__done_on")
+        )
+
+
+class Project(models.Model):
+    class Kind(models.TextChoices):
+        PROJECT = "projet", "Projet"
+        PLAN = "plan", "Plan d’actions commun"
+        STUDY = "etude", "Étude"
+        EVALUATION = "evaluation", "Évaluation externe"
+        REVIEW = "relecture", "Relecture nationale"
+        FOLLOW_UP = "suivi", "Suivi partagé avec la ville"
+
+    ABOUT = {
+        Kind.PROJECT: "Ses phases, qui le pilote, ses partenaires, son financement, ses livrables.",
+        Kind.PLAN: "Des membres mettent des moyens en commun\u00a0: qui apporte quoi, qui fait quoi.",
+        Kind.STUDY: "Une étude du réseau\u00a0: sa méthode, son cadre, ses résultats.",
+        Kind.EVALUATION: "L’évaluateur, son rapport, ses recommandations et ce qui en a été fait.",
+        Kind.REVIEW: "Un texte national à relire\u00a0: les correspondants de la région, et leurs retours.",
+        Kind.FOLLOW_UP: "Les médecins qui y prennent part, les fiches de suivi vierges. Jamais un patient.",
+    }
+    #: What its steps are called: all of them, then one.
+    STEPS = {
+        Kind.PROJECT: ("Livrables", "un livrable"),
+        Kind.PLAN: ("Actions", "une action"),
+        Kind.STUDY: ("Livrables et publications", "un livrable"),
+        Kind.EVALUATION: ("Recommandations, et leur suite", "une recommandation"),
+        Kind.REVIEW: ("Relectures des correspondants", "un correspondant"),
+        Kind.FOLLOW_UP: ("Actions", "une action"),
+    }
+
+    kind = models.CharField("nature", max_length=12, choices=Kind, editable=False)
+    title = models.CharField("intitulé", max_length=160)
+    summary = text("objet", blank=False)
+    method = text("méthode")
+    evaluator = models.CharField("évaluateur", max_length=200, blank=True)
+    legal_frame = models.CharField(
+        "cadre",
+        max_length=200,
+        blank=True,
+        help_text="Méthodologie de référence de la CNIL, avis d’un comité.",
+    )
+    results = text("résultats")
+    body = optional(Body, "instance qui valide")
+    group = optional(WorkingGroup, "groupe de pilotage")
+    lead = optional(Person, "responsable")
+    public = models.BooleanField(
+        "sur le site", default=False,
+        help_text="Tout y paraît, avec le nom des financeurs et leurs montants, sauf les personnes, les "
+        "échéances et les pièces non "
+        "cochées.",
+    )  # fmt: skip
+
+    objects = ProjectQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "projet"
+        verbose_name_plural = "projets, plans et études"
+        ordering = ["-pk"]
+
+    def __str__(self):
+        return self.title
+
+    @property
+    def phase_name(self):
+        return Phase.Name(self.phase).label if self.phase else ""
+
+    @property
+    def progress(self):
+        return f"{self.done} sur {self.to_do}" if self.to_do else ""
+
+    @property
+    def steps_heading(self):
+        return self.STEPS[self.kind][0]
+
+    def funding(self):
+        """[(the agreement or the call, who pays, euros)]. A call that became an agreement counts once."""
+        paid = self.agreements.filter(kind__in=("subvention", "label"), amount__gt=0).select_related(
+            "organisation"
+        )
+        won = self.calls.filter(granted__gt=0).exclude(agreement__in=paid)
+        return [(one, one.organisation or one.other_parties, one.amount) for one in paid] + [
+            (one, one.funder, one.granted) for one in won
+        ]
+
+    def get_backoffice_url(self):
+        return reverse("project:inspect", args=[self.pk])
+
+
+def of_project(name):
+    return models.ForeignKey(Project, models.CASCADE, related_name=name, verbose_name="projet")
+
+
+class Phase(models.Model):
+    class Name(models.TextChoices):
+        REFLECTION = "reflexion", "Réflexion"
+        DESIGN = "projet", "Projet"
+        NOTIFICATION = "notification", "Notification"
+        LAUNCH = "lancement", "Lancement"
+        REVIEW = "bilan", "Bilan"
+        ENDED = "termine", "Terminé"
+        DROPPED = "abandonne", "Abandonné"
+
+    OVER = (Name.ENDED, Name.DROPPED)
+    SAME = ("name", "on")
+
+    project = of_project("phases")
+    name = models.CharField("phase", max_length=12, choices=Name)
+    on = models.DateField(
+        "à partir du", validators=[believable], help_text="Un jour à venir\u00a0: elle est prévue."
+    )
+
+    class Meta:
+        verbose_name = "phase"
+        ordering = ["on", "pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return self.get_name_display()
+
+    @property
+    def is_planned(self):
+        return self.on > today()
+
+
+class Partner(models.Model):
+    SAME = ("organisation",)
+
+    project = of_project("partners")
+    organisation = models.ForeignKey(
+        Organisation, models.PROTECT, related_name="+", verbose_name="organisation"
+    )
+    brings = models.CharField("son rôle, ses moyens", max_length=250, blank=True)
+
+    class Meta:
+        verbose_name = "partenaire"
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return str(self.organisation)
+
+
+class StepQuerySet(models.QuerySet):
+    def overdue(self):
+        """But for those of a project that is over."""
+        over = Project.objects.with_progress().filter(phase__in=Phase.OVER).values("pk")
+        return self.filter(done_on=None, due_on__lt=today()).exclude(project__in=over)
+
+
+class Step(models.Model):
+    """A deliverable, an action, a recommendation, the review of a correspondent."""
+
+    SAME = ("title", "responsible")
+
+    project = of_project("steps")
+    title = models.CharField("quoi", max_length=250, validators=[without_patient])
+    responsible = optional(Person, "qui s’en charge", models.SET_NULL)
+    due_on = optional_day("pour le")
+    done_on = optional_day("fait le")
+    outcome = text("ce qui a été fait")
+
+    objects = StepQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "étape"
+        ordering = ["pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return self.title
+
+    def clean(self):
+        if self.done_on and self.done_on > today():
+            raise ValidationError({"done_on": "Ce jour n’est pas encore venu."})
+
+    @property
+    def standing(self):
+        if self.done_on:
+            return f"Fait le {french_date(self.done_on)}"
+        return "En retard" if self.due_on and self.due_on < today() else "À faire"
+
+
+class Participant(models.Model):
+    """A town doctor who takes part in a shared follow-up."""
+
+    SAME = ("person", "last_on")
+
+    project = of_project("participants")
+    person = models.ForeignKey(Person, models.CASCADE, related_name="+", verbose_name="médecin")
+    start_on = models.DateField("depuis le", default=today, validators=[believable])
+    last_on = optional_day("jusqu’au")
+
+    class Meta:
+        verbose_name = "médecin participant"
+        ordering = ["person__search_text", "pk"]
+        default_permissions = ()
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(last_on=None) | Q(last_on__gte=F("start_on")),
+                name="participant_ends_after_it_starts",
+                violation_error_message="La fin vient après le début.",
+            )
+        ]
+
+    def __str__(self):
+        return str(self.person)
+
+
+class CallQuerySet(models.QuerySet):
+    def to_answer(self):
+        return self.filter(submitted_on=None, dropped=False, closes_on__gte=today())
+
+
+class Call(models.Model):
+    """Where it stands follows from its dates."""
+
+    title = models.CharField("appel", max_length=200)
+    funder = models.CharField("financeur", max_length=160)
+    url = models.URLField("adresse de l’appel", max_length=500, blank=True)
+    closes_on = models.DateField(
+        "date limite",
+        validators=[believable],
+        help_text="Un rappel part trois semaines, puis trois jours avant.",
+    )
+    project = optional(Project, "projet présenté", related_name="calls")
+    owner = account_field("suivi par", editable=True)
+    dropped = models.BooleanField("le réseau n’y répond pas", default=False)
+    submitted_on = optional_day("dossier déposé le")
+    asked = amount("demandé, en euros")
+    decided_on = optional_day("réponse reçue le")
+    granted = amount("accordé, en euros", help_text="0 pour un refus.")
+    agreement = optional(
+        "steering.Agreement",
+        "convention qui en résulte",
+        models.SET_NULL,
+        limit_choices_to={"kind": "subvention"},
+    )
+
+    objects = CallQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "appel à projets"
+        verbose_name_plural = "appels à projets"
+        ordering = ["-closes_on", "-pk"]
+
+    def __str__(self):
+        return self.title
+
+    def clean(self):
+        if self.dropped and self.submitted_on:
+            raise ValidationError({"dropped": "Un dossier est déposé\u00a0: décochez, ou effacez sa date."})
+        if (self.decided_on is None) != (self.granted is None):
+            raise ValidationError({"granted": "Donnez le jour de la réponse et le montant, 0 pour un refus."})
+        if self.decided_on and not (self.submitted_on and self.submitted_on <= self.decided_on):
+            raise ValidationError({"submitted_on": "Le dépôt du dossier vient avant la réponse."})
+
+    @property
+    def standing(self):
+        if self.decided_on:
+            return "Retenu" if self.granted else "Refusé"
+        if self.submitted_on:
+            return "Déposé"
+        return "Écarté" if self.dropped else "Date passée" if self.closes_on < today() else "À déposer"
+
+    def get_backoffice_url(self):
+        return reverse("call:inspect", args=[self.pk])

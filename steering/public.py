@@ -1,0 +1,63 @@
+"""The page of the projects: those that are public, hosted units and linked networks."""
+
+from django.db.models import Q
+from django.shortcuts import get_object_or_404
+from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+
+from association.records.dated import today
+from care.addresses import address_of
+from cms.backoffice.uploaded_documents import document_download
+from cms.french import euros
+from cms.pages.models.base import IntroducedPage
+from steering.agreements.models import Agreement
+from steering.papers import Paper
+from steering.projects.models import Phase, Project
+
+
+class ProjectsPage(RoutablePageMixin, IntroducedPage):
+    template = "steering/projects.html"
+    max_count = 1
+    subpage_types = []
+
+    class Meta:
+        verbose_name = "page des projets"
+
+    @classmethod
+    def address(cls):
+        return address_of(cls)
+
+    @path("", name="list")
+    def projects(self, request):
+        shown = Project.objects.filter(public=True).with_progress().order_by("-pk")
+        linked = Agreement.objects.in_force().filter(public=True, kind__in=Agreement.SHOWN)
+        context = {
+            "running": [one for one in shown if one.phase not in Phase.OVER],
+            "over": [one for one in shown if one.phase in Phase.OVER],
+            "linked": linked.order_by("title"),
+        }
+        return self.render(request, context_overrides=context)
+
+    @path("<int:pk>/", name="project")
+    def project(self, request, pk):
+        project = get_object_or_404(
+            Project.objects.with_progress().select_related("body", "group"), pk=pk, public=True
+        )
+        doctors = project.participants.filter(
+            Q(last_on=None) | Q(last_on__gte=today()), start_on__lte=today()
+        )
+        context = {
+            "project": project,
+            "partners": project.partners.select_related("organisation"),
+            "funding": [(who, euros(amount)) for _, who, amount in project.funding()],
+            "papers": project.papers.filter(public=True),
+            "doctors": doctors.filter(person__gone_on=None).count()
+            if project.kind == Project.Kind.FOLLOW_UP
+            else 0,
+            "breadcrumbs": [*self.breadcrumbs(request), (project.title, request.path)],
+        }
+        return self.render(request, template="steering/project.html", context_overrides=context)
+
+    @path("pieces/<int:pk>/", name="paper")
+    def paper(self, request, pk):
+        paper = get_object_or_404(Paper, pk=pk, public=True, project__public=True)
+        return document_download(paper.file, paper.title)

@@ -1,0 +1,1 @@
+"""Procedures and founding texts, acknowledged by those they bind."""

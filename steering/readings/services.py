@@ -1,0 +1,122 @@
+"""Asking people to read a text, and noting that they have."""
+
+from django.core import signing
+from django.db import transaction
+from django.urls import reverse
+
+from association.groups.models import GroupRole
+from association.membership.representatives.models import Representative
+from association.people.models import User
+from association.records.dated import today
+from cms.backoffice import audit
+from cms.backoffice.errors import Refusal
+from cms.french import french_date
+from cms.keys import carried_by
+from steering import calendar
+from steering.models import Reading, ReadingRound
+from steering.reminders import remind
+from steering.services import locked
+
+Bound = ReadingRound.Bound
+SALT = "steering.reading"
+#: In seconds.
+LASTS = 365 * 86400
+#: How many times somebody late is reminded, a week apart.
+REMINDERS = 2
+
+
+def token_of(reading):
+    return signing.dumps(reading.pk, salt=SALT)
+
+
+def reading_of(token):
+    """The Reading of a link, or None: damaged, too old, or of somebody who has left."""
+    found = (
+        Reading.objects.select_related("person", "account").filter(pk=carried_by(token, SALT, LASTS)).first()
+    )
+    return found if found and not found.has_left else None
+
+
+def bound_by(round):
+    """(column of Reading, keys) of those whom a round binds today."""
+    if round.bound == Bound.STAFF:
+        staff = User.objects.filter(is_active=True, groups__permissions__codename="access_admin")
+        return "account_id", set(staff.values_list("pk", flat=True))
+    rows = Representative.objects.speaking()
+    if round.bound == Bound.GROUP:
+        rows = GroupRole.objects.active().filter(group=round.group).exclude(role=GroupRole.Role.GUEST)
+    return "person_id", set(rows.filter(person__gone_on=None).values_list("person", flat=True))
+
+
+def newcomers(round):
+    """The Readings, not saved, of those it binds and who were not asked."""
+    column, keys = bound_by(round)
+    asked = set(round.readings.values_list(column, flat=True))
+    return [Reading(round=round, **{column: key}) for key in sorted(keys - asked)]
+
+
+def awaited(round):
+    unread = round.readings.filter(read_on=None).select_related("person", "account")
+    return unread.prefetch_related("person__emails")
+
+
+def _write(round, occasion=""):
+    column, still_bound = bound_by(round)
+    when = f" avant le {french_date(round.due_on)}" if round.due_on >= today() else ""
+    for reading in awaited(round):
+        if reading.address and getattr(reading, column) in still_bound:
+            remind(
+                reading.address,
+                f"{'Rappel' if occasion else 'À lire'}\u00a0: {round}",
+                f"Ce texte du réseau vous concerne\u00a0: «\u00a0{round}\u00a0». Merci de le lire{when}, "
+                "puis de le confirmer "
+                f"d’un clic. Ce lien est celui de {reading}.",
+                key=f"reading:{reading.pk}:{occasion}",
+                path=reverse("reading", args=[token_of(reading)]),
+                act="Lire et confirmer",
+                recipient=reading.person,
+            )
+
+
+@transaction.atomic
+def open_round(*, text, bound, group, due_on, user=None):
+    """Ask those bound by a text to read it: a GuidelineVersion or a FoundingText. Returns the ReadingRound.
+
+    Raises Refusal where they are asked already, or are nobody.
+    """
+    column = "version" if locked(text)._meta.model_name == "guidelineversion" else "founding_text"
+    asked = {column: text, "bound": bound, "group": group if bound == Bound.GROUP else None}
+    if ReadingRound.objects.filter(closed_on=None, **asked).exists():
+        raise Refusal("Ce texte leur est déjà demandé\u00a0: sa fiche permet d’ajouter les nouveaux venus.")
+    return ask_newcomers(round=ReadingRound.objects.create(due_on=due_on, **asked), user=user)
+
+
+@transaction.atomic
+def ask_newcomers(*, round, user=None):
+    """Ask those it binds today and who were not asked yet. Raises Refusal where there is nobody."""
+    if not (readings := newcomers(locked(round))):
+        raise Refusal("Il n’y a personne à qui le demander.")
+    Reading.objects.bulk_create(readings)
+    _write(round)
+    audit.record(round, "steering.ask", user=user, data={"asked": len(readings)})
+    return round
+
+
+@transaction.atomic
+def acknowledge(*, round, readings, on=None, noted_by=None):
+    """Note that these have read it, today by default. The first day noted stays."""
+    unread = round.readings.filter(pk__in=[one.pk for one in readings], read_on=None)
+    if unread.update(read_on=on or today(), noted_by=noted_by):
+        audit.record(round, "steering.read", user=noted_by, data={"readings": [one.pk for one in readings]})
+
+
+@transaction.atomic
+def close(*, round, user=None):
+    if ReadingRound.objects.filter(pk=round.pk, closed_on=None).update(closed_on=today()):
+        audit.record(round, "steering.close", user=user)
+
+
+def remind_of_readings():
+    for round in ReadingRound.objects.with_texts().filter(closed_on=None, due_on__lte=today()):
+        if round.is_open and (weeks := calendar.weeks_late(round.due_on, today())) < REMINDERS:
+            _write(round, f"late{weeks}")

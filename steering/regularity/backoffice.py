@@ -1,0 +1,175 @@
+"""« Rendez-vous de publication », « Veille »."""
+
+from dataclasses import dataclass
+
+from django import forms
+from django.urls import reverse
+from wagtail.admin.admin_url_finder import AdminURLFinder
+from wagtail.admin.panels import FieldPanel, ObjectList
+from wagtail.admin.ui.tables import Column, StatusTagColumn
+
+from cms.backoffice.allowed_links import reader
+from cms.backoffice.columns import DayColumn
+from cms.backoffice.display import link
+from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.inspection import RecordInspectView
+from cms.backoffice.viewsets import RecordViewSet
+from newsletter.letters.models import IssuePage
+from steering.backoffice.kinds import KindCreateView, KindForm
+from steering.models import Routine, WatchItem
+from steering.regularity import services
+
+Kind = Routine.Kind
+
+
+def page_link(page):
+    """To its form, for whoever may write in it."""
+    url = page and AdminURLFinder(reader()).get_edit_url(page)
+    return link(page.draft_title, url) if url else page and page.draft_title
+
+
+class RoutineForm(KindForm):
+    ONLY = {
+        "page": [Kind.PAGE],
+        "letter": [Kind.LETTER],
+        "indicator": [Kind.FIGURE],
+        "every": [Kind.PAGE, Kind.FIGURE],
+    }
+    NEEDED = ONLY | {"owner": Kind}
+
+
+class RoutineViewSet(RecordViewSet):
+    model = Routine
+    icon = "date"
+    add_label = "Ajouter un rendez-vous"
+    add_view_class = KindCreateView
+    delete_enabled = True
+    search_fields = ("page__title", "letter__name", "indicator__label")
+    edit_handler = ObjectList(
+        [
+            FieldPanel("page"),
+            FieldPanel("letter", widget=forms.Select),
+            FieldPanel("indicator", widget=forms.Select),
+            FieldPanel("every"),
+            FieldPanel(
+                "owner", help_text="Un e-mail le jour dit, puis chaque semaine tant que rien n’a paru."
+            ),
+        ],
+        base_form_class=RoutineForm,
+    )
+    list_display = [
+        "__str__",
+        Column("rhythm", label="Rythme", classname="bo-wide"),
+        Column("owner", label="Qui", classname="bo-wide"),
+        DayColumn("due_on", label="Prochaine fois"),
+        StatusTagColumn("standing", label="État", primary=lambda one: one.standing == "À publier"),
+    ]
+    export = [("Quoi", str), ("Rythme", "rhythm"), ("Dernière fois", "last_on"), ("Prochaine fois", "due_on")]
+    sections = [
+        (
+            "Rendez-vous",
+            [
+                ("Page", lambda one: page_link(one.page)), "letter", "indicator", ("Rythme", "rhythm"),
+                "owner",
+                ("État", "standing"), ("Dernière fois", "last_on"), ("Prochaines fois",
+                lambda one: one.next_days(4)),
+            ],
+        )
+    ]  # fmt: skip
+
+    def get_queryset(self, request):
+        return Routine.objects.with_last()
+
+
+class ReuseForm(forms.Form):
+    issue = forms.ModelChoiceField(
+        IssuePage.objects.filter(first_published_at=None),
+        label="Dans",
+        required=False,
+        empty_label="Une actualité",
+    )
+
+
+class ReuseView(TransitionView):
+    """The buttons of the sheet send its form at once: a draft is no harm."""
+
+    label = "Reprendre dans un brouillon"
+    form_class = ReuseForm
+    done_message = "c’est dans le brouillon."
+    news = None
+
+    def perform(self, data):
+        if data["issue"]:
+            services.add_to_letter(item=self.object, issue=data["issue"], user=self.request.user)
+            self.done_message = f"c’est dans le brouillon de «\u00a0{data['issue'].draft_title}\u00a0»."
+        else:
+            self.news = services.make_news(item=self.object, user=self.request.user)
+        return self.object
+
+    def sheet_url(self, record):
+        return (
+            reverse("wagtailadmin_pages:edit", args=[self.news.pk])
+            if self.news
+            else super().sheet_url(record)
+        )
+
+
+@dataclass
+class Reuse:
+    news: bool
+    drafts: list
+    template_name = "backoffice/steering/reuse.html"
+
+
+class WatchSheet(RecordInspectView):
+    def get_sections(self):
+        item, user = self.object, self.request.user
+        reuse = Reuse(
+            not item.news_id and bool(services.news_index_for(user)),
+            [] if item.issue_id else services.drafts_for(user),
+        )
+        return [*super().get_sections(), *([reuse] if reuse.news or reuse.drafts else [])]
+
+
+def reused(item):
+    return ", ".join(name for name, key in (("actualité", item.news_id), ("lettre", item.issue_id)) if key)
+
+
+class WatchViewSet(RecordViewSet):
+    model = WatchItem
+    icon = "view"
+    menu_label = "Veille"
+    add_label = "Ajouter à la veille"
+    inspect_view_class = WatchSheet
+    delete_enabled = True
+    select_related = ("theme",)
+    list_filter = ("theme",)
+    search_fields = ("title", "source", "summary")
+    panels = ["title", "source", "url", FieldPanel("theme", widget=forms.Select), "published_on", "summary"]
+    screens = (("reprendre/<int:pk>/", ReuseView, "reuse"),)
+    list_display = [
+        "title",
+        Column("source", label="Source", sort_key="source"),
+        Column("theme", label="Thème", classname="bo-wide"),
+        DayColumn("published_on", label="Paru le", sort_key="published_on"),
+        Column("reused", label="Repris dans", accessor=reused, classname="bo-wide"),
+    ]
+    export = [
+        ("Titre", "title"),
+        ("Source", "source"),
+        ("Lien", "url"),
+        ("Thème", "theme"),
+        ("Paru le", "published_on"),
+    ]
+    sections = [
+        (
+            "Note de veille",
+            [
+                "source", "url", "theme", "published_on", "summary",
+                ("Actualité", lambda one: page_link(one.news)), ("Lettre", lambda one: page_link(one.issue)),
+            ],
+        )
+    ]  # fmt: skip
+
+
+routines, watch = RoutineViewSet(), WatchViewSet()

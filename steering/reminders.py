@@ -1,0 +1,24 @@
+"""The one message of the app: something is due, and where to see to it."""
+
+from association.people.models import User
+from cms.backoffice.roles import Role
+from cms.outbox.services import write
+
+
+def remind(to, subject, sentence, *, key, path="", act="Ouvrir la fiche", **options):
+    """Write once for a key and an address. options: those of the outbox (recipient, reply_to)."""
+    context = {"subject": subject, "sentence": sentence, "path": path, "act": act}
+    key = f"steering.{key}:{to.lower()}"
+    write(kind="steering.reminder", to=to, template="steering/reminder", context=context, key=key, **options)
+
+
+def remind_owner(record, subject, sentence, *, key):
+    """Write to whoever follows a record; if they have left, to the administrators of the network."""
+    accounts = User.objects.filter(is_active=True).exclude(email="").values_list("email", flat=True)
+    addresses = (
+        accounts.filter(pk=record.owner_id, groups__isnull=False).distinct()
+        or accounts.filter(groups__name=Role.NETWORK_ADMINISTRATOR.label)
+        or accounts.filter(is_superuser=True)
+    )
+    for address in addresses:
+        remind(address, subject, sentence, key=key, path=record.get_backoffice_url())

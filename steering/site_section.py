@@ -1,0 +1,15 @@
+"""The projects among the sections of the site."""
+
+from cms.pages.site_sections import SiteSection, register
+from steering.models import ProjectsPage
+
+register(
+    SiteSection(
+        ProjectsPage,
+        title="Projets",
+        slug="projets",
+        about="Les projets, études et évaluations que le réseau rend publics, ses unités et ses réseaux "
+        "liés.",
+        rank=16,
+    )
+)

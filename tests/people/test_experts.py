@@ -1,0 +1,19 @@
+"""The register of skills names only who chose to show their specialty."""
+
+from association.people.models import Specialty
+from association.people.services.public_profiles import set_public_profile
+from tests import factories
+
+
+def test_a_specialty_lists_who_published_it_and_nobody_else(site, client):
+    for name, published, shows in (
+        ("Visible", True, True),
+        ("Réservée", True, False),
+        ("Retirée", False, True),
+    ):
+        doctor = factories.person(last_name=name)
+        doctor.specialties.add(Specialty.objects.get(code="SM36"))
+        set_public_profile(person=doctor, user=None, published=published, show_specialties=shows)
+    assert "Visible" not in client.get("/personnes/").text
+    page = client.get("/personnes/?specialite=SM36").text
+    assert [name in page for name in ("Visible", "Réservée", "Retirée")] == [True, False, False]

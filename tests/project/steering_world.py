@@ -1,0 +1,54 @@
+"""One real object behind every address of what the direction follows."""
+
+from django.core.files.base import ContentFile
+
+from association.membership.models import FoundingText
+from care.models import RegionalNeed
+from cms.pages.models import HomePage
+from steering.models import Call, Disclosure, Paper, Project, Reading, ReadingRound, Routine, WatchItem
+from steering.readings.services import token_of
+from tests import factories
+from tests.steering import making
+
+#: In what the direction keeps to itself.
+UNPUBLISHED = "garde-par-la-direction"
+
+
+def build(canary):
+    home = HomePage.objects.get()
+    making.page(home)
+    project = making.project(public=True, lead=factories.person(last_name=canary))
+    project.papers.create(title="Rapport", file=ContentFile(making.PDF, "a.pdf"), public=True)
+    making.project(title=UNPUBLISHED)
+    agreement = making.agreement(title=UNPUBLISHED)
+    call = Call.objects.create(title=UNPUBLISHED, funder="Fondation", closes_on=making.day(10))
+    for record in (agreement, call):
+        record.papers.create(title=UNPUBLISHED, file=ContentFile(making.PDF, "a.pdf"))
+    Disclosure.objects.create(recipient=UNPUBLISHED, what="Des totaux", purpose="Une étude")
+    asked = ReadingRound.objects.create(
+        founding_text=FoundingText.objects.first(), bound="representants", due_on=making.day(9)
+    )
+    asked.readings.create(person=factories.person(email="lecteur@exemple.invalid"))
+    Routine.objects.create(kind="page", page=home, every="monthly")
+    WatchItem.objects.create(title="Un décret", source="JO", url="https://exemple.invalid/decret")
+    RegionalNeed.objects.create(topic="national", title="Une recommandation")
+
+
+def token():
+    return token_of(Reading.objects.get())
+
+
+def inside(path):
+    row = Paper.objects.get(public=True) if "pieces" in path else Project.objects.get(public=True)
+    return path.replace("<int:pk>", str(row.pk))
+
+
+ADDRESSES = {
+    ("/lecture/", "token"): token,
+    ("/admin/regionalneed/transmettre/", "pk"): lambda: RegionalNeed.objects.get(topic="national").pk,
+    **{(f"/admin/{name}/", "what"): lambda: "papers" for name in ("agreement", "project", "call")},
+    **{
+        (f"/admin/{name}/piece/", "pk"): lambda name=name: Paper.objects.exclude(**{name: None}).get().pk
+        for name in ("agreement", "project", "call")
+    },
+}

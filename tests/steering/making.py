@@ -1,0 +1,43 @@
+"""Records of the direction, for tests."""
+
+from datetime import timedelta
+
+from cms.outbox.models import Message
+from steering.models import Agreement, Project, ProjectsPage
+from tests import factories
+
+PDF = b"%PDF-1.4\n%%EOF"
+
+
+def day(days):
+    return factories.today() + timedelta(days=days)
+
+
+def page(home):
+    return home.add_child(instance=ProjectsPage(title="Projets", slug="projets"))
+
+
+def agreement(**values):
+    usual = {"kind": "partenariat", "title": "Convention", "other_parties": "La Ligue", "start_on": day(-700)}
+    return Agreement.objects.create(**usual | values)
+
+
+def project(**values):
+    return Project.objects.create(**{"kind": "plan", "title": "Un plan", "summary": "Ensemble."} | values)
+
+
+def reminders():
+    """[(address, subject)], in the order they were written."""
+    found = Message.objects.filter(kind="steering.reminder").order_by("pk")
+    return [(one.address, one.subject.replace("\u00a0", " ")) for one in found]
+
+
+def every_page(home, text):
+    page(home)
+    shown = project(public=True, title=text[:160], summary=text, results=text)
+    for rank in range(3):
+        shown.phases.create(name="lancement", on=day(rank * 30 - 30))
+        shown.steps.create(title=text[:250])
+        shown.partners.create(organisation=factories.OrganisationFactory())
+        agreement(kind="unite", public=True, project=shown, amount=10, purpose=text)
+    return ["/projets/", f"/projets/{shown.pk}/"]

@@ -1,0 +1,64 @@
+"""A procedure is acknowledged by those it binds."""
+
+import pytest
+
+from association.people.models import Person
+from steering.models import Reading, ReadingRound
+from steering.readings.services import token_of
+from steering.tasks import remind
+from tests import factories
+from tests.backoffice.forms import shown
+from tests.knowledge import making as knowing
+from tests.steering import making
+from tests.steering.test_agreements import later
+
+
+@pytest.fixture
+def asked(director, site):
+    """A procedure, without localisation or source, asked twice of Anne and Luc; their guest is not bound."""
+    procedure = knowing.published(site, family="procedure", title="Alerte", localisation=None, sources=[])
+    group = factories.working_group()
+    for name, role in (("anne", "lead"), ("luc", "member"), ("invite", "guest")):
+        factories.group_role(group, factories.person(email=f"{name}@chu.invalid"), role)
+    said = {"text": f"v{procedure.current_id}", "bound": "groupe", "group": group.pk, "due_on": making.day(5)}
+    for _ in range(2):
+        director.post("/admin/readinground/new/", said)
+    return ReadingRound.objects.get()
+
+
+def link_of(name):
+    return f"/lecture/{token_of(Reading.objects.get(person__emails__address__startswith=name))}/"
+
+
+def test_opening_the_link_proves_nothing_and_only_who_has_not_confirmed_is_reminded(asked, client):
+    client.get(link_of("luc"))
+    client.post(link_of("anne"))
+    for days in (0, 5, 6, 12, 19):
+        with later(days):
+            remind()
+    assert [(address[:3], subject.split(" :")[0]) for address, subject in making.reminders()] == [
+        ("ann", "À lire"), ("luc", "À lire"), ("luc", "Rappel"), ("luc", "Rappel"),
+    ]  # fmt: skip
+
+
+def test_a_newcomer_is_asked_alone_and_staff_note_who_said_so_in_a_meeting(asked, director):
+    sheet = asked.get_backoffice_url()
+    assert "nouveaux venus" not in director.get(sheet).context["acts"][0]["label"]
+    factories.group_role(asked.group, factories.person(email="zoe@chu.invalid"))
+    director.post(f"/admin/readinground/nouveaux/{asked.pk}/")
+    assert [address for address, _ in making.reminders()[2:]] == ["zoe@chu.invalid"]
+    director.post(
+        f"/admin/readinground/noter/{asked.pk}/",
+        {"readings": [Reading.objects.first().pk], "on": making.day(-1)},
+    )
+    assert "lu par 1 sur 3" in shown(director.get(sheet))
+
+
+def test_nobody_confirms_a_version_that_was_replaced_nor_after_leaving(asked, client):
+    knowing.next_version(knowing.standing_of(asked.version.page))
+    assert "n’attend plus" in client.post(link_of("anne"), follow=True).text
+    with later(6):
+        remind()
+    assert (len(making.reminders()), Reading.objects.exclude(read_on=None).count()) == (2, 0)
+    Person.objects.update(gone_on=factories.today(), gone_because=Person.Gone.values[0])
+    assert client.get(link_of("luc")).status_code == client.get("/lecture/abime/").status_code == 410
