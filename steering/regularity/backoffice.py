@@ -7,6 +7,7 @@ from django.urls import reverse
 from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.widgets import AdminPageChooser
 
 from cms.backoffice.allowed_links import reader
 from cms.backoffice.columns import DayColumn
@@ -47,7 +48,7 @@ class RoutineViewSet(RecordViewSet):
     search_fields = ("page__title", "letter__name", "indicator__label")
     edit_handler = ObjectList(
         [
-            FieldPanel("page"),
+            FieldPanel("page", widget=AdminPageChooser(show_edit_link=False)),
             FieldPanel("letter", widget=forms.Select),
             FieldPanel("indicator", widget=forms.Select),
             FieldPanel("every"),

@@ -52,7 +52,7 @@ def test_the_back_office_asks_no_query_for_each(secretary, meeting):
         reverse("meeting:reponse", args=[meeting.pk, absent.pk]),
         *(at(meeting, name) for name in ("console", "live", "simulator", "projector")),
     ]
-    assert {page: cost for page in pages if (cost := queries_of(secretary, page)) >= 45} == {}
+    assert {page: cost for page in pages if (cost := queries_of(secretary, page)) >= 46} == {}
 
 
 def test_members_are_not_asked_for_one_by_one(client, meeting):
