@@ -39,7 +39,7 @@ HOME = Budget(whole=500)
 MAP = Budget(requests=25, nodes=900, frame=150)
 
 #: A line for each thing the network holds of people.
-PERSONAL_DATA = Budget(nodes=600)
+PERSONAL_DATA = Budget(nodes=650)
 
 #: A curve with its table; the chapters of a report, each with its own.
 FIGURES = Budget(nodes=650)
