@@ -7,7 +7,8 @@ PORT ?= 8000
 DATA_DIR ?= $(if $(filter 0,$(DEMO)),var/site,var/demo)
 DJANGO_SETTINGS_MODULE ?= cms.settings.dev
 PYTEST_ARGS ?=
-TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=var/tests
+TEST_DATA ?= var/tests
+TEST_ENV := DJANGO_SETTINGS_MODULE=cms.settings.test DEMO=0 DATA_DIR=$(TEST_DATA)
 # honcho gives each process a PORT of its own: links are built from this one.
 SITE_URL ?= http://localhost:$(PORT)
 export DEMO PORT DATA_DIR DJANGO_SETTINGS_MODULE SITE_URL
@@ -40,7 +41,7 @@ run: $(VENV)/.run prepare ## Install, load the demonstration (DEMO=0: an empty s
 
 # What the last preparation said: it is done again only for newer sources, or another database than SQLite's.
 PREPARED := $(DATA_DIR)/prepared-$(DEMO)
-SOURCES := requirements.txt cms association care knowledge training newsletter observatory demo
+SOURCES := requirements.txt cms association care knowledge training newsletter observatory steering demo
 
 .PHONY: prepare
 prepare: $(VENV)/.run

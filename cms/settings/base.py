@@ -1,23 +1,18 @@
 """Settings shared by every environment. The environment is read here and in the sibling modules only."""
 
-import atexit
-import gc
 from email.utils import parseaddr
 from pathlib import Path
 
 import environ
 
+from cms import garbage
 from cms.settings.accounts import *
 from cms.settings.csp import CONTENT_SECURITY_POLICY
 from cms.settings.databases import SHARED_CACHES, database_from, with_room
 from cms.settings.identity import pro_sante_connect, sign_in_hosts
 from cms.settings.logs import logging_settings
 
-# What the modules fill the memory with stays: looking through it for garbage took a sixth of each start.
-# Later on, as many objects as this at most wait to be found.
-gc.set_threshold(100_000, 20, 100)
-# Nor is it looked through when a command ends, which took another sixth.
-atexit.register(gc.freeze)
+garbage.before_loading()  # until the end of cms/urls.py
 
 BASE_DIR = Path(__file__).resolve().parent.parent.parent
 env = environ.Env()

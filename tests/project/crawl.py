@@ -17,7 +17,7 @@ from tests.project.addresses import address, inside_page
 from tests.project.links import closed_by_the_table, links_of, refuses
 from tests.project.private import MET_ON_PURPOSE, unread_by, unwritten_by
 from tests.project.routes import page_routes, routes
-from tests.project.visitors import DENIED, LOGIN, mark
+from tests.project.visitors import DENIED, LOGIN, mark, recognised_once
 
 #: What most forms would take.
 FORM = {"action": "x", "on": "2025-01-01", "decision": "x", "reason": "x", "confirm": "1"}
@@ -168,6 +168,7 @@ def menu_made_once():
 
 
 @menu_made_once()
+@recognised_once()
 def crawl(visitors, method, tried, table):
     """(address, method) → visitor → what they meet; and the faults: what they read or write and must not,
     and the links that lead them to a refusal.

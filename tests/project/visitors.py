@@ -1,11 +1,18 @@
 """Whoever asks for the addresses of the test world, and what they meet there."""
 
 from contextlib import contextmanager
+from copy import copy, deepcopy
+from functools import cache
 from http.cookies import SimpleCookie
+from unittest.mock import patch
 
 from django.conf import settings
+from django.contrib.auth.backends import ModelBackend
+from django.contrib.sessions.backends.db import SessionStore
 from django.db import transaction
 from django.test import Client
+
+from association.people.services import staff
 
 # The marks of the table of permissions.
 ALLOWED, LOGIN, DENIED, METHOD, MISSING, ERROR = "+", "login", "no", "-", "404", "ERROR"
@@ -28,6 +35,34 @@ class Visitor:
         with transaction.atomic():
             yield getattr(self.client, method)(url, data)
             transaction.set_rollback(True)
+
+
+@contextmanager
+def recognised_once():
+    """Each visitor's session, account and rights are read at their first request, and not saved.
+
+    What a request writes is taken back, so they never change; reading them was half of a crawl.
+    """
+    find_user, load, sessions = ModelBackend.get_user, SessionStore.load, {}
+
+    @cache
+    def user_with_rights(pk):
+        user = find_user(ModelBackend(), pk)
+        user.get_all_permissions()  # which the object keeps
+        return user
+
+    def session(store):
+        if store.session_key not in sessions:
+            sessions[store.session_key] = load(store)
+        return deepcopy(sessions[store.session_key])
+
+    with (
+        patch.object(SessionStore, "load", session),
+        patch.object(SessionStore, "save", lambda store, must_create=False: None),
+        patch.object(ModelBackend, "get_user", lambda backend, pk: copy(user_with_rights(pk))),
+        patch.object(staff, "lapsed_groups", cache(staff.lapsed_groups)),
+    ):
+        yield
 
 
 def mark(response, url):
