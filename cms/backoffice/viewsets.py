@@ -95,6 +95,10 @@ class RecordViewSet(ModelViewSet):
     def get_index_view_kwargs(self, **kwargs):
         return super().get_index_view_kwargs(add_item_label=self.add_label, **kwargs)
 
+    def get_form_class(self, for_update=False):
+        """None where panels describe it: the view then makes it, instead of every process as it starts."""
+        return None if self._edit_handler else super().get_form_class(for_update)
+
     def get_add_view_kwargs(self, **kwargs):
         if issubclass(self.add_view_class, ActView):
             return {}
