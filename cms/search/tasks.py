@@ -1,11 +1,21 @@
-"""Corrects the search index each night."""
+"""Corrects the search index each night, and when asked."""
 
 from datetime import timedelta
 
+from django_tasks import task
+
+from cms.jobs.recovery import resumable
 from cms.jobs.registry import periodic
 from cms.search import index_rebuild
 
 
 @periodic("rebuild_search", label="Vérification de la recherche du site", every=timedelta(days=1))
 def rebuild_search():
+    index_rebuild.rebuild()
+
+
+@resumable
+@task(backend="background")
+def rebuild_later():
+    """After a change that sends no signal, such as names blanked in texts."""
     index_rebuild.rebuild()

@@ -5,6 +5,7 @@ from django.core.cache import cache
 
 from cms.backoffice.roles import Role
 from cms.settings.identity import pro_sante_connect
+from tests.accounts.doing import reauthenticate
 from tests.accounts.fake_psc import CLIENT_ID, CLIENT_SECRET, FakeService
 
 
@@ -23,8 +24,9 @@ def florence(site, staff):
 
 @pytest.fixture
 def office(client, florence):
-    """Her browser."""
+    """Her browser, where she has just given her password again."""
     client.force_login(florence)
+    reauthenticate(client)
     return client
 
 

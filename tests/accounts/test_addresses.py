@@ -1,17 +1,24 @@
 """The addresses of an account: the new one is confirmed before it counts, and the former one is told."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 import time_machine
+from allauth.account.adapter import get_adapter
 from allauth.account.models import EmailAddress
+from allauth.core.context import request_context
 from django.core.cache import cache
 from django.test import Client
 from django.utils import timezone
 
+from association.people.models import PersonEmail
+from association.privacy.services.subjects import subject_of
+from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import PASSWORD, confirm, is_signed_in, reauthenticate, sign_in
 from tests.outbox.reading import link_in, mailed
+from tests.racing import at_once
 
 pytestmark = pytest.mark.django_db
 
@@ -131,3 +138,54 @@ def test_an_address_that_is_removed_signs_in_no_more(anne, user):
     confirm(anne, NEW)
     anne.post("/compte/email/", {"email": NEW, "action_remove": ""})
     assert not is_signed_in_with(NEW)
+
+
+def test_the_last_confirmed_address_stays_even_where_none_is_the_main_one(anne, user):
+    add(anne)
+    user.emailaddress_set.update(primary=False)
+    anne.post("/compte/email/", {"email": user.email, "action_remove": ""})
+    assert user.emailaddress_set.filter(verified=True).exists()
+
+
+def test_an_address_that_an_account_bears_unconfirmed_names_nobody(user):
+    user.email = "victime@chu.invalid"
+    user.save()
+    assert subject_of(user=user).emails == ("anne.martin@chu.invalid",)
+
+
+def test_what_a_member_typed_of_somebody_else_takes_no_address_from_who_proved_it(user):
+    PersonEmail.objects.create(person=factories.person(), address=user.email, source=PersonEmail.HEARSAY[0])
+    assert subject_of(user=user).emails == (user.email,)
+
+
+def test_a_password_chosen_through_an_unconfirmed_address_leaves_no_other_way_in(user, rf):
+    user.email = "victime@chu.invalid"
+    request = rf.get("/")
+    request.session = Client().session
+    with request_context(request):
+        get_adapter().set_password(user, "un autre mot de passe")
+    assert not user.emailaddress_set.exists()
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+def test_an_address_is_not_removed_as_it_becomes_the_main_one(anne, user):
+    EmailAddress.objects.create(user=user, email=NEW, verified=True)
+    other = Client()
+    other.cookies = anne.cookies
+    remove = partial(other.post, "/compte/email/", {"email": NEW, "action_remove": ""})
+    at_once(
+        partial(make_primary, anne),
+        remove,
+        before=[(EmailAddress, "set_as_primary"), (EmailAddress, "remove")],
+    )
+    user.refresh_from_db()
+    assert user.emailaddress_set.get(primary=True).email == user.email
+
+
+def test_saving_one_s_preferences_signs_nobody_out(client, staff):
+    sign_in(client, staff(Role.EDITOR_IN_CHIEF))
+    looks = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
+    typed = {"name_email-first_name": "Anne", "name_email-last_name": "Martin"} | looks
+    assert client.post("/admin/account/", typed).status_code == 302
+    assert is_signed_in(client)

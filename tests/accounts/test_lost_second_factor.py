@@ -10,7 +10,13 @@ from association.people.services import staff as team
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
-from tests.accounts.doing import give_application, give_recovery_codes, second_factors, sign_in
+from tests.accounts.doing import (
+    give_application,
+    give_recovery_codes,
+    reauthenticate,
+    second_factors,
+    sign_in,
+)
 from tests.backoffice.forms import shown
 from tests.factories import UserFactory, person
 from tests.outbox.reading import mailed
@@ -30,6 +36,7 @@ def test_an_administrator_who_recognised_them_takes_it_away(client, staff, colle
     theirs, administrator = Client(), staff(Role.NETWORK_ADMINISTRATOR)
     theirs.force_login(colleague)
     client.force_login(administrator)
+    reauthenticate(client)
     address = f"/admin/equipe/{colleague.pk}/second-facteur/"
     client.post(address)
     assert second_factors(colleague) == {"totp", "recovery_codes"}
@@ -58,6 +65,7 @@ def test_a_professional_is_let_back_in_from_their_page(client, site, staff):
     known = person(user=UserFactory())
     give_application(known.user)
     client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+    reauthenticate(client)
     address = f"/admin/equipe/{known.user.pk}/second-facteur/"
     assert address in shown(client.get(f"/admin/person/inspect/{known.pk}/"))
     page = client.post(address, {"recognised": "on"}, follow=True)

@@ -103,6 +103,7 @@ def test_roles_and_accounts_say_who_acted(client, site, staff):
     administrator, colleague = staff(Role.NETWORK_ADMINISTRATOR), UserFactory()
     sign_in(Client(), colleague)
     client.force_login(administrator)
+    reauthenticate(client)
     client.post(f"/admin/equipe/{colleague.pk}/role/", {"role": Role.TRAINING_MANAGER, "start_on": ""})
     client.post(f"/admin/equipe/{colleague.pk}/fermer/")
     events = SecurityEvent.objects.filter(user=colleague, by=administrator)

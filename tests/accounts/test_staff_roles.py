@@ -13,6 +13,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
+from tests.accounts.doing import reauthenticate
 from tests.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -50,10 +51,11 @@ class TestOnTheScreens:
         assert "Gestion des lettres (jusqu’au 31/12/2026)" in shown(page)
         assert team.roles_of(louis) == {MANAGER, Role.NEWSLETTER_MANAGER}
 
-    def test_a_role_is_ended_and_the_right_is_gone_at_once(self, office, louis):
+    def test_a_role_is_ended_and_the_right_is_gone_at_once(self, client, florence, louis):
         with time_machine.travel("2026-06-20 10:00"):
+            client.force_login(florence)
             holding = louis.role_holdings.get()
-            page = office.post(f"/admin/equipe/roles/{holding.pk}/terminer/", follow=True)
+            page = client.post(f"/admin/equipe/roles/{holding.pk}/terminer/", follow=True)
             assert "Le rôle est terminé." in shown(page)
             assert "Aucun rôle en cours" in shown(page)
             assert not enters(louis)
@@ -252,3 +254,13 @@ def test_each_act_is_logged_with_its_author(florence, louis):
         "people.close_account",
         "people.reopen_account",
     ]
+
+
+def test_a_session_left_open_gives_no_role_without_the_password(client, florence, staff):
+    colleague = staff(Role.EDITOR_IN_CHIEF)
+    client.force_login(florence)
+    page = f"/admin/equipe/{colleague.pk}/role/"
+    assert client.post(page, {"role": Role.TRAINING_MANAGER}).url.startswith("/compte/reauthenticate/")
+    assert colleague.role_holdings.count() == 1
+    reauthenticate(client, then=page)
+    assert colleague.role_holdings.count() == 2

@@ -57,6 +57,24 @@ def test_an_address_changed_on_the_form_tells_the_former_one_too(staffer):
     assert Message.objects.get(kind="people.address_changed").address == "un@chu.invalid"
 
 
+@pytest.mark.parametrize("by_the_form", [False, True])
+def test_an_address_that_is_not_written_to_hears_of_its_removal(staffer, by_the_form):
+    """Without it, an account could be joined to the record and nobody told."""
+    person = factories.person(email="un@chu.invalid")
+    other = emails.add_email(person=person, address="deux@chu.invalid")
+    if by_the_form:
+        page = reverse("person:edit", args=[person.pk])
+        lines = [{"id": one.pk, "address": one.address, "ORDER": 1} for one in person.emails.order_by("pk")]
+        lines[0]["preferred"] = lines[1]["DELETE"] = "on"
+        typed = {
+            f"emails-{rank}-{name}": value for rank, line in enumerate(lines) for name, value in line.items()
+        }
+        staffer.post(page, edit_data(staffer, page) | typed | {"emails-TOTAL_FORMS": 2})
+    else:
+        staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", {"email": other.pk})
+    assert Message.objects.get(kind="people.address_changed").address == "deux@chu.invalid"
+
+
 def test_a_spreadsheet_takes_nobody_s_letters():
     """Who may import people would receive the convocation of a representative, and give their proxy."""
     person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
+from django_tasks_db.models import DBTaskResult
 
 from association.people.models import Person
 from association.privacy.models import ErasureRequest, ProcessingActivity, Purge, RetentionPeriod
@@ -69,6 +70,14 @@ def test_erasing_says_what_was_done(administrator, request_):
     assert not Person.objects.filter(last_name="Martin").exists()
     assert mailed("anne@chu.invalid")[-1].subject == "Vos données sont effacées"
     assert AuditEntry.objects.filter(action="privacy.erase", object_id=str(request_.pk)).exists()
+
+
+def test_the_search_of_the_site_follows_without_waiting_for_the_night(
+    administrator, request_, django_capture_on_commit_callbacks
+):
+    with django_capture_on_commit_callbacks(execute=True):
+        administrator.post(act(request_, "effacer"), {"confirmation": "effacer"})
+    assert DBTaskResult.objects.filter(task_path="cms.search.tasks.rebuild_later").exists()
 
 
 def test_a_second_click_changes_nothing(administrator, request_):

@@ -124,11 +124,11 @@ def test_every_address_is_in_the_table(built_world):
 def test_no_address_is_named_twice():
     counted = Counter(route.pattern for route in routes())
     # Our redirections to the one sign-in page stand before Wagtail's own forms, and our way of finding a
-    # replaced document before its own; allauth's pages of recovery codes and of a forgotten password are
-    # wrapped in ours, and what counts the tries stands before the passwords that Wagtail shares.
+    # replaced document before its own; allauth's pages of addresses, recovery codes and a forgotten password
+    # are wrapped in ours, and what counts the tries stands before the passwords that Wagtail shares.
     twice = [pattern for pattern, times in counted.items() if times > 1]
     codes = "/compte/second-facteur/recovery-codes/"
-    wrapped = ["/compte/password/reset/", codes, f"{codes}generate/", f"{codes}download/"]
+    wrapped = ["/compte/email/", "/compte/password/reset/", codes, f"{codes}generate/", f"{codes}download/"]
     shared = [
         "/_util/authenticate_with_password/<int:page_view_restriction_id>/<int:page_id>/",
         "/documents/authenticate_with_password/<int:restriction_id>/",

@@ -58,6 +58,13 @@ class AccountAdapter(DefaultAccountAdapter):
         EmailAddress.objects.filter(email=address, verified=False, primary=False).delete()
         return address
 
+    def can_delete_email(self, email_address):
+        """Not the last confirmed one: allauth would give the account an address that nobody confirmed."""
+        others = EmailAddress.objects.filter(user=email_address.user_id, verified=True).exclude(
+            pk=email_address.pk
+        )
+        return super().can_delete_email(email_address) and (not email_address.verified or others.exists())
+
     def _get_login_attempts_cache_key(self, request, **credentials):
         """Count wrong passwords by account and address together; allauth counts them by account."""
         account = super()._get_login_attempts_cache_key(request, **credentials)
@@ -128,10 +135,11 @@ class AccountAdapter(DefaultAccountAdapter):
         """Whoever had the former password is signed out everywhere, but for the present session.
 
         Whoever opened the account and never confirmed its address may be a stranger to the one who chooses
-        a password by the link sent there: their card opens it no more.
+        a password by the link sent there: neither their card nor another address opens it any more.
         """
         super().set_password(user, password)
-        if user.pk and not has_verified_email(user):
+        if user.pk and not has_verified_email(user, user.email):
+            EmailAddress.objects.filter(user=user).exclude(email__iexact=user.email).delete()
             SocialAccount.objects.filter(user=user).delete()
         staff.end_sessions(user=user, but=self.request.session.session_key)
 

@@ -49,7 +49,10 @@ class SessionAgeMiddleware:
                 logout(request)
             elif SEEN not in session or now - seen > min(NOTED_EVERY, *limits):
                 session[BEGAN], session[SEEN] = began, now
-        return self.get_response(request)
+        former = request.session.session_key
+        response = self.get_response(request)
+        follow_new_key(request, former)
+        return response
 
     @staticmethod
     def limits(user):
@@ -76,13 +79,20 @@ def is_listed(request):
     return listed.exists() if sent == key else bool(listed.update(session_key=key))
 
 
+def follow_new_key(request, former):
+    """Keep in its list a session that a page gave a new key, as Wagtail's preferences do."""
+    key = request.session.session_key
+    if former and key and key != former and not UserSession.objects.filter(session_key=key).exists():
+        UserSession.objects.filter(session_key=former, user=request.user.pk).update(session_key=key)
+
+
 @receiver(authentication_step_completed)
 def renew_session_key(request, reauthenticated=False, **kwargs):
     """Give the session a new key after the user confirmed their identity (ASVS 7.2.4)."""
     former = request.session.session_key
     if reauthenticated and former:
         request.session.cycle_key()
-        UserSession.objects.filter(session_key=former).update(session_key=request.session.session_key)
+        follow_new_key(request, former)
 
 
 @receiver(authenticator_added)

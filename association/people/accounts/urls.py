@@ -6,6 +6,7 @@ from association.people.accounts import recovery_codes
 from association.people.accounts.psc import views as psc
 from association.people.accounts.views import (
     AcceptInvitationView,
+    EmailView,
     FirstAdministratorView,
     PasswordResetView,
     SecondFactorRequiredView,
@@ -15,6 +16,7 @@ from association.people.accounts.views import (
 CODES = "second-facteur/recovery-codes/"
 
 urlpatterns = [
+    path("email/", EmailView.as_view(), name="account_email"),
     path("password/reset/", PasswordResetView.as_view(), name="account_reset_password"),
     path("second-facteur/requis/", SecondFactorRequiredView.as_view(), name="second_factor_required"),
     path(CODES, recovery_codes.index, name="mfa_view_recovery_codes"),

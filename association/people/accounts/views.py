@@ -2,12 +2,14 @@
 
 from allauth.account.decorators import reauthentication_required
 from allauth.account.internal.flows.login import record_authentication
+from allauth.account.views import EmailView as AllauthEmailView
 from allauth.account.views import PasswordResetView as AllauthPasswordResetView
 from allauth.usersessions.models import UserSession
 from django.contrib import messages
 from django.contrib.auth import login
 from django.contrib.auth.mixins import LoginRequiredMixin
 from django.contrib.sessions.models import Session
+from django.db import transaction
 from django.http import Http404
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -19,6 +21,7 @@ from django.views.generic import FormView, TemplateView
 
 from association.people.accounts import security_events
 from association.people.accounts.forms import FirstAdministratorForm, InvitationForm
+from association.people.models import User
 from association.people.rules.browser_names import device
 from association.people.services import administrator, invitations, staff
 from cms.backoffice.errors import Refusal
@@ -32,6 +35,17 @@ class PasswordResetView(AllauthPasswordResetView):
 
     def get_success_url(self):
         return reverse("account_reset_password_done")
+
+
+class EmailView(AllauthEmailView):
+    """One change of addresses at a time: removing one as it becomes the main one left an account with
+    none.
+    """
+
+    @transaction.atomic
+    def post(self, request, *args, **kwargs):
+        request.user.refresh_from_db(from_queryset=User.objects.select_for_update())
+        return super().post(request, *args, **kwargs)
 
 
 class SecondFactorRequiredView(LoginRequiredMixin, TemplateView):

@@ -244,6 +244,8 @@ class PersonCreateView(FromRegister, RecordCreateView):
 class PersonEditView(FromRegister, RecordEditView):
     def save_instance(self):
         before = Person.objects.get(pk=self.object.pk).preferred_email
+        addresses = PersonEmail.objects.filter(person=self.object).values_list("address", flat=True)
+        sure = set(addresses.sure())
         # They are written one at a time: what is no longer preferred gives way first.
         forms = self.form.formsets["emails"].initial_forms
         others = [form.instance.pk for form in forms if not form.cleaned_data["preferred"]]
@@ -253,7 +255,8 @@ class PersonEditView(FromRegister, RecordEditView):
                 # Nothing that was said of the former address, nor proved of it, holds for this one.
                 form.instance.source, form.instance.verified_at = "", None
         saved = super().save_instance()
-        tell_former_address(saved, before)
+        for address in {before} | sure - set(addresses):
+            tell_former_address(saved, address)
         return saved
 
 

@@ -63,7 +63,8 @@ def prefer_email(*, email, user=None):
 def remove_email(*, email, user=None):
     """Remove an address; if it was the one to write to, the oldest other one becomes it.
 
-    Raises Refusal for the last address of a person who has an account.
+    An address that the network was sure of is told when somebody else removes it. Raises Refusal for the last
+    address of a person who has an account.
     """
     person = Person.objects.locked(email.person)
     email = PersonEmail.objects.get(pk=email.pk, person=person)
@@ -71,12 +72,15 @@ def remove_email(*, email, user=None):
     if person.user_id and not email.awaits_proof and not others.exists():
         raise Refusal("C’est la seule adresse de cette personne : ajoutez-en une autre d’abord.")
     was_preferred, before = email.preferred, person.preferred_email
+    by_another = user is None or user.pk != person.user_id
+    # It would have heard of an account that is joined to the record (account_linking.tell_of_account).
+    told = email.address if by_another and person.emails.sure().contains(email) else before
     audit.record(person, "people.remove_email", user=user, changes={"emails": [email.address, None]})
     email.delete()
     if was_preferred and (following := others.first()):
         following.preferred = True
         following.save(update_fields=["preferred"])
-    tell_former_address(person, before)
+    tell_former_address(person, told)
     return person
 
 

@@ -16,6 +16,7 @@ from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.outbox.services import write
 from cms.privacy.handling import Erasure, handlings
+from cms.search.tasks import rebuild_later
 
 
 def waiting_request_of(user):
@@ -92,6 +93,7 @@ def grant_request(*, request, by):
     subject = with_typed_names(subject_of(person=request.person, user=request.user))
     numbers = numbers_of(request.person)
     outcome = erase_person(person=request.person, user=request.user)
+    transaction.on_commit(rebuild_later.enqueue)
     request = ErasureRequest.objects.get(pk=request.pk)
     request.outcome, request.leftovers = outcome, leftovers_of(subject, numbers)
     _decide(request, ErasureRequest.State.DONE, "privacy.erase", by)

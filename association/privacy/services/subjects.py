@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from allauth.account.models import EmailAddress
+from django.db.models import Q
 
 from association.merging.personal_data import former_accounts
 from association.people.models import Invitation, Person, PersonEmail, User
@@ -28,8 +29,9 @@ def subject_of(*, person=None, user=None):
             names.add((person.first_name, person.last_name))
     if user is not None:
         # An address typed for an account and never confirmed from its mailbox may be anybody's.
-        typed = dict(EmailAddress.objects.filter(user=user).values_list("email", "verified"))
-        addresses |= {address for address, proved in ({user.email: True} | typed).items() if proved}
+        addresses |= set(
+            EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
+        )
         names |= set(Invitation.objects.filter(accepted_by=user).values_list("first_name", "last_name"))
     lowered = {address.lower() for address in addresses}
     return Subject(
@@ -57,6 +59,9 @@ def subjects_of(subject):
 def _shared(addresses, person, user):
     """Those of the addresses that somebody else has too (a secretariat): they name nobody."""
     others = PersonEmail.objects.vouched().filter(address__in=addresses)
+    # What a member or an applicant typed of somebody else takes no address from whoever proved it.
+    proved = EmailAddress.objects.filter(user=user, verified=True).values("email")
+    others = others.filter(~Q(address__in=proved) | Q(pk__in=PersonEmail.objects.sure().values("pk")))
     # Whoever has no account may well own one not linked yet: it is not somebody else's.
     accounts = EmailAddress.objects.filter(email__in=addresses if user else (), verified=True)
     if person is not None:

@@ -32,6 +32,11 @@ WORDS = {
 }
 
 
+def account_of(event):
+    """With its address: anybody of the staff may give themselves the name of a colleague."""
+    return f"{event.user.get_full_name()} {event.user.email}".strip() if event.user else ""
+
+
 class SecurityEventFilterSet(WagtailFilterSet):
     kind = django_filters.ChoiceFilter(label="Événement", choices=SecurityEvent.Kind, empty_label="Tous")
     since = django_filters.DateFilter(
@@ -116,7 +121,7 @@ class SecurityEventViewSet(RecordViewSet):
         Column(
             "at", label="Date", sort_key="at", accessor=lambda event: french_date(event.at, "j F Y à H:i")
         ),
-        Column("user", label="Compte", accessor=lambda event: event.user or ""),
+        Column("user", label="Compte", accessor=account_of),
         Column("ip", label="Adresse IP", accessor=lambda event: event.ip or "", classname="bo-wide"),
         Column("people", label="Personnes", accessor=lambda event: event.people or "", classname="bo-wide"),
         Column("told", label="Précisions", accessor=details_in_words, classname="bo-wide"),

@@ -1,8 +1,10 @@
 """Actions on the staff: invite, give or end a role, close an account, remove second factors."""
 
+from allauth.account.decorators import reauthentication_required
 from django import forms
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from wagtail.admin.widgets.button import Button
 
@@ -64,7 +66,15 @@ class StaffAct(ActView):
         return [*self.breadcrumbs_items, staff_page, {"url": "", "label": self.label}]
 
 
-class InviteView(StaffAct):
+class LettingIn:
+    """An act that opens the back office to somebody: not by a session that was stolen, or left unattended."""
+
+    @method_decorator(reauthentication_required)
+    def post(self, request, *args, **kwargs):
+        return super().post(request, *args, **kwargs)
+
+
+class InviteView(LettingIn, StaffAct):
     label, icon = "Inviter un collègue", "plus"
     form_class = InvitationForm
     done_message = "L’invitation est faite."
@@ -92,7 +102,7 @@ class OnAccount(StaffAct):
         return reverse("staff_account", args=[self.kwargs["pk"]])
 
 
-class GrantRoleView(OnAccount):
+class GrantRoleView(LettingIn, OnAccount):
     label, icon = "Confier un rôle", "plus"
     form_class = GrantForm
     done_message = "Le rôle est confié."
@@ -117,7 +127,7 @@ class CloseAccountView(OnAccount):
         staff.close_account(user=self.subject, by=self.request.user)
 
 
-class ReopenAccountView(OnAccount):
+class ReopenAccountView(LettingIn, OnAccount):
     label, icon = "Rouvrir le compte", "check"
     done_message = "Le compte est rouvert."
 
@@ -135,7 +145,7 @@ class RecognisedForm(forms.Form):
     )
 
 
-class RemoveSecondFactorsView(OnAccount):
+class RemoveSecondFactorsView(LettingIn, OnAccount):
     label, icon, serious = "Retirer le second facteur", "cross", True
     form_class = RecognisedForm
     done_message = "Le second facteur est retiré."
