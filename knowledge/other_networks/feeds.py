@@ -3,14 +3,16 @@
 import json
 from email.utils import parsedate_to_datetime
 from itertools import islice
-from xml.etree.ElementTree import ParseError
+from xml.etree.ElementTree import ParseError, TreeBuilder
 
-from defusedxml.ElementTree import fromstring
+from defusedxml.ElementTree import XMLParser
 
 from knowledge.other_networks.html_texts import parsed
 from knowledge.other_networks.items import Item, address, day_of, plain, summary_of
 
 MOST_ITEMS = 50
+#: In characters: it is copied into the name of each element.
+LONGEST_NAMESPACE = 120
 FEED_TYPES = ("application/rss+xml", "application/atom+xml", "application/feed+json")
 
 
@@ -63,8 +65,11 @@ def _json_entries(content):
 
 def _xml_entries(content):
     """The same, of RSS or Atom. A document that declares entities is no feed: they could fill the memory."""
+    reader = XMLParser(target=TreeBuilder(), forbid_dtd=True)
+    reader.parser.StartNamespaceDeclHandler = _refuse_long_namespace
     try:
-        root = fromstring(content, forbid_dtd=True)
+        reader.feed(content)
+        root = reader.close()
     except (ParseError, ValueError, LookupError):
         return None
     if _name(root) not in ("rss", "RDF", "feed"):
@@ -72,6 +77,11 @@ def _xml_entries(content):
     # Below the root or its channel, and no deeper: entries within entries would be read again and again.
     entries = (entry for parent in (root, *root) for entry in parent if _name(entry) in ("item", "entry"))
     return [_of_xml(entry) for entry in islice(entries, MOST_ITEMS)]
+
+
+def _refuse_long_namespace(prefix, name):
+    if len(name or "") > LONGEST_NAMESPACE:
+        raise ValueError("a namespace made to fill the memory")
 
 
 def _of_xml(entry):

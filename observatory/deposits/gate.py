@@ -8,7 +8,7 @@ from cms.typed_dates import day_in_figures
 from observatory.deposits import workbooks
 from observatory.deposits.rules.refusals import Refused, Rule
 from observatory.deposits.rules.tables import MOST_TITLES, check_grain, read_sheet
-from observatory.deposits.upload import MOST_BYTES
+from observatory.deposits.upload import MOST_BYTES, MOST_UNZIPPED
 
 TOO_HEAVY = "plus de 2 Mo\u00a0: un fichier de comptes pèse bien moins, est-ce l’export brut\u00a0?"
 
@@ -33,12 +33,14 @@ def judge(file_name, content, vocabulary, today):
 
 
 def _read(file_name, content, vocabulary, today):
-    is_workbook = check_file(file_name, content).kind == "xlsx"
+    is_workbook = check_file(file_name, content, MOST_UNZIPPED).kind == "xlsx"
     sheets = workbooks.sheets_of(content) if is_workbook else [("", csv_rows(content, MOST_TITLES))]
     tables, in_cells = [], set()
     for rank, (name, values) in enumerate(sheets, start=1):
         vocabulary.check(name, f"nom de la feuille {rank}")
         values = list(values)
+        if len(values) * max(map(len, values), default=0) > workbooks.MOST_CELLS:
+            raise Refused(Rule.UNREADABLE, "trop de cellules")
         texts = {cell: day_in_figures(text_of(cell)) for cell in set().union(*values)}
         rows = [[texts[cell] for cell in row] for row in values]
         in_cells.update(texts)

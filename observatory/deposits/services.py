@@ -93,8 +93,7 @@ def why_it_stays(extract):
     if later:
         return (
             f"Un dépôt plus récent porte sur les mêmes RCP («\u00a0{later}\u00a0»)\u00a0: annulez-le "
-            "d’abord, ou déposez un "
-            "fichier corrigé."
+            "d’abord, ou déposez un fichier corrigé."
         )
     return ""
 

@@ -4,7 +4,7 @@ import re
 from io import BytesIO
 from zipfile import ZipFile
 
-from cms.backoffice.imports.workbook_size import measured_parts, parse
+from cms.backoffice.imports.workbook_size import local_name, measured_parts, parse
 from observatory.deposits.rules.refusals import Refused, Rule
 
 #: What a plain workbook is made of. Whatever else it holds could hold patients.
@@ -82,7 +82,7 @@ class _Texts:
         self.found, self.pieces = set(), None
 
     def start(self, name, attributes):
-        local = name.rpartition(" ")[2]
+        local = local_name(name)
         if local in ATTRIBUTES:
             typed = (attributes.get(one, "") for one in ATTRIBUTES[local])
             self.found.update(text for text in typed if not text.startswith("_xlnm"))
@@ -96,7 +96,7 @@ class _Texts:
     def end(self, name):
         if self.pieces is None:
             return
-        local, text = name.rpartition(" ")[2], "".join(self.pieces[:1000])
+        local, text = local_name(name), "".join(self.pieces[:1000])
         if FORMULAS.fullmatch(local):
             self.found.update(text.split('"')[1::2])
         elif TYPED.fullmatch(local):

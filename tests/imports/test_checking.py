@@ -6,7 +6,9 @@ import zipfile
 import pytest
 
 from cms.backoffice.errors import Refusal
+from cms.backoffice.imports import checking
 from cms.backoffice.imports.checking import check_file
+from cms.backoffice.imports.workbook_size import Extent
 from cms.backoffice.imports.workbooks import workbook_rows
 from tests import files
 from tests.imports.corpus import rezipped
@@ -69,6 +71,8 @@ def test_refused_for_what_they_are(name, content, said):
         ({FIRST: SHEET % (b"<row r='1'>" + LAST + b"</row>")}, "16384 colonnes"),
         ({FIRST: SHEET % (b"<row></row>" * 60_000 + b"<row><c><v>1</v></c></row>")}, "60001 lignes"),
         ({FIRST: (SHEET % LAST).decode().encode("utf-16")}, "abîmé"),
+        # The reader takes this for the row 1,000,000.
+        ({FIRST: SHEET % b'<row r="A1000000"><c><v>1</v></c></row>'}, "abîmé"),
         # A text written once and repeated beyond measure; a text in two runs counts whole.
         ({TEXTS: b"<sst><si><t>" + b"x" * 30_000 + b"</t></si></sst>", FIRST: REPEATED}, "textes trop longs"),
         ({TEXTS: b"<sst><si>" + RUN * 2 + b"</si></sst>"}, "dépasse 32767 caractères"),
@@ -76,6 +80,25 @@ def test_refused_for_what_they_are(name, content, said):
 )
 def test_refused_for_what_they_hold(parts, said):
     assert said in refusal("a.xlsx", workbook_with(parts))
+
+
+@pytest.mark.parametrize(("last", "said"), [(b"B70000", "70000 lignes"), (b"CA1000000", "abîmé")])
+def test_cells_that_the_measure_misses_are_found_by_a_process_that_cannot_take_the_memory(
+    monkeypatch, last, said
+):
+    monkeypatch.setattr(checking, "extent_of", lambda archive: Extent())
+    cells = b'<row><c r="A1"><v>1</v></c><c r="%s"><v>1</v></c></row>' % last
+    assert said in refusal("a.xlsx", workbook_with({FIRST: SHEET % cells}))
+
+
+def test_a_long_namespace_is_not_copied_for_each_element():
+    elements = b"".join(b"<e%d/>" % number for number in range(300))
+    content = workbook_with({"xl/other.xml": b'<a xmlns="%s">%s</a>' % (b"n" * 1_000_000, elements)})
+    tracemalloc.start()
+    check_file("a.xlsx", content)
+    _, peak = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    assert peak < 30_000_000
 
 
 def test_an_encrypted_archive_is_refused():

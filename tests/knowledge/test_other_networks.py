@@ -140,6 +140,11 @@ def test_a_document_that_declares_entities_is_no_feed():
     assert feeds.items_of(bomb.encode(), "https://voisins.invalid/") is None
 
 
+def test_nor_is_one_whose_namespace_would_fill_the_memory():
+    bomb = f'<rss xmlns="{"n" * 1000}"><channel/></rss>'
+    assert feeds.items_of(bomb.encode(), "https://voisins.invalid/") is None
+
+
 def test_texts_of_others_keep_what_a_pasted_text_keeps():
     html = (
         '<h2 onclick="x()">Bilan</h2><script>vol()</script><p style="color:red">Voir <a href="/a">ici</a>, '

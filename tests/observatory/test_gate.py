@@ -164,3 +164,9 @@ def test_a_sum_without_a_label_is_a_total_and_a_department_is_none():
     ]
     table = judge(*files.as_csv(rows), Vocabulary(), TODAY)
     assert ([line.values for line in table.lines], table.totals) == ([(18,)], 1)
+
+
+def test_short_lines_under_a_very_wide_heading_are_not_read():
+    content = b"Date;RCP;Dossiers" + b";" * 1990 + b"\n" + b"total\n" * 1000
+    with pytest.raises(Refused, match="trop de cellules"):
+        judge("a.csv", content, Vocabulary(), TODAY)

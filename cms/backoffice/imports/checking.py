@@ -7,7 +7,8 @@ from io import BytesIO
 from pathlib import PurePath
 
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.workbook_size import extent_of
+from cms.backoffice.imports.trial_reading import farthest_cell
+from cms.backoffice.imports.workbook_size import Extent, extent_of, measured_parts
 
 MAX_BYTES = 5 * 1024 * 1024
 MAX_UNZIPPED = 50 * 1024 * 1024
@@ -46,11 +47,11 @@ class Checked:
     is_small: bool
 
 
-def check_file(file_name, content):
+def check_file(file_name, content, most_unzipped=MAX_UNZIPPED):
     """Decide whether a file may be parsed at all, and as what. Returns Checked.
 
     content: its bytes. Raises Refusal, with the reason in French, for anything too big, of another
-    kind than CSV or XLSX, locked, damaged, with macros, or unfolding beyond measure.
+    kind than CSV or XLSX, locked, damaged, with macros, or unfolding beyond most_unzipped bytes.
     """
     kind = EXTENSIONS.get(PurePath(file_name).suffix.lower())
     if len(content) > MAX_BYTES:
@@ -78,22 +79,24 @@ def check_file(file_name, content):
         if content.startswith((ZIP, EMPTY_ZIP)):
             raise Refusal("Ce fichier se nomme .csv mais n’en est pas un : est-ce un classeur .xlsx ?")
         return Checked("csv", len(content) <= SMALL_BYTES["csv"])
-    return Checked("xlsx", _check_workbook(content))
+    return Checked("xlsx", _check_workbook(content, most_unzipped))
 
 
-def _check_workbook(content):
+def _check_workbook(content, most_unzipped):
     """Refuse what is no workbook, or too large a one; otherwise, whether it is small."""
     damaged = Refusal("Ce classeur .xlsx est abîmé ou incomplet : enregistrez-le à nouveau.")
     if not content.startswith(ZIP):
         raise Refusal("Ce fichier se nomme .xlsx mais n’est pas un classeur Excel.")
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
-            return _check_archive(archive)
+            is_small = _check_archive(archive, most_unzipped)
+        _check_extent(Extent(*farthest_cell(measured_parts(content).getvalue())))
     except (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zipfile.zlib.error):
         raise damaged from None
+    return is_small
 
 
-def _check_archive(archive):
+def _check_archive(archive, most_unzipped):
     entries = archive.infolist()
     if len(entries) > MAX_ENTRIES:
         raise Refusal(
@@ -109,10 +112,10 @@ def _check_archive(archive):
     if any("vbaproject" in name.lower() or "/macrosheets/" in name.lower() for name in names):
         raise Refusal("Ce classeur contient des macros : enregistrez-le au format .xlsx, sans macro.")
     weight = sum(entry.file_size for entry in entries)
-    if weight > MAX_UNZIPPED:
+    if weight > most_unzipped:
         raise Refusal(
             f"Une fois décompressé, ce classeur pèserait {_megabytes(weight)} Mo : le maximum est de "
-            f"{_megabytes(MAX_UNZIPPED)} Mo."
+            f"{_megabytes(most_unzipped)} Mo."
         )
     extent = extent_of(archive)
     _check_extent(extent)

@@ -5,7 +5,7 @@ from io import BytesIO
 from zipfile import ZipFile
 
 from cms.backoffice.imports.checking import MAX_COLUMNS
-from cms.backoffice.imports.workbook_size import RELATIONS, parse
+from cms.backoffice.imports.workbook_size import RELATIONS, local_name, parse
 from cms.french import enumeration
 
 #: Rows named in a sentence.
@@ -22,7 +22,7 @@ def hidden_in(content, rank):
 
     def note(name, attributes):
         nonlocal number
-        name, hidden = _local(name), attributes.get("hidden") in ("1", "true")
+        name, hidden = local_name(name), attributes.get("hidden") in ("1", "true")
         if name == "row":
             number = int(attributes.get("r", number + 1))
             if hidden:
@@ -54,7 +54,7 @@ def _sheet(content, rank):
     """The XML of a sheet, found by way of the parts that name it."""
     with ZipFile(BytesIO(content)) as archive:
         sheet = _elements(archive.read("xl/workbook.xml"), "sheet")[rank]
-        (key,) = [value for name, value in sheet.items() if _local(name) == "id"]
+        (key,) = [value for name, value in sheet.items() if local_name(name) == "id"]
         targets = {one["Id"]: one["Target"] for one in _elements(archive.read(RELATIONS), "Relationship")}
         return archive.read(posixpath.join("/xl", targets[key]).lstrip("/"))
 
@@ -62,13 +62,8 @@ def _sheet(content, rank):
 def _elements(xml, wanted):
     """The attributes of each element of that name."""
     found = []
-    parse(xml, lambda name, attributes: found.append(attributes) if _local(name) == wanted else None)
+    parse(xml, lambda name, attributes: found.append(attributes) if local_name(name) == wanted else None)
     return found
-
-
-def _local(name):
-    """A name without its namespace."""
-    return name.rpartition(" ")[2]
 
 
 def _letters(number):

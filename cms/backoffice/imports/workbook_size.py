@@ -80,10 +80,11 @@ def _content(archive, entry):
 def parse(xml, start, end=None, text=None):
     """Go through a part of a workbook, calling start(name, attributes), end(name) and text(some of it).
 
-    A name is its namespace, if any, a space, and the local name. Raises ValueError for what is not
-    well-formed or declares a document type: entities may unfold beyond measure.
+    Names are as written, with their prefix (see local_name): a namespace, which may be very long, would be
+    copied for each element. Raises ValueError for what is not well-formed or declares a document type:
+    entities may unfold beyond measure.
     """
-    parser = expat.ParserCreate(namespace_separator=" ")
+    parser = expat.ParserCreate(intern=None)
     parser.buffer_text = True
     parser.StartElementHandler = start
     parser.EndElementHandler = end
@@ -93,6 +94,10 @@ def parse(xml, start, end=None, text=None):
         parser.Parse(xml, True)
     except expat.ExpatError as error:
         raise ValueError("not well-formed") from error
+
+
+def local_name(name):
+    return name.rpartition(":")[2]
 
 
 def _refuse_doctype(*declaration):
@@ -114,7 +119,7 @@ class _Measure:
         parse(xml, self._start, self._end, self._text)
 
     def _start(self, name, attributes):
-        local = name.rpartition(" ")[2]
+        local = local_name(name)
         if self._empty_cell:
             self._count_cell()
         if local in TEXTS:
@@ -123,8 +128,7 @@ class _Measure:
         if local == "c":
             self._cell(attributes.get("r"))
         elif local == "row":
-            number = attributes.get("r", "")
-            self._row, self._column = int(number) if number.isdecimal() else self._row + 1, 0
+            self._row, self._column = int(attributes.get("r", self._row + 1)), 0
         elif local == "Relationship" and self._must_be_xml:
             self._refuse_other_than_xml(attributes.get("Target", ""))
 
@@ -145,7 +149,7 @@ class _Measure:
         self._empty_cell = None
 
     def _end(self, name):
-        if name.rpartition(" ")[2] in TEXTS:
+        if local_name(name) in TEXTS:
             self._open -= 1
             self._empty_cell = None
             self.extent.longest = max(self.extent.longest, self._length)
