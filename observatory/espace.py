@@ -39,7 +39,7 @@ class DataView(SpacePage, TemplateView):
             (one.edition.year, one.organisation_id): one for one in sent.order_by("-edition__year", "pk")
         }
         return super().get_context_data(**kwargs) | {
-            "returns": [(one, links.path_of(one)) for one in returns_of(user)],
+            "returns": [(one, links.path_of(one, user.person)) for one in returns_of(user)],
             "observatory": ObservatoryPage.address(),
-            "pages": [(one, sending.path_of(one)) for one in latest.values()],
+            "pages": [(one, sending.path_of(one, user.person)) for one in latest.values()],
         }

@@ -43,7 +43,7 @@ def returns_to_fill(request):
         Card(
             f"{one.collection}\u00a0: {one.organisation}",
             f"{one.get_state_display()}.",
-            path_of(one),
+            path_of(one, request.user.person),
             "Ouvrir le formulaire",
             one.collection.due_on,
         )

@@ -8,7 +8,9 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic import PermissionCheckedMixin
 from wagtail.admin.widgets.button import HeaderButton
+from wagtail.permissions import policy_registry
 
 from association.organisations.backoffice import sections
 from association.records.dated import today
@@ -25,6 +27,7 @@ from observatory.indicators.backoffice.acts import year_field
 from observatory.indicators.rules.coverage import Expected, coverage_in_words
 from observatory.models import Collection, Indicator, Return
 from observatory.returns.lines import lines_of
+from observatory.returns.link_page import FillingView
 from observatory.returns.services import collections, links, returns
 from observatory.texts import text_field
 
@@ -186,19 +189,30 @@ class ReadingForm(forms.Form):
     revision = forms.IntegerField(widget=forms.HiddenInput)
 
 
-class ReturnView(ActView):
-    """One screen: what was returned, and the acts that its state allows."""
-
-    label = "Données rendues"
+class OfAReturn:
     permission_required = "change"
-    form_class = ReadingForm
-    template_name = "backoffice/observatory/return.html"
 
     @cached_property
     def one(self):
         return get_object_or_404(
             Return.objects.select_related("collection", "organisation"), pk=self.kwargs["pk"]
         )
+
+
+class FillInView(OfAReturn, PermissionCheckedMixin, FillingView):
+    """The organisation's own form, for staff who take its figures by telephone: logged in their name."""
+
+    @cached_property
+    def permission_policy(self):
+        return policy_registry.get_by_type(Collection)
+
+
+class ReturnView(OfAReturn, ActView):
+    """One screen: what was returned, and the acts that its state allows."""
+
+    label = "Données rendues"
+    form_class = ReadingForm
+    template_name = "backoffice/observatory/return.html"
 
     def get_page_subtitle(self):
         return f"{self.one}\u00a0: {self.one.get_state_display().lower()}"
@@ -223,11 +237,7 @@ class ReturnView(ActView):
             rows,
             "Rien n’est rendu pour l’instant.",
         )
-        return super().get_context_data(**kwargs) | {
-            "one": one,
-            "section": section,
-            "path": links.path_of(one),
-        }
+        return super().get_context_data(**kwargs) | {"one": one, "section": section}
 
     def perform(self, data):
         act, said = self.request.POST.get("acte"), {"one": self.one, "user": self.request.user}
@@ -271,7 +281,7 @@ class CollectionViewSet(RecordViewSet):
         DayColumn("due_on", label="Pour le"),
         DayColumn("closed_on", label="Close le"),
     ]
-    screens = (("rendu/<int:pk>/", ReturnView, "return"),)
+    screens = (("rendu/<int:pk>/", ReturnView, "return"), ("remplir/<int:pk>/", FillInView, "fill"))
 
     def get_queryset(self, request):
         counts = {"expected": Count("returns"), "sent": Count("returns__submitted_on")}

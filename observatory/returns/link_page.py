@@ -1,10 +1,11 @@
-"""The page of a return, by its link: its form while it is open, then its values beside the median."""
+"""The page of a return: its form while it is open, then its values beside the median."""
 
 from django.contrib import messages
 from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
+from association.people.models import Person
 from association.records.dated import today
 from cms.backoffice import exports
 from cms.backoffice.errors import Refusal
@@ -19,20 +20,16 @@ from observatory.returns.services import links, returns
 FILLED = "Relisez ces chiffres, puis envoyez-les\u00a0: rien n’est encore enregistré."
 
 
-class ReturnPage(LinkPage, TemplateView):
-    template_name = "observatory/link/return.html"
-    over_template = "observatory/link/over.html"
-    over_status = 410
+class FillingView(TemplateView):
+    """A subclass has one, the Return."""
 
-    def opens(self, token):
-        self.one = links.return_of(token)
-        return self.one is not None
+    template_name = "observatory/link/return.html"
 
     @cached_property
     def lines(self):
         return lines_of(self.one)
 
-    def get(self, request, token):
+    def get(self, request, **kwargs):
         if "tableur" in request.GET:
             name = f"donnees-{self.one.collection.year}"
             return exports.download("xlsx", name, spreadsheet.HEADINGS, spreadsheet.rows_of(self.lines))
@@ -50,7 +47,7 @@ class ReturnPage(LinkPage, TemplateView):
             }
         )
 
-    def post(self, request, token):
+    def post(self, request, **kwargs):
         if is_over_limit_for(str(self.one.pk), "return_page", limit=120, seconds=HOUR):
             return too_many_requests(request)
         act = request.POST.get("acte")
@@ -89,3 +86,13 @@ class ReturnPage(LinkPage, TemplateView):
         except Refusal as refusal:
             said = str(refusal)
         return self.show(ReturnForm(data, one=self.one, lines=self.lines), said)
+
+
+class ReturnPage(LinkPage, FillingView):
+    over_template = "observatory/link/over.html"
+    over_status = 410
+
+    def opens(self, token):
+        self.one, reader = links.opened_by(token) or (None, None)
+        self.sent_to = reader if isinstance(reader, Person) else None
+        return self.one is not None

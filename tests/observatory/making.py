@@ -5,6 +5,7 @@ from decimal import Decimal
 
 from django.core.files.base import ContentFile
 
+from association.membership.representatives.services.recipients import recipients
 from care.models import TumorBoard
 from observatory.activity.rules import fortnights
 from observatory.activity.services import bulletins
@@ -15,8 +16,9 @@ from observatory.deposits.rules.tables import Line, Table
 from observatory.indicators.rules.values import Value
 from observatory.indicators.services import install_usual, record_value
 from observatory.models import Cycle, FinanceLine, Indicator, ObservatoryPage, Sentinel
-from observatory.reports.services import editions, writing
+from observatory.reports.services import editions, sending, writing
 from observatory.returns.services import collections
+from observatory.returns.services import links as return_links
 from observatory.sentinels.services import answers, links, syntheses
 from tests import factories
 from tests.care import making as care
@@ -126,3 +128,19 @@ def collection(*codes, year=2026):
     due_on = factories.today() + timedelta(days=30)
     asked = Indicator.objects.filter(code__in=codes)
     return collections.open_collection(title="Données", year=year, due_on=due_on, indicators=asked)
+
+
+def return_link(one):
+    """The link of a return, as it is sent to its first reader."""
+    key = _with_an_address(one.organisation)
+    return return_links.path_of(one, one.address or return_links.readers_of([key])[key][0].reader)
+
+
+def own_link(sent):
+    key = _with_an_address(sent.organisation)
+    return sending.path_of(sent, recipients([key])[key].reader)
+
+
+def _with_an_address(organisation):
+    type(organisation).objects.filter(pk=organisation.pk, email="").update(email="accueil@structure.invalid")
+    return organisation.pk

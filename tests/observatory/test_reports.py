@@ -20,6 +20,7 @@ from tests.documents.reading import read as read_pdf
 from tests.observatory import making
 from tests.observatory.test_activity import mails, read
 from tests.observatory.test_verdicts import plain
+from tests.outbox.reading import link_in
 from tests.public_site import add_news
 from tests.queries import queries_of
 
@@ -150,7 +151,7 @@ def test_each_member_gets_it_once_with_its_own_page_and_the_sending_is_proved(ma
     assert (len(mails("edition")), set(found)) == (3, {"a@x.invalid", "b@x.invalid", "ars@x.invalid"})
     assert "Thorax 1 0" in read_pdf(bytes(found["a@x.invalid"].attachments.get().content)).words
     pages = {
-        one.organisation: read(Client(), sending.path_of(one)) for one in Sending.objects.filter(to="member")
+        one.organisation: read(Client(), making.own_link(one)) for one in Sending.objects.filter(to="member")
     }
     assert ("Thorax" in pages[ours], "Thorax" in pages[theirs]) == (True, False)
     Message.objects.update(state="accepted", settled_at=factories.now())
@@ -163,7 +164,17 @@ def test_each_member_gets_it_once_with_its_own_page_and_the_sending_is_proved(ma
     sending.note_departures()
     assert [one.address for one in mails("edition")] == ["c@x.invalid"]
     manager.post(reverse("edition:retirer", args=[edition.pk]))
-    assert Client().get(sending.path_of(Sending.objects.filter(to="member").first())).status_code == 410
+    assert Client().get(making.own_link(Sending.objects.filter(to="member").first())).status_code == 410
+
+
+def test_a_representative_who_left_reads_the_page_of_the_member_no_more(manager):
+    holder = factories.representative(factories.person(email="a@x.invalid"), factories.member().organisation)
+    sending.send(edition=making.published_report(2026), members=True)
+    sending.note_departures()
+    link = link_in(mails("edition")[0], "/votre-annee/")
+    assert Client().get(link).status_code == 200
+    holder.delete()
+    assert Client().get(link).status_code == 410
 
 
 def test_a_request_is_served_and_logged_once(manager):

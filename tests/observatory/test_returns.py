@@ -11,10 +11,10 @@ from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from observatory.indicators.services import install_usual
 from observatory.models import Collection, Indicator, IndicatorValue, Return
 from observatory.returns.services import collections, returns
-from observatory.returns.services.links import path_of
 from tests.care import making as care
 from tests.observatory import drill, files, making
 from tests.observatory.test_activity import mails, read
@@ -58,7 +58,7 @@ def post(one, act="envoyer", revision=None, more=None, **typed):
         | cells(**typed)
         | (more or {})
     )
-    response = Client().post(path_of(one), said, follow=True)
+    response = Client().post(making.return_link(one), said, follow=True)
     one.refresh_from_db()
     return response
 
@@ -71,9 +71,9 @@ def decide(manager, one, act, **said):
 def test_the_form_has_what_the_site_knows_and_last_year_beside(one):
     (mail,) = mails("return")
     assert mail.address == "maryse@3c.invalid"
-    page = Client().get(path_of(one))
+    page = Client().get(making.return_link(one))
     assert 'value="18"' in page.content.decode()
-    assert "An passé : 200" in read(Client(), path_of(one))
+    assert "An passé : 200" in read(Client(), making.return_link(one))
     assert 'value="200"' in post(one, "an-passe", pps_remis={}).content.decode()
     assert (one.revision, one.cells) == (0, {})
 
@@ -99,7 +99,7 @@ def test_sent_back_then_validated_it_counts_from_its_first_day(manager, one, clo
     post(one, pps_remis={"first": 2100, "why": "Deux infirmières de plus."})
     assert figure("pps.remis").number is None
     decide(manager, one, "renvoyer", objection="2 100 ou 210 ?")
-    assert "2 100 ou 210" in read(Client(), path_of(one))
+    assert "2 100 ou 210" in read(Client(), making.return_link(one))
     clock.move_to(care.at(2027, 4, 2, 9).timestamp())
     post(one)
     with pytest.raises(Refusal):
@@ -137,7 +137,7 @@ def test_it_is_taken_back_until_validated_and_not_after_closing(manager, one):
 
 
 def test_the_spreadsheet_goes_out_and_comes_back_and_no_other_file(one):
-    book = load_workbook(BytesIO(Client().get(path_of(one), {"tableur": ""}).content))
+    book = load_workbook(BytesIO(Client().get(making.return_link(one), {"tableur": ""}).content))
     book.active["E3"], book.active["G4"] = 215, "non concerné"
     book.save(content := BytesIO())
     page = post(one, "tableur", more={"counts_file": SimpleUploadedFile("d.xlsx", content.getvalue())})
@@ -155,9 +155,9 @@ def test_the_median_is_told_from_five_and_names_nobody(manager, one):
     decide(manager, one, "valider")
     for number in (10, 20, 333):
         making.value("pps.remis", 2026, number, organisation=care.centre())
-    assert "210 200 –" in read(Client(), path_of(one))
+    assert "210 200 –" in read(Client(), making.return_link(one))
     making.value("pps.remis", 2026, 44, organisation=care.centre())
-    assert "210 200 44" in read(Client(), path_of(one))
+    assert "210 200 44" in read(Client(), making.return_link(one))
 
 
 def test_three_reminders_and_none_once_it_is_sent(one):
@@ -172,7 +172,7 @@ def test_three_reminders_and_none_once_it_is_sent(one):
 
 
 def test_another_address_closes_the_former_link_and_mon_espace_shows_ones_own(manager, one):
-    former = path_of(one)
+    former = making.return_link(one)
     decide(manager, one, "adresse", address="remplacante@3c.invalid")
     assert Client().get(former).status_code == 410
     assert "remplacante@3c.invalid" in [mail.address for mail in mails("return")]
@@ -181,6 +181,24 @@ def test_another_address_closes_the_former_link_and_mon_espace_shows_ones_own(ma
     assert "Données 2026 : 3C Sud" in read(client, "/espace/")
     client.force_login(care.secretary(care.centre(), "autre@3c.invalid"))
     assert "3C Sud" not in read(client, reverse("espace_reports"))
+
+
+def test_the_link_of_a_secretary_ends_with_her_access_and_acts_in_her_name(one):
+    link, keeper = making.return_link(one), one.organisation.directory_keepers.get()
+    post(one)
+    Client().post(link, {"acte": "reprendre"})
+    acts = AuditEntry.objects.filter(action__in=["observatory.submit", "observatory.take_back_return"])
+    assert [entry.data["link"] for entry in acts] == [keeper.person_id] * 2
+    one.organisation.directory_keepers.update(end_on=date(2026, 1, 1))
+    assert Client().get(link).status_code == 410
+
+
+def test_staff_fill_it_in_their_own_name_and_are_shown_no_link(manager, one):
+    assert "/donnees-a-rendre/" not in manager.get(one.get_backoffice_url()).text
+    page = reverse("collection:fill", args=[one.pk])
+    assert "An passé : 200" in read(manager, page)
+    manager.post(page, {"acte": "envoyer", "revision": one.revision} | cells())
+    assert AuditEntry.objects.get(action="observatory.submit").user is not None
 
 
 def test_a_centre_entered_twice_keeps_the_return_it_sent(manager):

@@ -23,8 +23,7 @@ from observatory.models import (
     Sending,
     Sentinel,
 )
-from observatory.reports.services import editions, sending
-from observatory.returns.services.links import path_of
+from observatory.reports.services import editions
 from observatory.sentinels.services import links, syntheses
 from tests import factories
 from tests.observatory import making
@@ -69,11 +68,11 @@ def evaluation(year):
 
 
 def return_token():
-    return path_of(Return.objects.first()).split("/")[-2]
+    return making.return_link(Return.objects.first()).split("/")[-2]
 
 
 def own_token():
-    return sending.path_of(Sending.objects.get()).split("/")[-2]
+    return making.own_link(Sending.objects.get()).split("/")[-2]
 
 
 def published():
@@ -101,6 +100,7 @@ ADDRESSES = {
     ("/votre-annee/", "token"): own_token,
     ("/demander-le-rapport/", "pk"): lambda: published().pk,
     ("/admin/collection/rendu/", "pk"): lambda: Return.objects.first().pk,
+    ("/admin/collection/remplir/", "pk"): lambda: Return.objects.first().pk,
     ("/admin/report/chapitre/", "pk"): lambda: Chapter.objects.first().pk,
     ("/admin/report/fait/", "pk"): lambda: Highlight.objects.get().pk,
     ("/admin/report/etoile/", "kind"): lambda: "formation",

@@ -7,7 +7,12 @@ from django.urls import reverse
 from django.utils import timezone
 from django_tasks import task
 
-from association.membership.representatives.services.recipients import recipients
+from association.membership.representatives.services.link_readers import (
+    marked_reader,
+    reader_mark,
+    readers_for,
+)
+from association.membership.representatives.services.recipients import recipient_of, recipients
 from association.organisations.models import Organisation
 from association.records.dated import today
 from cms.backoffice import audit
@@ -26,20 +31,27 @@ To = Sending.To
 MOST_ATTACHED = 5 * 1024 * 1024
 
 
-def path_of(sending):
-    return reverse("own_page", args=[signing.dumps([sending.pk, sending.link_key], salt=SALT)])
+def path_of(sending, reader):
+    """reader: the Person the link is for, or the address of a desk."""
+    carried = [sending.pk, sending.link_key, *reader_mark(SALT, sending.pk, reader)]
+    return reverse("own_page", args=[signing.dumps(carried, salt=SALT)])
 
 
 def sending_of(token):
-    """The Sending of a token, or None: damaged, or its edition is off the site."""
-    key, link_key = carried_by(token, SALT) or (None, "")
+    """The Sending of a token, or None: damaged, its edition is off the site, or its reader no longer speaks
+    for the member.
+    """
+    key, link_key, *mark = carried_by(token, SALT) or (None, "")
     shown = Sending.objects.filter(to=To.MEMBER, edition__published_on__isnull=False)
-    return (
-        shown.select_related("edition", "organisation")
-        .defer("edition__content")
-        .filter(pk=key, link_key=link_key)
-        .first()
-    )
+    shown = shown.select_related("edition", "organisation").defer("edition__content")
+    found = shown.filter(pk=key, link_key=link_key).first()
+    return found if found and marked_reader(SALT, key, mark, readers_for(found.organisation)) else None
+
+
+def _reader_of(sending):
+    """Whose address it goes to."""
+    recipient = recipient_of(sending.organisation)
+    return recipient.reader if recipient and recipient.address == sending.address else sending.address
 
 
 def members_to_serve(edition):
@@ -126,7 +138,7 @@ def _write(sending, page):
         context={
             "sending": sending,
             "path": f"{page}rapports/{edition.pk}/",
-            "own": path_of(sending) if sending.page else "",
+            "own": path_of(sending, _reader_of(sending)) if sending.page else "",
         },
         attachments=attachments,
         recipient=sending.organisation,

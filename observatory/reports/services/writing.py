@@ -55,8 +55,7 @@ def write_chapter(*, chapter, text, seen=None, user=None, **charge):
         if seen not in (None, mark_of(chapter)):
             raise Refusal(
                 f"{chapter.written_by or 'Quelqu’un'} a changé ce texte entre-temps\u00a0: il est plus bas, "
-                "dans "
-                "l’aperçu. Le vôtre n’est pas enregistré\u00a0; enregistrez à nouveau pour le garder."
+                "dans l’aperçu. Le vôtre n’est pas enregistré\u00a0; enregistrez à nouveau pour le garder."
             )
         audit.record(chapter.report, "observatory.write", changes={"text": [chapter.text, text]}, user=user)
         chapter.text, chapter.written_at, chapter.written_by = text, timezone.now(), user

@@ -5,7 +5,13 @@ from collections import defaultdict
 from django.core import signing
 from django.urls import reverse
 
+from association.membership.representatives.services.link_readers import (
+    marked_reader,
+    reader_mark,
+    readers_for,
+)
 from association.membership.representatives.services.recipients import Recipient, recipients
+from association.people.models import Person
 from care.models import Keeper
 from cms.keys import carried_by
 from cms.outbox.services import write
@@ -16,16 +22,39 @@ SALT = "observatory.return"
 LASTS = 400 * 86400
 
 
-def path_of(one):
-    return reverse("return_page", args=[signing.dumps([one.pk, one.link_key], salt=SALT)])
+def path_of(one, reader):
+    """reader: the Person the link is for, or an address."""
+    carried = [one.pk, one.link_key, *reader_mark(SALT, one.pk, reader)]
+    return reverse("return_page", args=[signing.dumps(carried, salt=SALT)])
 
 
-def return_of(token):
-    """The Return of a token, or None: damaged, too old, or sent to somebody else since."""
-    key, link_key = carried_by(token, SALT, LASTS) or (None, "")
-    return (
+def opened_by(token):
+    """(Return, its reader) of a token, or None: damaged, too old, sent to another address since, or its
+    reader no longer keeps the boards of the organisation nor speaks for it.
+    """
+    key, link_key, *mark = carried_by(token, SALT, LASTS) or (None, "")
+    one = (
         Return.objects.select_related("collection", "organisation").filter(pk=key, link_key=link_key).first()
     )
+    reader = one and marked_reader(SALT, key, mark, _may_fill(one))
+    return (one, reader) if reader else None
+
+
+def _may_fill(one):
+    """The address that staff chose; the secretaries and representatives of the organisation, or of its
+    parent.
+    """
+    if one.address:
+        yield one.address
+    organisations = [one.organisation, *filter(None, [one.organisation.parent])]
+    yield from (row.person for row in _keepers(organisations).exclude(person__source=Person.ERASED))
+    for organisation in organisations:
+        yield from readers_for(organisation)
+
+
+def _keepers(organisations):
+    rows = Keeper.objects.active().filter(organisation__in=organisations, person__gone_on=None)
+    return rows.select_related("person")
 
 
 def readers_of(organisations):
@@ -33,8 +62,7 @@ def readers_of(organisations):
     it.
     """
     found = defaultdict(list)
-    keepers = Keeper.objects.active().filter(organisation__in=organisations, person__gone_on=None)
-    for row in keepers.select_related("person").prefetch_related("person__emails"):
+    for row in _keepers(organisations).prefetch_related("person__emails"):
         if address := row.person.preferred_email:
             found[row.organisation_id].append(Recipient(address, row.person.formal_name, row.person))
     return {key: [one] for key, one in recipients(organisations).items()} | found
@@ -47,16 +75,16 @@ def write_about(returns, occasion, once=""):
     """
     usual = readers_of([one.organisation_id for one in returns])
     for one in returns:
-        for reader in (
+        for to in (
             [Recipient(one.address, "", one.organisation)]
             if one.address
             else usual.get(one.organisation_id, ())
         ):
             write(
                 kind="observatory.return",
-                to=reader.address,
+                to=to.address,
                 template="observatory/return",
-                context={"name": reader.name, "one": one, "occasion": occasion, "path": path_of(one)},
-                recipient=reader.record,
-                key=f"observatory.return:{one.pk}:{occasion}:{once}:{reader.address}",
+                context={"name": to.name, "one": one, "occasion": occasion, "path": path_of(one, to.reader)},
+                recipient=to.record,
+                key=f"observatory.return:{one.pk}:{occasion}:{once}:{to.address}",
             )

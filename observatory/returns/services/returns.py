@@ -51,9 +51,9 @@ def save(*, one, cells, comment, revision, sending):
 @transaction.atomic
 def take_back(*, one):
     """Whoever sent it corrects it, as long as staff have not validated it."""
-    Return.objects.filter(pk=one.pk, state=State.SUBMITTED, collection__closed_on=None).update(
-        state=State.TO_FILL
-    )
+    waiting = Return.objects.filter(pk=one.pk, state=State.SUBMITTED, collection__closed_on=None)
+    if waiting.update(state=State.TO_FILL):
+        audit.record(one, "observatory.take_back_return")
 
 
 @transaction.atomic

@@ -9,15 +9,17 @@ from association.membership.confirmations.confirmed_parts import note_exact
 from association.membership.confirmations.rules.confirmations import may_ask_again
 from association.membership.confirmations.services import proposals
 from association.membership.models import Confirmation, ConfirmationCampaign, Membership
-from association.membership.representatives.models import Representative
-from association.membership.representatives.services.recipients import recipient_of, recipients
+from association.membership.representatives.services.link_readers import (
+    marked_reader,
+    reader_mark,
+    readers_for,
+)
+from association.membership.representatives.services.recipients import recipients
 from association.organisations.models import Organisation
 from association.people.models import Person
-from association.people.services.hearsay_links import hearsay_prints, opens_still
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
 from cms.french import counted
-from cms.keys import signatures
 from cms.outbox.services import write
 
 SALT = "membership.confirmation.reader"
@@ -30,8 +32,7 @@ def token_of(confirmation, reader):
 
     reader: the Person it is for, or the address of a desk.
     """
-    prints = hearsay_prints(reader) if isinstance(reader, Person) else []
-    return signing.dumps([confirmation.pk, _marks(confirmation.pk, reader)[0], *prints], salt=SALT)
+    return signing.dumps([confirmation.pk, *reader_mark(SALT, confirmation.pk, reader)], salt=SALT)
 
 
 def confirmation_of(token):
@@ -42,38 +43,13 @@ def confirmation_of(token):
     proved not to be theirs.
     """
     try:
-        key, mark, *prints = signing.loads(token, salt=SALT)
+        key, *mark = signing.loads(token, salt=SALT)
     except signing.BadSignature:
         return None
     found = merged_records.find_by_link(Confirmation.objects.select_related("campaign", "organisation"), key)
     if found is None or not found.campaign.accepts_answers():
         return None
-    speaking = _speaking(found.organisation)
-    if not any(mark in _marks(key, reader) for reader in _readers(found.organisation, speaking)):
-        return None
-    return found if not prints or any(opens_still(person, prints) for person in speaking) else None
-
-
-def _marks(key, reader):
-    """What tells in a link for whom it is, without saying it; one for each signing key, today's first."""
-    who = f"person {reader.pk}" if isinstance(reader, Person) else f"address {reader.lower()}"
-    return [signature[:20] for signature in signatures(SALT, f"{key} {who}")]
-
-
-def _speaking(organisation):
-    """The people who speak for an organisation today."""
-    rows = Representative.objects.speaking().filter(organisation=organisation).select_related("person")
-    return [one.person for one in rows.exclude(person__source=Person.ERASED)]
-
-
-def _readers(organisation, speaking):
-    """Whom a link may be for today; last, people as they were numbered before their records were merged."""
-    yield from speaking
-    recipient = recipient_of(organisation)
-    if recipient and not isinstance(recipient.record, Person):
-        yield recipient.address
-    for person in speaking:
-        yield from (Person(pk=key) for key in merged_records.former_keys(person))
+    return found if marked_reader(SALT, key, mark, readers_for(found.organisation)) else None
 
 
 def members_to_ask(on=None):

@@ -5,6 +5,7 @@ from typing import Any
 
 from association.membership.representatives.models import Representative
 from association.organisations.models import Organisation, OrganisationContact
+from association.people.models import Person
 
 
 @dataclass(frozen=True)
@@ -14,6 +15,11 @@ class Recipient:
     address: str
     name: str
     record: Any
+
+    @property
+    def reader(self):
+        """Whom a personal link is made for (link_readers.py): the Person, else the address."""
+        return self.record if isinstance(self.record, Person) else self.address
 
 
 def recipients(organisations, on=None):
