@@ -20,7 +20,8 @@ from cms.page_cache import versions
 
 logger = logging.getLogger(__name__)
 
-PATH = re.compile(r"/(?:[A-Za-z0-9_-]{1,100}/){0,12}")
+#: Not « /03/ », « /003/ »…, which all show the page of « /3/ ».
+PATH = re.compile(r"/(?:(?!0\d+/)[A-Za-z0-9_-]{1,100}/){0,12}")
 HOST = re.compile(r"[a-z0-9][a-z0-9.-]{0,200}")
 HTML = "text/html; charset=utf-8"
 #: Said by nginx itself, from the file and from what the browser accepts.

@@ -8,6 +8,7 @@ from allauth.usersessions.models import UserSession
 from django.contrib.sessions.models import Session
 from django.db import connections
 from django.utils import timezone
+from wagtail.models import Collection, CollectionViewRestriction
 
 from association.governance.models import AgendaItem, Ballot, Body, Meeting, Resolution, RuleSet, SecretVote
 from association.people.models import User
@@ -80,6 +81,15 @@ def test_an_archive_holds_no_session_and_no_confidential_text(lived_in):
     assert [LINK in bytes(one.content or b"").decode() for one in files] == [True, False, False, False]
     assert MessageEvent.objects.using(scratch.ALIAS).get().message_id == confidential[-1].pk
     assert message(False).pk > confidential[-1].pk  # the numbers of rows go on where they were
+
+
+def test_nor_a_password_that_is_shared(house):
+    collection = Collection.objects.using(scratch.ALIAS).first()
+    closed = CollectionViewRestriction(
+        collection=collection, restriction_type="password", password="Zz-partage"
+    )
+    CollectionViewRestriction.objects.using(scratch.ALIAS).bulk_create([closed])
+    assert b"Zz-partage" not in house.back_up().read_bytes()
 
 
 def test_the_next_version_backs_up_before_its_tables_are_made(house):

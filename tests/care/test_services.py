@@ -26,6 +26,7 @@ from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from cms.editorial.models import Crisis, CrisisPage
 from cms.outbox.models import Message
+from cms.outbox.services import store
 from tests import factories
 from tests.backoffice.forms import edit_data, shown
 from tests.care import making
@@ -68,9 +69,11 @@ def test_a_request_reaches_the_network_once_its_link_is_used_and_is_forgotten_ot
     opening = Change.objects.get()
     assert opening.state == "proposed" and not re.search("hommes|inclusions|ville.invalid", opening.after)
     join(client, keeper_email="autre@ville.invalid")
+    store(kind="care.batch", to="autre@ville.invalid", subject="Un lot", text="Pour une autre raison")
     clock.shift(timedelta(days=8))
     keeping.forget_old_requests()
     assert list(CareService.objects.all()) == [service]
+    assert Message.objects.get(address="autre@ville.invalid").subject == "Un lot"
 
 
 @pytest.mark.parametrize(

@@ -116,6 +116,12 @@ def test_cancelling_a_meeting_in_preparation_tells_nobody_and_says_so(lead, room
     assert not Message.objects.exists()
 
 
+def test_a_lead_does_not_write_to_all_without_end(lead, room, monkeypatch):
+    monkeypatch.setattr("association.groups.espace.lead_meetings.MAILINGS_A_DAY", 1)
+    first, second = (planned(room.group, convened=False) for _ in range(2))
+    assert [act(lead, one, "convoquer").status_code for one in (first, second)] == [200, 429]
+
+
 def test_the_lead_reminds_those_who_said_nothing(lead, room):
     meeting = planned(room.group)
     mine = Invitee.objects.get(meeting=meeting, person=room.anne)

@@ -15,7 +15,7 @@ from wagtail.models import PageViewRestriction
 from association.organisations.models import Organisation
 from association.people.models import User
 from cms.backoffice.roles import Role
-from cms.page_cache import database_writes, versions
+from cms.page_cache import database_writes, files, versions
 from cms.page_cache.tasks import turn_pages
 from cms.pages.models import EventIndexPage, NetworkSettings, NewsPage
 from tests.public_site import add_event, add_member, add_news, publish
@@ -269,3 +269,8 @@ def test_an_account_made_by_a_command_in_the_shell_counts_as_any_write(visit):
     visit(NEWS)
     User.objects.create_user("quelquun@exemple.invalid", "un mot de passe")
     assert visit(NEWS)[1] > 0
+
+
+def test_a_number_written_with_zeros_before_it_makes_no_other_file():
+    paths = ["/bulletins/3/", "/bulletins/03/", "/bulletins/2026/0/", "/03-mars/"]
+    assert [bool(files.PATH.fullmatch(path)) for path in paths] == [True, False, True, True]

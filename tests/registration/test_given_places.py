@@ -100,16 +100,15 @@ def test_somebody_gives_their_place_to_a_colleague(client, session, committed):
     assert "Donner ma place" not in client.get(link).text
 
 
-def test_who_only_says_they_work_somewhere_does_not_learn_who_does(client, session, committed):
+def test_who_only_says_they_work_somewhere_gives_no_place_away(client, session):
+    """They would fill the session with invented colleagues, at the expense of a member."""
     holder = session.registrations.get(seat=1)
     type(holder.person).objects.filter(pk=holder.person_id).update(to_confirm="work")
-    known = factories.person(first_name="Noé", last_name="Petit", email="noe@exemple.invalid")
-    factories.affiliation(known, holder.organisation)
     link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
     client.force_login(factories.UserFactory())  # a second account of theirs is not their employer
-    with committed():
-        client.post(link, typed("noe@exemple.invalid") | {"act": "replace"})
-    assert session.registrations.get(state="confirmed").person != known
+    assert "Donner ma place" not in client.get(link).text
+    client.post(link, typed("noe@exemple.invalid") | {"act": "replace"})
+    assert session.registrations.get(state="confirmed") == holder
 
 
 def test_a_member_and_the_network_replace_somebody_too(client, session, staff):

@@ -82,7 +82,7 @@ class RegistrationActs:
     @staticmethod
     def _colleague(registration):
         """Who takes the place, while the person may give it."""
-        return ColleagueForm() if replacing.needs_no_approval(registration) else None
+        return ColleagueForm() if replacing.may_give_own_place(registration) else None
 
     @staticmethod
     def _others(registration, session):

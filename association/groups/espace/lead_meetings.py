@@ -11,6 +11,10 @@ from association.groups.notes_form import NotesPage
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
+from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
+
+#: By one lead: a year of monthly meetings is convened, and each corrected, in one evening.
+MAILINGS_A_DAY = 30
 
 
 def with_told(said, told):
@@ -42,7 +46,18 @@ class MeetingAct(LeadAct):
         return get_object_or_404(self.group.meetings.select_related("group"), pk=self.kwargs["meeting"])
 
 
-class ChangeView(MeetingAct):
+class WritingToAll(MeetingAct):
+    """An act that may send the lead's own words to everybody who is invited, in the name of the network."""
+
+    def form_valid(self, form):
+        if is_over_limit_for(
+            str(self.request.user.pk), "lead_mailings", limit=MAILINGS_A_DAY, seconds=24 * HOUR
+        ):
+            return too_many_requests(self.request)
+        return super().form_valid(form)
+
+
+class ChangeView(WritingToAll):
     form_class = forms.MeetingForm
     name = "change"
     anchor = "modifier"
@@ -52,7 +67,7 @@ class ChangeView(MeetingAct):
         return with_told("La réunion est modifiée", told)
 
 
-class ConveneView(MeetingAct):
+class ConveneView(WritingToAll):
     def perform(self, data):
         told = meetings.convene(meeting=self.meeting, user=self.request.user)
         return f"La réunion est convoquée\u00a0: {told}."
@@ -74,7 +89,7 @@ class InviteView(MeetingAct):
         return with_told(f"{data['who'].formal_name} est dans la liste des invités", told)
 
 
-class CancelView(MeetingAct):
+class CancelView(WritingToAll):
     form_class = forms.CancelForm
     name = "cancel"
     anchor = "annuler"

@@ -97,7 +97,7 @@ def withdraw(*, service, user=None):
     kept = {"kind": service.kind, "title": WITHDRAWN, "closed_on": today().isoformat()}
     save_values(service, values_of(CareService()) | kept)
     audit.record(service, "care.withdraw", user=user)
-    _forget_address(address)
+    _forget_address(address, kind__startswith="care.")
 
 
 @transaction.atomic
@@ -121,14 +121,15 @@ def _forget(requests):
     for service in requests:
         audit.erase_values(service)
         service.delete()
-        _forget_address(service.keeper_email)
+        # Anybody may have typed it: what was written there for other reasons stays.
+        _forget_address(service.keeper_email, kind__in=("care.join", "care.link"))
 
 
-def _forget_address(address):
-    """Its link and what the directories wrote to it, unless it keeps something else."""
+def _forget_address(address, **kinds):
+    """Its link and the messages of these kinds, unless it keeps something else."""
     if address and not kept_by(address):
         KeeperLink.objects.filter(address__iexact=address).delete()
-        empty(Message.objects.filter(kind__startswith="care.", address__iexact=address))
+        empty(Message.objects.filter(address__iexact=address, **kinds))
 
 
 def _write_link(address, name):

@@ -89,19 +89,15 @@ def check_day(user, number, newcomers, giving=None):
         )
 
 
-def found_or_noted(
-    organisation, *, last_name, first_name, email, profession, user, vouched=True, trusted=True
-):
+def found_or_noted(organisation, *, last_name, first_name, email, profession, user, vouched=True):
     """Somebody of the organisation, or a new record; vouched: whether it says itself that they work there.
-
-    trusted: False where nobody made sure that whoever asks works there: they learn nothing of who does.
 
     It is new even where the network knows the address elsewhere (another employer, a mailbox that a service
     shares): nobody learns here whom the network knows, nor what they follow. Staff are shown the two records
     among the possible duplicates, and merging them leaves one registration.
     """
     same = Person.objects.with_address(email).filter(name_key=name_key(last_name, first_name))
-    if trusted and (known := (same & Person.objects.working_at(organisation)).first()):
+    if known := (same & Person.objects.working_at(organisation)).first():
         return known
     return record_person(
         last_name=last_name,

@@ -14,8 +14,11 @@ from training.registration.rules.places import first_free, kept_for_waiting, nex
 
 
 def lock_session(session_id):
-    """The session, by its key, its row locked until the end of the transaction."""
-    return CourseSession.objects.select_for_update(of=("self",)).get(pk=session_id)
+    """The session, by its key, its row locked until the end of the transaction.
+
+    Its key is not: whoever holds one of its registrations, to write a message, could not commit.
+    """
+    return CourseSession.objects.select_for_update(of=("self",), no_key=True).get(pk=session_id)
 
 
 def is_online(session):

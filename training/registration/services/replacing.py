@@ -28,6 +28,11 @@ def needs_no_approval(registration):
     return is_possible(registration) and registration.organisation_id is not None and not moderated
 
 
+def may_give_own_place(registration):
+    """Not before the network knows who they are: a stranger would fill a session with invented colleagues."""
+    return needs_no_approval(registration) and not registration.person.awaits_recognition
+
+
 @transaction.atomic
 def replace(*, registration, person, organisation=None, user=None):
     """Give the place of a registration to another person. Returns their Registration. Both are written to.
@@ -56,15 +61,12 @@ def replace_by_colleague(*, registration, person=None, newcomer=None, user=None)
     person: one of the organisation's. newcomer: last_name, first_name, email and profession of somebody they
     type. Raises Refusal too where the network approves each person, and past the limits of a day.
     """
-    if not needs_no_approval(registration):
-        raise Refusal("Cette place ne se donne pas en ligne\u00a0: écrivez au contact de la formation.")
     organisation = registration.organisation
+    # Only the organisation says who works there.
+    vouched = bool(user and organisation) and Organisation.objects.represented_by(user).contains(organisation)
+    if not (needs_no_approval if vouched else may_give_own_place)(registration):
+        raise Refusal("Cette place ne se donne pas en ligne\u00a0: écrivez au contact de la formation.")
     colleagues.check_day(user, 1, newcomers=person is None, giving=registration.person)
     if person is None:
-        # Only the organisation says who works there.
-        vouched = user is not None and Organisation.objects.represented_by(user).contains(organisation)
-        trusted = vouched or not registration.person.awaits_recognition
-        person = colleagues.found_or_noted(
-            organisation, vouched=vouched, trusted=trusted, user=user, **newcomer
-        )
+        person = colleagues.found_or_noted(organisation, vouched=vouched, user=user, **newcomer)
     return replace(registration=registration, person=person, organisation=organisation, user=user)
