@@ -1,7 +1,5 @@
 """Where the directories are on the site, for what is written without a request: search, paper, letters."""
 
-from django.conf import settings
-
 from cms.pages.navigation import open_to_all
 
 
@@ -9,7 +7,3 @@ def address_of(model):
     """The path of the page of this type; None while it is not public."""
     page = open_to_all(model.objects.all()).first()
     return page.get_url() if page else None
-
-
-def absolute(address):
-    return f"{settings.SITE_URL}{address}" if address.startswith("/") else address

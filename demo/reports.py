@@ -21,16 +21,13 @@ TEXTS = {
     "mot": "Le réseau compte [[membres.nombre]] membres. Ensemble, ils ont présenté [[rcp.dossiers]] "
     "dossiers en "
     "réunion de concertation.\nMerci à celles et ceux qui donnent de leur temps aux groupes de travail. "
-    "(Texte de "
-    "démonstration.)",
+    "(Texte de démonstration.)",
     "groupes": "Les [[groupes.nombre]] groupes réunissent [[groupes.participants]] personnes, de tous les "
     "métiers.",
     "organisation": "Les RCP suivies ont tenu [[rcp.seances]] séances, de [[rcp.par_seance]] dossiers en "
-    "moyenne. "
-    "Le nombre de dossiers est en hausse de [[rcp.dossiers.evolution]].",
+    "moyenne. Le nombre de dossiers est en hausse de [[rcp.dossiers.evolution]].",
     "qualite": "Il se passe [[delai.traitement]] en moyenne entre la RCP et le premier traitement, pour une "
-    "cible de "
-    "[[delai.traitement.cible]].",
+    "cible de [[delai.traitement.cible]].",
     "evaluation": "Le quorum est atteint dans [[rcp.quorum]] des séances. Le dispositif d’annonce touche "
     "[[annonce.acces]] des nouveaux patients : c’est là que le réseau porte son effort.",
 }

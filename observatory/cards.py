@@ -6,23 +6,15 @@ from django.urls import reverse
 
 from association.records.dated import today
 from cms.backoffice import home_cards
-from cms.backoffice.home_cards import Card
+from cms.backoffice.home_cards import FIRST, Card, card_of
 from observatory.activity.rules import fortnights
 from observatory.activity.services import reminders
 from observatory.models import Alert, Cycle, Difficulty, Edition, Lesson, Return, Sentinel
 from observatory.sentinels.rules import calendar
 
-FIRST = 3
 home_cards.register_quick_link(
     "Activité des RCP", "observatory_activity", icon="crosshairs", permission="observatory.add_extract"
 )
-
-
-def card_of(title, rows, url, pressing=False):
-    rows = list(rows)
-    return Card(
-        title, len(rows), url, [(str(one), one.get_backoffice_url()) for one in rows[:FIRST]], pressing
-    )
 
 
 @home_cards.register(permission="observatory.change_alert")

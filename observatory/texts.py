@@ -11,8 +11,7 @@ def without_patient(text):
     if hint := hint_of_a_patient(text):
         raise ValidationError(
             f"Ce texte semble contenir {hint}. Décrivez la difficulté sans parler d’une personne\u00a0: rien "
-            "n’est "
-            "enregistré.",
+            "n’est enregistré.",
             code="patient",
         )
 

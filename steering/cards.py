@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from association.records.dated import today
 from cms.backoffice import home_cards
-from observatory.cards import FIRST, card_of
+from cms.backoffice.home_cards import FIRST, card_of
 from steering.models import Agreement, Call, Routine, Step
 
 

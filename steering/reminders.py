@@ -1,7 +1,6 @@
 """The one message of the app: something is due, and where to see to it."""
 
-from association.people.models import User
-from cms.backoffice.roles import Role
+from association.people.services.staff_addresses import addresses_of_staff
 from cms.outbox.services import write
 
 
@@ -14,11 +13,5 @@ def remind(to, subject, sentence, *, key, path="", act="Ouvrir la fiche", **opti
 
 def remind_owner(record, subject, sentence, *, key):
     """Write to whoever follows a record; if they have left, to the administrators of the network."""
-    accounts = User.objects.filter(is_active=True).exclude(email="").values_list("email", flat=True)
-    addresses = (
-        accounts.filter(pk=record.owner_id, groups__isnull=False).distinct()
-        or accounts.filter(groups__name=Role.NETWORK_ADMINISTRATOR.label)
-        or accounts.filter(is_superuser=True)
-    )
-    for address in addresses:
+    for address in addresses_of_staff(pk=record.owner_id):
         remind(address, subject, sentence, key=key, path=record.get_backoffice_url())

@@ -24,9 +24,7 @@ def _part(text):
     if not town:
         raise ValueError(
             f"«\u00a0{text}\u00a0» n’est pas reconnu. Écrivez des numéros de département (48), des codes "
-            "postaux "
-            "(12100), ou des "
-            "communes avec leur code postal\u00a0: Meyrueis (48150)."
+            "postaux (12100), ou des communes avec leur code postal\u00a0: Meyrueis (48150)."
         )
     return text if text == postcode[0] else _named(town)
 

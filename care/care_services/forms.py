@@ -67,8 +67,7 @@ class JoinForm(TrappedForm, ServiceForm):
 
     agrees = forms.BooleanField(
         label="J’accepte que mon nom, mon adresse et mon téléphone professionnels soient publiés sur le "
-        "site, "
-        "ses dépliants et ses données ouvertes. Je peux me retirer à tout moment."
+        "site, ses dépliants et ses données ouvertes. Je peux me retirer à tout moment."
     )
 
     def __init__(self, *args):

@@ -34,8 +34,7 @@ KINDS = {
             SUPPORT,
             "Soins de support",
             "Tout ce qui aide à mieux vivre la maladie et ses traitements\u00a0: douleur, moral, "
-            "alimentation, "
-            "activité physique, démarches.",
+            "alimentation, activité physique, démarches.",
             {"cares": "", **WHEN, **WHO, "towns_served": "communes où l’on vient à domicile"},
             required=("cares", "price"),
             measured=False,
@@ -120,8 +119,7 @@ KINDS = {
             "information",
             "Lieux d’information",
             "Espaces de rencontre et d’information (ERI), kiosques, comités de la Ligue\u00a0: on y est "
-            "écouté et "
-            "renseigné, sans être soigné.",
+            "écouté et renseigné, sans être soigné.",
             {**WHO, "languages": ""},
             markup="Organization",
         ),

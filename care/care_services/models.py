@@ -105,8 +105,7 @@ class CareService(Entry):
         "adresse e-mail de qui tient la fiche",
         blank=True,
         help_text="Jamais publiée. Elle reçoit le lien pour confirmer et corriger. Vide\u00a0: le "
-        "représentant de "
-        "l’établissement.",
+        "représentant de l’établissement.",
     )
     rpps = CleanedField("numéro RPPS", cleaner=clean_rpps, max_length=11, blank=True)
     #: Somebody asked to join under keeper_email, and has not yet opened the link sent there.

@@ -43,8 +43,7 @@ NEEDS = {need.code: need for need in (
         "fatigue, épuisé, épuisement, crevé, énergie, plus force, à plat",
         ("activite-physique", "hygiene-de-vie"),
         advice="Bouger un peu, en étant accompagné, aide contre la fatigue. Parlez-en aussi à votre "
-        "médecin\u00a0: "
-        "elle a parfois une cause qui se soigne.",
+        "médecin\u00a0: elle a parfois une cause qui se soigne.",
     ),
     Need(
         "douleur", "Soulager une douleur",
@@ -150,8 +149,7 @@ NEEDS = {need.code: need for need in (
         "bouffées chaleur, effets secondaires",
         ("dietetique-nutrition",), ("education",),
         advice="Ces effets se soulagent\u00a0: dites-les à l’équipe qui vous soigne, sans attendre le "
-        "prochain "
-        "rendez-vous.",
+        "prochain rendez-vous.",
         everyday=False,
     ),
     Need(
@@ -159,8 +157,7 @@ NEEDS = {need.code: need for need in (
         "suicide, suicider, suicidaire, mourir, en finir, idées noires, plus vivre, me tuer",
         ("psychologique",),
         advice="Si vous pensez à mourir, appelez le 3114 maintenant\u00a0: on vous répond jour et nuit, "
-        "et c’est "
-        "gratuit.",
+        "et c’est gratuit.",
         everyday=False, call="3114",
     ),
     Need(
@@ -168,8 +165,7 @@ NEEDS = {need.code: need for need in (
         "urgence, urgent, fièvre, saigne, saignement, respirer, malaise, vomis, vomissements, "
         "température, ai 38, ai 39, ai 40",
         advice="Fièvre, saignement, gêne pour respirer, vomissements\u00a0: appelez sans attendre "
-        "l’équipe qui "
-        "vous soigne, ou le 15.",
+        "l’équipe qui vous soigne, ou le 15.",
         everyday=False, call="15",
     ),
 )}

@@ -13,8 +13,7 @@ from cms.outbox.services import File
 HEADINGS = ["Sujet", "Besoin", "Précisions", "Demandé par", "Noté le"]
 METHOD = (
     "À vol d’oiseau depuis le centre de chaque commune, d’après les annuaires du réseau. Une offre d’une "
-    "région "
-    "voisine ne compte que si elle y est inscrite. Population\u00a0: INSEE."
+    "région voisine ne compte que si elle y est inscrite. Population\u00a0: INSEE."
 )
 
 

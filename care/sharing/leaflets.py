@@ -10,7 +10,6 @@ from association.groups.models import WorkingGroup
 from association.membership.directory import members
 from association.organisations.territory import network_departments
 from association.records.dated import today
-from care.addresses import absolute
 from care.care_services.needs import NEEDS
 from care.care_services.search import Search, listed, ranked
 from care.models import HelpPage
@@ -19,6 +18,7 @@ from cms.documents.qr_codes import qr_code_svg
 from cms.french import french_date
 from cms.pages.navigation import open_to_all
 from cms.pages.templatetags.typography import phone
+from cms.site_addresses import absolute_url
 
 #: What one page holds.
 MOST_LINES = 14
@@ -68,7 +68,7 @@ def leaflet(name):
     page = open_to_all(HelpPage.objects.all()).first()
     if page is None:
         return None
-    address = absolute(page.get_url())
+    address = absolute_url(page.get_url())
     if name in DOCUMENTS:
         return _document(name, page, address)
     family, _, key = name.partition("-")

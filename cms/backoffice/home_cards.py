@@ -15,6 +15,9 @@ from django.urls import reverse
 
 from cms.backoffice import roles
 
+#: Records that a card names.
+FIRST = 3
+
 
 @dataclass
 class Entry:
@@ -44,6 +47,13 @@ class Card:
     @property
     def others(self):
         return max(self.count - len(self.entries or self.lines), 0)
+
+
+def card_of(title, records, url, pressing=False):
+    """The Card of some records, the first of which lead to their sheets."""
+    records = list(records)
+    lines = [(str(one), one.get_backoffice_url()) for one in records[:FIRST]]
+    return Card(title, len(records), url, lines, pressing)
 
 
 @dataclass(frozen=True)

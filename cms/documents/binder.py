@@ -2,8 +2,7 @@
 
 import re
 import shutil
-from pathlib import Path, PurePath
-from tempfile import TemporaryDirectory
+from pathlib import PurePath
 
 from cms.documents import pdf
 
@@ -23,10 +22,7 @@ def bind(template_name, data, papers):
     spreadsheet, a PDF that is damaged or locked). What is bound is not PDF/UA: each paper is read aloud as
     its own file is.
     """
-    with TemporaryDirectory() as folder:
-        folder = Path(folder)
-        for source in pdf.TEMPLATES.glob("*.typ"):
-            shutil.copy(source, folder)
+    with pdf.folder_of_templates() as folder:
         bound, room = [], MOST_BYTES
         for number, paper in enumerate(papers):
             put = _put(paper["file"], folder, number, room)

@@ -2,11 +2,14 @@
 
 import json
 import re
+import shutil
 import unicodedata
+from contextlib import contextmanager
 from datetime import date, datetime
 from decimal import Decimal
 from functools import cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from django.conf import settings
 from django.utils import timezone
@@ -37,7 +40,7 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
     ours draws become a box. Raises ValueError for the name of no template, and typst.TypstError for
     a template that is wrong.
 
-    folder, standards: for a document that holds other files (binder.py).
+    folder, standards: for a document that holds other files (folder_of_templates).
     """
     import typst
 
@@ -56,6 +59,15 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
                 break
             text = text.translate(dict.fromkeys(map(ord, undrawn), BOX))
     return compile_source(path, OURS.sub("?", text), standards)
+
+
+@contextmanager
+def folder_of_templates():
+    """A temporary copy of the templates, to put beside them the files that a document holds."""
+    with TemporaryDirectory() as folder:
+        for source in TEMPLATES.glob("*.typ"):
+            shutil.copy(source, folder)
+        yield Path(folder)
 
 
 def compile_source(path, text="{}", standards=()):

@@ -1,9 +1,5 @@
 """A guideline on paper, whole or on one page for professionals in town: both are made of its page."""
 
-import shutil
-from pathlib import Path
-from tempfile import TemporaryDirectory
-
 from django.conf import settings
 from django.template.loader import render_to_string
 
@@ -51,18 +47,15 @@ def document(shown, request, *, brief):
         + (", résumé pour la ville" if brief else ""),
         "warning": _warning(shown),
         "facts": f"Texte validé le {french_date(version.validated_on)}. À réviser "
-        "avant "
-        f"le {french_date(version.review_due)}.",
+        f"avant le {french_date(version.review_due)}.",
         "parts": parts_of(html),
         "pictures": [],
         "address": text.full_url,
         "brief": brief,
     }
-    with TemporaryDirectory() as folder:
-        for source in pdf.TEMPLATES.glob("*.typ"):
-            shutil.copy(source, folder)
+    with pdf.folder_of_templates() as folder:
         for rank, (title, image) in enumerate(() if brief else _pictures(shown)):
             with image.get_rendition(PICTURE).open_file() as picture:
-                Path(folder, f"{rank}.png").write_bytes(picture.read())
+                (folder / f"{rank}.png").write_bytes(picture.read())
             data["pictures"].append({"title": f"En image\u00a0: {title}", "file": f"{rank}.png"})
-        return pdf.compile("guideline", data, folder=Path(folder))
+        return pdf.compile("guideline", data, folder=folder)

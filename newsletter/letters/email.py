@@ -13,7 +13,8 @@ from django.template.loader import render_to_string
 from cms.outbox import identity
 from cms.outbox.plain_text import plain_text
 from cms.pages.models import NetworkSettings
-from newsletter.letters.issue_content import absolute_url, parts_of
+from cms.site_addresses import absolute_url
+from newsletter.letters.issue_content import parts_of
 from newsletter.letters.rules.fields import fill
 
 #: No font is fetched from another host.

@@ -22,6 +22,7 @@ from cms.pages.agenda.event_entries import entry_of
 from cms.pages.models import EventPage
 from cms.pages.navigation import public_keys
 from cms.pages.public_documents import readable
+from cms.site_addresses import absolute_url
 from newsletter.letters.blocks import MOST_PICKS
 from training.catalogue import offer
 from training.catalogue.agenda_source import address_of_catalogue
@@ -69,11 +70,6 @@ class Part:
     @property
     def is_empty(self):
         return self.kind != "divider" and not self.html and not self.shown
-
-
-def absolute_url(address):
-    """An address of the site as somebody elsewhere follows it."""
-    return f"{settings.SITE_URL}{address}" if address.startswith("/") else address
 
 
 def _html(value):

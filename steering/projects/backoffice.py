@@ -54,8 +54,7 @@ def steps(kind):
         widgets={"responsible": PERSON},
         outcome=(
             "Tant que ce n’est pas fait, la personne choisie reçoit un e-mail, si sa fiche a une adresse, "
-            "puis "
-            "une relance après l’échéance.",
+            "puis une relance après l’échéance.",
         ),
         then=tell_responsible,
     )

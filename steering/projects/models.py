@@ -72,8 +72,7 @@ class Project(models.Model):
     public = models.BooleanField(
         "sur le site", default=False,
         help_text="Tout y paraît, avec le nom des financeurs et leurs montants, sauf les personnes, les "
-        "échéances et les pièces non "
-        "cochées.",
+        "échéances et les pièces non cochées.",
     )  # fmt: skip
 
     objects = ProjectQuerySet.as_manager()

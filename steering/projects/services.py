@@ -20,8 +20,7 @@ def tell_responsible(step, overdue=False):
             person.preferred_email,
             f"{'Échéance passée' if overdue else 'À faire'}\u00a0: {step.project}",
             f"Le réseau vous confie ceci{when}\u00a0:\n{step}\n\nRépondez à ce message quand c’est fait, ou "
-            "s’il "
-            "faut une autre date.",
+            "s’il faut une autre date.",
             key=f"step:{step.pk}:{step.due_on}:{int(overdue)}",
             recipient=person,
             reply_to=(lead and lead != person and not lead.gone_on and lead.preferred_email) or "",

@@ -69,8 +69,7 @@ def _write(round, occasion=""):
                 reading.address,
                 f"{'Rappel' if occasion else 'À lire'}\u00a0: {round}",
                 f"Ce texte du réseau vous concerne\u00a0: «\u00a0{round}\u00a0». Merci de le lire{when}, "
-                "puis de le confirmer "
-                f"d’un clic. Ce lien est celui de {reading}.",
+                f"puis de le confirmer d’un clic. Ce lien est celui de {reading}.",
                 key=f"reading:{reading.pk}:{occasion}",
                 path=reverse("reading", args=[token_of(reading)]),
                 act="Lire et confirmer",

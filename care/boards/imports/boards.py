@@ -20,8 +20,7 @@ class BoardsFormat(EntriesFormat):
     label = "RCP (tableur d’un 3C)"
     description = (
         "Une RCP par ligne. Son établissement doit déjà être enregistré\u00a0; son 3C est celui auquel "
-        "il est "
-        "rattaché. Les nouvelles RCP, et ce qui change l’offre, attendent la validation de l’autorité."
+        "il est rattaché. Les nouvelles RCP, et ce qui change l’offre, attendent la validation de l’autorité."
     )
     icon = "group"
     model, resource_class = TumorBoard, BoardResource

@@ -202,8 +202,7 @@ def _months(text):
     if unknown := [word for word in words if word not in names]:
         raise ValueError(
             f"Après «\u00a0sauf\u00a0», «\u00a0{unknown[0]}\u00a0» n’est pas compris\u00a0: nommez des "
-            "mois. Une "
-            "date s’annule dans la liste des séances."
+            "mois. Une date s’annule dans la liste des séances."
         )
     return tuple(sorted({names.index(word) + 1 for word in words}))
 

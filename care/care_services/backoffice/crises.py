@@ -78,8 +78,7 @@ class CrisisView(ActView):
             "de chaque ligne.",
             "Les lignes cochées disent aussitôt «\u00a0confirmée\u00a0» à la date du jour.",
             "Cochée, une ligne pas encore publiée paraît aussitôt, marquée comme telle\u00a0; l’autorité "
-            "la reçoit "
-            "dans le prochain lot, et son refus la retire.",
+            "la reçoit dans le prochain lot, et son refus la retire.",
         ]
 
     def perform(self, data):

@@ -56,8 +56,7 @@ class CentreAttachment(Dated):
         if other := running.filter(start_on__lt=self.end_on or date.max).first():
             raise ValidationError(
                 f"À ces dates, cet établissement est déjà rattaché à «\u00a0{other.centre}\u00a0»\u00a0: "
-                "mettez "
-                "d’abord fin à ce rattachement."
+                "mettez d’abord fin à ce rattachement."
             )
 
 

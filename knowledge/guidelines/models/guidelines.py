@@ -141,8 +141,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         "introduction",
         HelpPanel(
             "<p>Le résumé d’une page pour la ville reprend le chapeau, les encadrés, les situations "
-            "cliniques et "
-            "le résumé pour les patients\u00a0: mettez l’essentiel dans des encadrés.</p>"
+            "cliniques et le résumé pour les patients\u00a0: mettez l’essentiel dans des encadrés.</p>"
         ),
         "body",
         "situations",

@@ -78,8 +78,7 @@ def judgement(verdict):
         said = (
             f"{verdict.level.label}\u00a0: {figure(comparison.same)} pour {figure(gap.expected)} attendus "
             f"({change(comparison.same, gap.expected)}), d’après les jours ouvrés et la tendance des "
-            "derniers "
-            "mois."
+            "derniers mois."
         )
         if verdict.level != gap.level:
             said += " La baisse dure depuis deux quinzaines au moins."

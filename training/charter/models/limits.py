@@ -37,8 +37,7 @@ class IndependenceThresholds(models.Model):
         default=12,
         validators=[MinValueValidator(1), MaxValueValidator(12)],
         help_text="Passé ce délai, une formation quitte le site tant que sa charte n’est pas renouvelée. "
-        "Douze au "
-        "plus : une déclaration d’intérêts vaut un an.",
+        "Douze au plus : une déclaration d’intérêts vaut un an.",
     )
     updated_at = models.DateTimeField("modifiés le", auto_now=True)
 
