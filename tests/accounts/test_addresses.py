@@ -167,6 +167,15 @@ def test_a_password_chosen_through_an_unconfirmed_address_leaves_no_other_way_in
     assert not user.emailaddress_set.exists()
 
 
+def test_adding_a_stranger_s_address_does_not_use_up_the_messages_that_open_their_account(anne, monkeypatch):
+    monkeypatch.setattr("cms.outbox.rules.ASKED_A_DAY", 1)
+    add(anne)
+    cache.clear()  # minutes later
+    typed = {"email": NEW, "password1": PASSWORD, "first_name": "Odile", "last_name": "Escande"}
+    Client().post("/compte/signup/", typed)
+    assert [one.state for one in mailed(NEW)] == ["queued", "queued"]
+
+
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
 def test_an_address_is_not_removed_as_it_becomes_the_main_one(anne, user):

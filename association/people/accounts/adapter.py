@@ -47,7 +47,10 @@ class AccountAdapter(DefaultAccountAdapter):
         rendered = render(f"account/{name}", context)
         mail = EmailMultiAlternatives(rendered.subject, rendered.text, self.get_from_email(), [email])
         mail.attach_alternative(rendered.html, "text/html")
-        mail.extra_headers[KIND] = KINDS.get(name, "people.account_notice")
+        added = name == "email_confirmation" and context["user"].email.lower() not in ("", email.lower())
+        mail.extra_headers[KIND] = (
+            "people.confirm_added_address" if added else KINDS.get(name, "people.account_notice")
+        )
         return mail
 
     def clean_email(self, email):

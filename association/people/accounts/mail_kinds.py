@@ -9,6 +9,14 @@ kinds.register(
     unproven=True,
     instead="La personne en demande un autre en se connectant.",
 )
+# Counted apart: any account may add any address, and would use up the messages that open its owner's.
+kinds.register(
+    "people.confirm_added_address",
+    "Confirmation d’une adresse ajoutée à un compte",
+    secret=True,
+    unproven=True,
+    instead="La personne en demande un autre depuis la page de ses adresses.",
+)
 kinds.register(
     "people.reset_password",
     "Mot de passe oublié",
