@@ -61,9 +61,11 @@ class Account(Ending):
 
 class WaitingMessages(Ending):
     code = "messages"
+    #: They tell that somebody else acts in the person's name: noting a departure must not silence them.
+    WARNINGS = ("people.account_notice", "people.address_changed")
 
     def held_by(self, person):
-        return Message.objects.sent_to(person).filter(state=State.QUEUED)
+        return Message.objects.sent_to(person).filter(state=State.QUEUED).exclude(kind__in=self.WARNINGS)
 
     def lines(self, person):
         number = self.held_by(person).count()

@@ -6,6 +6,7 @@ on everything else too. Here the list itself says what it shows, on all its page
 
 from copy import copy
 
+from django.core.exceptions import PermissionDenied
 from django.urls import Resolver404, resolve, reverse
 from wagtail.models import Page
 
@@ -20,7 +21,11 @@ def limit_to_filtered_list(bulk_action):
     def get_actionable_objects(self):
         # Each kind of object has its own way to list them all: this one stands before them.
         self.get_all_objects_in_listing_query = lambda parent: listed_keys(self.request, self.model, parent)
-        return original(self)
+        objects, others = original(self)
+        # Wagtail would name what is refused, to whoever of the staff tries numbers.
+        if others["items_with_no_access"] and not objects:
+            raise PermissionDenied
+        return objects, others
 
     bulk_action.get_actionable_objects = get_actionable_objects
 

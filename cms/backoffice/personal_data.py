@@ -11,6 +11,7 @@ from cms.backoffice.models.audit import NAMELESS
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, handlings
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
+from cms.privacy.subjects import Subject
 
 Status = ImportBatch.Status
 IN_PREPARATION = (Status.UPLOADED, Status.ANALYSING, Status.UNDOING)
@@ -22,9 +23,11 @@ def entries_of(subject):
     """The entries about the person's own rows, and those whose values or label name them."""
     logged = set(AuditEntry.objects.order_by().values_list("content_type", flat=True).distinct())
     about = Q(pk__in=[])
+    # The history of a record that they wrote, or that bears their address, is not their own.
+    whose = subject if subject.quoted else Subject(person_id=subject.person_id, quoted=False)
     for one, kind in tables_of_people():
         if kind.pk in logged and one.erasure != Erasure.KEEP:
-            keys = [str(pk) for pk in one.rows_of(subject).values_list("pk", flat=True)]
+            keys = [str(pk) for pk in one.rows_of(whose).values_list("pk", flat=True)]
             about |= Q(content_type=kind, object_id__in=keys)
     named = Mentions(subject).rows(AuditEntry.objects.all(), "values", "label")
     still_worded = AuditEntry.objects.exclude(label=NAMELESS, values__isnull=True)

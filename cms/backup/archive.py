@@ -62,23 +62,33 @@ class Manifest:
 def written_aside(target):
     """Yield a temporary folder beside the target; archive.tar in it becomes the target at the end.
 
-    The folder has the target's name, so that two backups never write the same archive; it stays locked for as
-    long as its process lives. Whatever stops the block leaves no archive.
+    Whatever stops the block leaves no archive.
     """
-    clear_leftovers(target.parent)
-    folder = target.parent / f".{target.name}{PARTIAL}"
+    with working_folder(target.parent, target) as folder:
+        if target.exists():
+            raise Refused(f"{target} existe déjà : une sauvegarde n’en remplace jamais une autre.")
+        yield folder
+        (folder / "archive.tar").rename(target)
+        _fsync_folder(target.parent)
+
+
+@contextmanager
+def working_folder(parent, target):
+    """Yield a temporary folder in parent, to make the target.
+
+    It has the target's name, so that two backups never write the same archive; it stays locked for as long as
+    its process lives.
+    """
+    clear_leftovers(parent)
+    folder = parent / f".{target.name}{PARTIAL}"
     try:
-        folder.mkdir(mode=0o700)
+        folder.mkdir(mode=0o700, parents=True)
     except FileExistsError:
         raise Refused(f"Une autre sauvegarde écrit {target} en ce moment.") from None
     lock = os.open(folder, os.O_RDONLY)
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        if target.exists():
-            raise Refused(f"{target} existe déjà : une sauvegarde n’en remplace jamais une autre.")
         yield folder
-        (folder / "archive.tar").rename(target)
-        _fsync_folder(target.parent)
     finally:
         os.close(lock)
         shutil.rmtree(folder, ignore_errors=True)

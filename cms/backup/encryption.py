@@ -15,8 +15,8 @@ SUFFIX = ".age"
 BEGINNING = b"age-encryption.org/"
 
 
-def encrypt(path):
-    """Replace a file by itself, encrypted for BACKUP_PUBLIC_KEY."""
+def encrypt(path, encrypted):
+    """Write a file to another path, encrypted for BACKUP_PUBLIC_KEY."""
     import pyrage
 
     try:
@@ -25,12 +25,10 @@ def encrypt(path):
         raise Refused(
             "BACKUP_PUBLIC_KEY n’est pas une clé publique d’age (age1…) : rien n’est écrit."
         ) from None
-    encrypted = path.with_name(path.name + SUFFIX)
     with path.open("rb") as source, os.fdopen(_created(encrypted), "wb") as target:
         pyrage.encrypt_io(source, target, [recipient])
         target.flush()
         os.fsync(target.fileno())
-    encrypted.replace(path)
 
 
 def _created(path):

@@ -5,7 +5,7 @@ import logging
 import os
 import shutil
 import tempfile
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -15,7 +15,16 @@ from django.template.defaultfilters import filesizeformat
 from django.utils import timezone
 
 from cms.backup import encryption, postgresql, sqlite, storages, versions
-from cms.backup.archive import FILES, SUFFIX, ArchiveReader, ArchiveWriter, Manifest, stored, written_aside
+from cms.backup.archive import (
+    FILES,
+    SUFFIX,
+    ArchiveReader,
+    ArchiveWriter,
+    Manifest,
+    stored,
+    working_folder,
+    written_aside,
+)
 from cms.backup.errors import Refused
 from cms.backup.excluded_data import left_out_folders
 from cms.backup.seal import check_seal
@@ -83,7 +92,9 @@ def back_up(*, to):
         vendor=connection.vendor,
         migrations=versions.of_the_database(),
     )
-    with written_aside(target) as folder:
+    # What is in clear stays in the folder of the site: that of the archives may be copied away at any time.
+    in_clear = working_folder(Path(settings.DATA_DIR) / "backup-in-clear", target)
+    with written_aside(target) as aside, in_clear if encrypted else nullcontext(aside) as folder:
         manifest.tables = database.dump(folder)
         writer = ArchiveWriter(folder / "archive.tar", manifest)
         for name in database.MEMBERS:
@@ -95,7 +106,7 @@ def back_up(*, to):
                     writer.add(f"{FILES}/{storage}/{path.as_posix()}", location / path)
         writer.close()
         if encrypted:
-            encryption.encrypt(folder / "archive.tar")
+            encryption.encrypt(folder / "archive.tar", aside / "archive.tar")
     if writer.gone:
         logger.warning("Deleted while the backup was made, and left out of it: %d file(s)", writer.gone)
     return _outcome(target, manifest)

@@ -1,5 +1,7 @@
 """What the site and Wagtail hold of people: texts that cite them, and their working state as staff."""
 
+from dataclasses import replace
+
 from django.apps import apps
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import Q
@@ -8,7 +10,7 @@ from wagtail.models import Page, Revision
 from wagtail.search.models import IndexEntry
 
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
-from cms.privacy.mentions import Mentions
+from cms.privacy.mentions import Mentions, texts_of
 from cms.privacy.retention import declare_retention
 
 BY_HAND = "La rédaction le corrige ou le retire à la main : une publication ne change pas toute seule."
@@ -38,6 +40,15 @@ OF_ONE_ACCOUNT = {
 }
 STAFF_ONLY = "names only the member of staff who worked on it, and nobody once the account goes"
 INDEX = "follows pages, images and documents, and is written again with them"
+
+
+def answers_of(subject):
+    """The answers that name the person; their own are those where a field is one of their addresses."""
+    found = Mentions(replace(subject, quoted=True)).rows(FormSubmission.objects.all(), "form_data")
+    if subject.quoted:
+        return found
+    own = [one.pk for one in found if any(said.lower() in subject.emails for said in texts_of(one.form_data))]
+    return found.filter(pk__in=own)
 
 
 def pages_of(subject):
@@ -97,7 +108,7 @@ declare_table(
     why="Répondre à la personne",
     kept="Douze mois",
     erasure=Erasure.DELETE,
-    texts=("form_data",),
+    rows=answers_of,
 )
 declare_retention(
     "pages.forms",

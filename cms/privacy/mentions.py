@@ -28,7 +28,9 @@ class Mentions:
         choices = [rf"(?<![\w.+-])(?<!\w['’&]){re.escape(text)}(?![\w-]|\.\w)" for text in exact]
         for first, last in self.names:
             choices += [r"[\W_]+".join([*first, *last]), r"[\W_]+".join([*last, *first])]
-        self.pattern = re.compile(rf"(?<!\w)(?:{'|'.join(choices)})(?!\w)") if choices else None
+        self.pattern = (
+            re.compile(rf"(?<!\w)(?:{'|'.join(choices)})(?!\w)") if choices and subject.quoted else None
+        )
         self.hints = exact + [plain_run(last) for _, last in subject.names if all((_, last))]
         self.hints += [plain_run(address) for address in subject.emails if not address.isascii()]
 
@@ -43,6 +45,16 @@ class Mentions:
             start, end = places[found.start()], places[found.end() - 1] + 1
             if "@" not in found[0] or plain_address(text[start:end]) in self.addresses:
                 yield start, end
+
+    def naming_parts(self, value):
+        """Of a value ready for JSON, the texts that name the person, where they stand; None if none does."""
+        if isinstance(value, dict):
+            return {key: part for key, one in value.items() if (part := self.naming_parts(one))} or None
+        if isinstance(value, (list, tuple)):
+            return list(filter(None, map(self.naming_parts, value))) or None
+        if (inside := json_in(value)) is not None:
+            return self.naming_parts(inside)
+        return value if self.found_in(value) else None
 
     def found_in(self, *values, apart=False):
         """Whether the values (texts, or JSON) name the person.

@@ -7,9 +7,10 @@ from dataclasses import dataclass
 class Subject:
     """One person as tables may know them: by record, by account, by address, by name.
 
-    emails are in lower case, and nobody else's: an address shared by two people (a secretariat)
-    is left out. names: (first name, last name) pairs. Any part may be missing: a person without an
-    account, an account nobody has linked to a person yet.
+    emails are in lower case, and nobody else's: an address shared by two people (a secretariat) is left out.
+    names: (first name, last name) pairs. Any part may be missing: a person without an account, an account
+    nobody has linked to a person yet. quoted: whether what only quotes them, in a text that is somebody
+    else's, counts as theirs.
     """
 
     person_id: int | None = None
@@ -17,3 +18,4 @@ class Subject:
     emails: tuple[str, ...] = ()
     names: tuple[tuple[str, str], ...] = ()
     rpps: str = ""
+    quoted: bool = True

@@ -2,13 +2,13 @@
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.cell_texts import forget_texts, text_of
-from cms.backoffice.imports.checking import check_file
+from cms.backoffice.imports.checking import WHILE_ONE_WAITS, check_file
 from cms.backoffice.imports.csv_files import csv_rows
 from cms.typed_dates import day_in_figures
 from observatory.deposits import workbooks
 from observatory.deposits.rules.refusals import Refused, Rule
 from observatory.deposits.rules.tables import MOST_TITLES, check_grain, read_sheet
-from observatory.deposits.upload import MOST_BYTES, MOST_UNZIPPED
+from observatory.deposits.upload import MOST_BYTES
 
 TOO_HEAVY = "plus de 2 Mo\u00a0: un fichier de comptes pèse bien moins, est-ce l’export brut\u00a0?"
 
@@ -33,7 +33,7 @@ def judge(file_name, content, vocabulary, today):
 
 
 def _read(file_name, content, vocabulary, today):
-    is_workbook = check_file(file_name, content, MOST_UNZIPPED).kind == "xlsx"
+    is_workbook = check_file(file_name, content, WHILE_ONE_WAITS).kind == "xlsx"
     sheets = workbooks.sheets_of(content) if is_workbook else [("", csv_rows(content, MOST_TITLES))]
     tables, in_cells = [], set()
     for rank, (name, values) in enumerate(sheets, start=1):

@@ -7,8 +7,6 @@ from django.core.files.uploadhandler import FileUploadHandler, StopFutureHandler
 
 FIELD = "counts_file"
 MOST_BYTES = 2 * 1024 * 1024
-#: Of a workbook, which is read while its sender waits.
-MOST_UNZIPPED = 10 * 1024 * 1024
 
 
 class KeptInMemory(FileUploadHandler):

@@ -4,9 +4,9 @@ for.
 
 from association.records.names import folded
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.checking import check_file
+from cms.backoffice.imports.checking import WHILE_ONE_WAITS, check_file
 from cms.backoffice.imports.reading import read_table
-from observatory.deposits.upload import MOST_BYTES, MOST_UNZIPPED
+from observatory.deposits.upload import MOST_BYTES
 from observatory.indicators import entry
 from observatory.returns.forms import NAMES, name_of
 from observatory.returns.lines import REASONS
@@ -41,7 +41,7 @@ def with_file(data, lines, file):
     if file is None or file.size > MOST_BYTES:
         raise Refusal("Choisissez le tableur téléchargé ici, une fois rempli.")
     content = file.read()
-    kind = check_file(file.name, content, MOST_UNZIPPED).kind
+    kind = check_file(file.name, content, WHILE_ONE_WAITS).kind
     try:
         rows = {row.cells.get("Code"): row.cells for row in read_table(kind, content).lines}
     except Refusal:  # it may quote the file

@@ -5,6 +5,7 @@ from django.contrib.auth.models import Group
 
 from association.people.models import User
 from cms.backoffice.roles import Role
+from tests.accounts.doing import reauthenticate
 from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
@@ -12,6 +13,10 @@ pytestmark = pytest.mark.django_db
 
 def test_a_superuser_opens_an_account_in_a_role(client):
     client.force_login(UserFactory(is_superuser=True))
+    assert client.post("/admin/users/new/").url.startswith("/compte/reauthenticate/"), (
+        "not by a session left open"
+    )
+    reauthenticate(client)
     assert client.get("/admin/users/new/").status_code == 200
     group = Group.objects.get(name=Role.TRAINING_MANAGER.label)
     response = client.post(

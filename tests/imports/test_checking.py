@@ -91,6 +91,16 @@ def test_cells_that_the_measure_misses_are_found_by_a_process_that_cannot_take_t
     assert said in refusal("a.xlsx", workbook_with({FIRST: SHEET % cells}))
 
 
+def test_a_text_repeated_in_many_cells_is_weighed_as_it_will_be_held():
+    """One character beyond the common ones makes each of the others take four bytes."""
+    text = f"<sst><si><t>{'a' * 32_000}😀</t></si></sst>".encode()
+    cells = SHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 10 + b"</row>") * 100)
+    content = workbook_with({TEXTS: text, FIRST: cells})
+    assert check_file("a.xlsx", content)
+    with pytest.raises(Refusal):
+        check_file("a.xlsx", content, checking.WHILE_ONE_WAITS)
+
+
 def test_a_long_namespace_is_not_copied_for_each_element():
     elements = b"".join(b"<e%d/>" % number for number in range(300))
     content = workbook_with({"xl/other.xml": b'<a xmlns="%s">%s</a>' % (b"n" * 1_000_000, elements)})

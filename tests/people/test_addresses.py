@@ -6,8 +6,9 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
+from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
-from association.people.services import account_linking, address_proofs, emails
+from association.people.services import account_linking, address_proofs, emails, gone
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.confirmation import confirm
 from cms.outbox.models import Message
@@ -180,3 +181,21 @@ def test_a_session_left_open_does_not_have_the_letters_sent_elsewhere(client, an
     assert Person.objects.get(pk=anne.pk).preferred_email == "anne@chu.invalid"
     reauthenticate(client, then=f"/espace/profil/adresses/{theirs.pk}/preferer/")
     assert Person.objects.get(pk=anne.pk).preferred_email == "voleur@ailleurs.invalid"
+
+
+def note_left(person):
+    return gone.note_gone(person=person, because=Person.Gone.values[-1], on=factories.today())
+
+
+def test_a_departure_does_not_cancel_the_warning_that_messages_go_elsewhere():
+    person = factories.person(email="un@chu.invalid")
+    emails.prefer_email(email=emails.add_email(person=person, address="deux@chu.invalid"))
+    note_left(person)
+    assert Message.objects.get(kind="people.address_changed").state == "queued"
+
+
+def test_nor_does_a_merge_made_while_both_are_gone_take_somebody_s_letters_in_silence():
+    dummy, victim = (note_left(factories.person(email=f"{name}@chu.invalid")) for name in ("faux", "anne"))
+    merge(model="people.Person", kept_id=dummy.pk, absorbed_id=victim.pk, user=None)
+    gone.take_back(person=dummy)
+    assert Message.objects.get(kind="people.address_changed").address == "anne@chu.invalid"

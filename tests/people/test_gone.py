@@ -65,13 +65,13 @@ def written_to(person):
 
 def test_one_act_ends_everything_without_a_message(surgeon):
     write(
-        kind="people.account_notice",
+        kind="outbox.other",
         to="pro1@exemple.invalid",
         template="people/account_linked",
         context={"person": surgeon, "account": "eva@exemple.invalid"},
         recipient=surgeon,
     )
-    written_to(surgeon).exclude(kind="people.account_notice").update(state=State.ACCEPTED)
+    written_to(surgeon).exclude(kind="outbox.other").update(state=State.ACCEPTED)
     before = written_to(surgeon).filter(state=State.ACCEPTED).count()
     ending, vacant = what_ends(surgeon)
     assert len(ending) == 7 and vacant == [

@@ -5,12 +5,17 @@ from datetime import timedelta
 import pytest
 import time_machine
 from django.utils import timezone
+from wagtail.contrib.forms.models import FormSubmission
+from wagtail.models import Page
 
 from association.membership.models import Application
+from association.people.services.emails import add_email
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
 from association.records.dated import today
+from cms.backoffice import audit
 from cms.backoffice.roles import Role
+from cms.outbox.services import store
 from newsletter.audiences.models import Contact
 from tests import factories
 from tests.accounts.doing import reauthenticate
@@ -139,3 +144,29 @@ def test_an_address_one_typed_and_never_proved_opens_nothing(client, person):
     assert "Le comptable" not in client.get("/espace/donnees/tout/").text
     type(typed).objects.filter(pk=typed.pk).update(verified_at=timezone.now())
     assert "Le comptable" in client.get("/espace/donnees/tout/").text
+
+
+def test_an_address_that_staff_typed_on_the_record_opens_nothing_that_was_sent_there(client, person):
+    store(kind="outbox.other", to="patiente@exemple.invalid", subject="Votre question", text="Sa maladie")
+    add_email(person=person, address="patiente@exemple.invalid")
+    assert "Votre question" not in client.get("/espace/donnees/telecharger/").text
+    person.emails.update(verified_at=timezone.now())
+    assert "Votre question" in client.get("/espace/donnees/telecharger/").text
+
+
+def test_a_record_that_bears_one_s_address_does_not_give_away_its_internal_notes(client, person):
+    clinic = factories.OrganisationFactory(email="anne@chu.invalid", notes="Exclusion envisagée")
+    audit.record(clinic, "wagtail.edit", changes={"notes": ["Cotisation contestée", clinic.notes]})
+    copy = client.get("/espace/donnees/telecharger/").json()
+    assert {"Adresse": "anne@chu.invalid"} in [row for table in copy["tables"] for row in table["rows"]]
+    assert "Exclusion" not in str(copy) and "contestée" not in str(copy)
+
+
+def test_one_reads_one_s_own_answer_to_a_form_and_of_another_s_only_what_quotes_one(client, person):
+    page = Page.objects.last()
+    FormSubmission.objects.create(page=page, form_data={"e-mail": "Anne@chu.invalid", "texte": "Ma question"})
+    FormSubmission.objects.create(
+        page=page, form_data={"nom": "Durand", "texte": "Suivie par anne@chu.invalid"}
+    )
+    copy = client.get("/espace/donnees/telecharger/").text
+    assert ("Ma question" in copy, "Suivie par" in copy, "Durand" in copy) == (True, True, False)

@@ -3,11 +3,14 @@
 import time
 from urllib.parse import urlencode
 
+from allauth.account.adapter import get_adapter
+from allauth.account.internal.flows.reauthentication import is_reauthentication_required
 from allauth.account.signals import authentication_step_completed
 from allauth.core import context
 from allauth.mfa.signals import authenticator_added
 from allauth.usersessions.models import UserSession
 from django.conf import settings
+from django.contrib import messages
 from django.contrib.auth import logout
 from django.core.exceptions import PermissionDenied
 from django.db.models.signals import post_save
@@ -27,6 +30,8 @@ NOTED_EVERY = 300
 BACK_OFFICE = "/admin/"
 #: Where a role opens something: documents may be kept for a group.
 BY_ROLE = (BACK_OFFICE, "/documents/")
+#: Wagtail's own screens of accounts and groups.
+ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/")
 
 BEGAN, SEEN = "session_began", "session_seen"
 #: In a session: it was put in the list of « Mes sessions ».
@@ -114,6 +119,19 @@ def role_opens(request):
     return not second_factors.must_have_one(user) or second_factors.proved_in(request)
 
 
+def asked_who_is_there(request):
+    """The response that asks a superuser for their password before Wagtail changes accounts, or None.
+
+    What they typed is not kept meanwhile: it may hold a password.
+    """
+    changes_accounts = request.method == "POST" and request.path.startswith(ACCOUNTS)
+    if not (changes_accounts and request.user.is_superuser and is_reauthentication_required(request, app="")):
+        return None
+    messages.warning(request, "Rien n’est enregistré\u00a0: confirmez que c’est bien vous, puis recommencez.")
+    way = get_adapter().get_reauthentication_methods(request.user)[0]["url"]
+    return redirect(f"{way}?{urlencode({'next': request.get_full_path()})}")
+
+
 class StaffDoorMiddleware:
     """Lets people into the back office with a current role, and a second factor where required."""
 
@@ -121,7 +139,7 @@ class StaffDoorMiddleware:
         self.get_response = get_response
 
     def __call__(self, request):
-        return self.turned_away(request) or self.get_response(request)
+        return self.turned_away(request) or asked_who_is_there(request) or self.get_response(request)
 
     def turned_away(self, request):
         """The response that sends somebody elsewhere, or None to let them in."""

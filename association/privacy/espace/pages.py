@@ -1,7 +1,5 @@
 """« Mes données »: what the product holds of me, to read and to take away, and how to have it erased."""
 
-from dataclasses import replace
-
 from allauth.account.decorators import reauthentication_required
 from django import forms
 from django.contrib import messages
@@ -17,7 +15,7 @@ from association.people.services import staff
 from association.privacy.models import ErasureRequest
 from association.privacy.services import export, requests
 from association.privacy.services.erasure import plan_of
-from association.privacy.services.subjects import subject_of
+from association.privacy.services.subjects import signed_in_subject
 from cms.backoffice.errors import Refusal
 from cms.backoffice.exports import attachment
 from cms.pages.rate_limits import MINUTE, is_over_limit_for, too_many_requests
@@ -46,8 +44,7 @@ class DataPage(SpacePage):
 
     @property
     def subject(self):
-        """Whoever is signed in, by what is theirs alone: a name may be that of a namesake."""
-        return replace(subject_of(user=self.request.user), names=())
+        return signed_in_subject(self.request.user)
 
 
 class DataView(DataPage, TemplateView):

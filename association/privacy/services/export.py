@@ -5,7 +5,7 @@ The JSON (docs/privacy.md) is {"format": "maillage-mes-donnees", "version": 1, "
 8601, a record elsewhere is given by its name.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.contrib.admin.utils import get_fields_from_path
 from django.db.models import Manager, Model
@@ -15,6 +15,7 @@ from django.utils.text import capfirst
 from association.people.models import Person, User
 from association.privacy.services.subjects import subjects_of
 from cms.privacy.handling import Erasure, handlings
+from cms.privacy.mentions import Mentions
 
 FORMAT, VERSION = "maillage-mes-donnees", 1
 #: Derived from other columns, for searches.
@@ -35,18 +36,20 @@ class Section:
 
 def sections_of(subject):
     """A Section for each table that holds something of the person."""
-    found, subjects = [], subjects_of(subject)
-    for one in handlings():
-        columns = one.describe or _columns(one)
-        related = {*one.related, *_records_read(one.model_class, columns.values())}
-        rows = [
-            {capfirst(str(label)): _value(row, path) for label, path in columns.items()}
-            for each in subjects
-            for row in one.rows_of(each).select_related(*(related or [None]))
-        ]
-        if rows:
-            found.append(Section(one, rows))
-    return found
+    subjects = subjects_of(subject)
+    sections = (Section(one, [row for each in subjects for row in _rows(one, each)]) for one in handlings())
+    return [section for section in sections if section.rows]
+
+
+def _rows(handling, subject):
+    """Their own rows whole; of those that only quote them, the texts that do: the rest is somebody else's."""
+    columns = handling.describe or _columns(handling)
+    related = {*handling.related, *_records_read(handling.model_class, columns.values())}
+    rows = list(handling.rows_of(subject).select_related(*(related or [None])))
+    theirs = rows and set(handling.rows_of(replace(subject, quoted=False)).values_list("pk", flat=True))
+    for row in rows:
+        said = {capfirst(str(label)): _value(row, path) for label, path in columns.items()}
+        yield said if row.pk in theirs else Mentions(subject).naming_parts(said) or {"Vous cite": True}
 
 
 def overview_of(subject):

@@ -43,6 +43,21 @@ def subject_of(*, person=None, user=None):
     )
 
 
+def signed_in_subject(user):
+    """The Subject that an account reads as its own data: by the addresses it proved, and by no name.
+
+    A name may be that of a namesake, and staff may have typed anybody's address on the record.
+    """
+    subject = subject_of(user=user)
+    proved = {
+        *EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True),
+        *PersonEmail.objects.filter(person__user=user)
+        .exclude(verified_at=None)
+        .values_list("address", flat=True),
+    }
+    return replace(subject, names=(), emails=tuple(one for one in subject.emails if one in proved))
+
+
 def with_typed_names(subject):
     """The subject with the names they gave themselves too: to look for what is left, never to erase."""
     rows = (Person.objects.filter(pk=subject.person_id), User.objects.filter(pk=subject.user_id))

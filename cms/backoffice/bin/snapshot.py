@@ -45,8 +45,11 @@ def snapshot(records):
 
 
 def written_rows(model, keys):
-    """The rows of a table, as dumpdata writes them; those of a table between two others are rows too."""
-    columns = [field.name for field in model._meta.local_fields]
+    """The rows of a table, as dumpdata writes them; those of a table between two others are rows too.
+
+    Without the shared password of a page, which is in clear: put back, it stays closed until one is set.
+    """
+    columns = [field.name for field in model._meta.local_fields if field.name != "password"]
     return serialize("python", model._base_manager.filter(pk__in=keys), fields=columns)
 
 

@@ -11,7 +11,6 @@ from cms.backoffice.imports.trial_reading import farthest_cell
 from cms.backoffice.imports.workbook_size import Extent, extent_of, measured_parts
 
 MAX_BYTES = 5 * 1024 * 1024
-MAX_UNZIPPED = 50 * 1024 * 1024
 MAX_ENTRIES = 200
 MAX_ROWS = 60_000
 MAX_COLUMNS = 200
@@ -40,6 +39,20 @@ EXTENSIONS = {".csv": "csv", ".txt": "csv", ".tsv": "csv", ".xlsx": "xlsx"}
 
 
 @dataclass(frozen=True)
+class Room:
+    """What a workbook may take: bytes unzipped; bytes of memory, and seconds of processor, to be read."""
+
+    unzipped: int
+    memory: int
+    seconds: int
+
+
+FOR_AN_IMPORT = Room(unzipped=50 * 1024 * 1024, memory=600 * 1024 * 1024, seconds=30)
+#: Eight of them may be read at once, while their senders wait.
+WHILE_ONE_WAITS = Room(unzipped=10 * 1024 * 1024, memory=120 * 1024 * 1024, seconds=4)
+
+
+@dataclass(frozen=True)
 class Checked:
     """A file that may be parsed. is_small: while the person waits."""
 
@@ -47,11 +60,11 @@ class Checked:
     is_small: bool
 
 
-def check_file(file_name, content, most_unzipped=MAX_UNZIPPED):
+def check_file(file_name, content, room=FOR_AN_IMPORT):
     """Decide whether a file may be parsed at all, and as what. Returns Checked.
 
     content: its bytes. Raises Refusal, with the reason in French, for anything too big, of another
-    kind than CSV or XLSX, locked, damaged, with macros, or unfolding beyond most_unzipped bytes.
+    kind than CSV or XLSX, locked, damaged, with macros, or needing more than this Room.
     """
     kind = EXTENSIONS.get(PurePath(file_name).suffix.lower())
     if len(content) > MAX_BYTES:
@@ -79,24 +92,24 @@ def check_file(file_name, content, most_unzipped=MAX_UNZIPPED):
         if content.startswith((ZIP, EMPTY_ZIP)):
             raise Refusal("Ce fichier se nomme .csv mais n’en est pas un : est-ce un classeur .xlsx ?")
         return Checked("csv", len(content) <= SMALL_BYTES["csv"])
-    return Checked("xlsx", _check_workbook(content, most_unzipped))
+    return Checked("xlsx", _check_workbook(content, room))
 
 
-def _check_workbook(content, most_unzipped):
+def _check_workbook(content, room):
     """Refuse what is no workbook, or too large a one; otherwise, whether it is small."""
     damaged = Refusal("Ce classeur .xlsx est abîmé ou incomplet : enregistrez-le à nouveau.")
     if not content.startswith(ZIP):
         raise Refusal("Ce fichier se nomme .xlsx mais n’est pas un classeur Excel.")
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
-            is_small = _check_archive(archive, most_unzipped)
-        _check_extent(Extent(*farthest_cell(measured_parts(content).getvalue())))
+            is_small = _check_archive(archive, room)
+        _check_extent(Extent(*farthest_cell(measured_parts(content).getvalue(), room.memory, room.seconds)))
     except (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zipfile.zlib.error):
         raise damaged from None
     return is_small
 
 
-def _check_archive(archive, most_unzipped):
+def _check_archive(archive, room):
     entries = archive.infolist()
     if len(entries) > MAX_ENTRIES:
         raise Refusal(
@@ -112,10 +125,10 @@ def _check_archive(archive, most_unzipped):
     if any("vbaproject" in name.lower() or "/macrosheets/" in name.lower() for name in names):
         raise Refusal("Ce classeur contient des macros : enregistrez-le au format .xlsx, sans macro.")
     weight = sum(entry.file_size for entry in entries)
-    if weight > most_unzipped:
+    if weight > room.unzipped:
         raise Refusal(
             f"Une fois décompressé, ce classeur pèserait {_megabytes(weight)} Mo : le maximum est de "
-            f"{_megabytes(most_unzipped)} Mo."
+            f"{_megabytes(room.unzipped)} Mo."
         )
     extent = extent_of(archive)
     _check_extent(extent)

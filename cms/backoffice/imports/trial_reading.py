@@ -11,36 +11,42 @@ import sys
 from contextlib import suppress
 from io import BytesIO
 
-#: Bytes of memory, and seconds of processor. The largest workbook that is allowed needs half of each.
-MOST_MEMORY, MOST_SECONDS = 600 * 1024 * 1024, 30
 
-
-def farthest_cell(workbook):
+def farthest_cell(workbook, memory, seconds):
     """(rows, columns) that the sheets of a workbook (bytes) reach, as the reader places their cells.
 
-    Raises ValueError where it cannot be read within these bounds. Nothing is written to the disk.
+    Raises ValueError where all their values cannot be read in so many bytes of memory, and seconds of
+    processor. Nothing is written to the disk.
     """
     # -I: neither this folder nor the environment decides what is imported.
-    command = [sys.executable, "-I", __file__]
+    command = [sys.executable, "-I", __file__, str(memory), str(seconds)]
     tried = subprocess.run(command, input=workbook, capture_output=True, env={}, check=False)  # noqa: S603
     if tried.returncode:
         raise ValueError("a workbook that the reader cannot open")
     return tuple(json.loads(tried.stdout))
 
 
-def _try():
+def _try(memory, seconds):
     from python_calamine import CalamineWorkbook, SheetTypeEnum
 
-    limits = {resource.RLIMIT_CORE: 0, resource.RLIMIT_CPU: MOST_SECONDS, resource.RLIMIT_AS: MOST_MEMORY}
+    limits = {resource.RLIMIT_CORE: 0, resource.RLIMIT_CPU: seconds, resource.RLIMIT_AS: memory}
     for what, most in limits.items():
         with suppress(ValueError):  # macOS bounds no memory
             resource.setrlimit(what, (most, most))
-    workbook, rows, columns = CalamineWorkbook.from_filelike(BytesIO(sys.stdin.buffer.read())), 0, 0
+    workbook, values, rows, columns = (
+        CalamineWorkbook.from_filelike(BytesIO(sys.stdin.buffer.read())),
+        [],
+        0,
+        0,
+    )
     for rank, about in enumerate(workbook.sheets_metadata):
-        if about.typ == SheetTypeEnum.WorkSheet and (end := workbook.get_sheet_by_index(rank).end):
-            rows, columns = max(rows, end[0] + 1), max(columns, end[1] + 1)
+        if about.typ == SheetTypeEnum.WorkSheet and (sheet := workbook.get_sheet_by_index(rank)).end:
+            values.append(
+                sheet.to_python(skip_empty_area=False)
+            )  # a text written once is copied for each cell
+            rows, columns = max(rows, sheet.end[0] + 1), max(columns, sheet.end[1] + 1)
     json.dump([rows, columns], sys.stdout)
 
 
 if __name__ == "__main__":
-    _try()
+    _try(*map(int, sys.argv[1:]))

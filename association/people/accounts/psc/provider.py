@@ -10,6 +10,7 @@ from allauth.socialaccount.providers.openid_connect.provider import OpenIDConnec
 from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOAuth2Adapter
 from django.contrib import messages
 from django.shortcuts import redirect
+from django.utils.crypto import constant_time_compare
 from requests import RequestException
 
 from association.people.accounts.psc.claims import NotAProfessional, identity, kept
@@ -73,5 +74,5 @@ def refuse_another_visit(sociallogin):
     """Raise ProviderException unless the ID token answers the nonce this visit was sent with."""
     token = sociallogin.account.extra_data.get("id_token") or {}
     expected = sociallogin.state.get("nonce")
-    if not expected or not secrets.compare_digest(str(token.get("nonce", "")), expected):
+    if not expected or not constant_time_compare(str(token.get("nonce", "")), expected):
         raise ProviderException("The ID token was not made for this visit.")
