@@ -28,6 +28,11 @@ DISABLED = (
     # The suggestions of an address bar nobody sees: loading them was two thirds of opening a window.
     "WebUIOmniboxPopup", "WebUIOmniboxAimPopup",
 )  # fmt: skip
+#: A page lives a second or two: optimising its scripts, or freeing its memory early, costs more than it saves.
+SHORT_LIVED = (
+    "--no-turbofan", "--no-maglev", "--no-flush-bytecode", "--single-threaded-gc", "--min-semi-space-size=32",
+    "--max-semi-space-size=64",
+)  # fmt: skip
 WATCH_POLICY = """
 window.refusals = [];
 document.addEventListener("securitypolicyviolation", (event) => {
@@ -51,8 +56,7 @@ def chromium():
                 "--no-sandbox",
                 "--disable-gpu",
                 "--disable-background-networking",
-                # A page lives a second or two: compiling its scripts at best costs more than it saves.
-                "--js-flags=--no-turbofan",
+                f"--js-flags={' '.join(SHORT_LIVED)}",
                 f"--disable-features={','.join(DISABLED)}",
             ],
         )
@@ -113,12 +117,10 @@ def defects():
     return find
 
 
-#: Resolves once every animation that has an end has come to it.
-STILL = """() => Promise.all(document.getAnimations()
-    .filter((one) => one.playState === 'running')
-    .filter((one) => one.effect.getComputedTiming().endTime !== Infinity)
-    .map((one) => one.finished.catch(() => {})))
-    .then(() => true)"""
+#: Brings every animation that has an end to it.
+STILL = """() => document.getAnimations()
+    .filter((one) => one.playState === 'running' && one.effect.getComputedTiming().endTime !== Infinity)
+    .forEach((one) => one.finish())"""
 
 
 def entitle(page, title):
@@ -135,7 +137,7 @@ def entitle(page, title):
 
 
 def settled(page):
-    """Wait until the page is whole and still: a message that fades in has not its colours yet."""
+    """Wait until the page is whole, and make it still: a message that fades in has not its colours yet."""
     page.wait_for_load_state()
     page.evaluate(STILL)
 

@@ -12,7 +12,9 @@ from django.test import Client
 from cms.backoffice.roles import Role
 from tests.project import world
 from tests.project.addresses import address
+from tests.project.crawl import menu_made_once
 from tests.project.routes import page_routes, routes
+from tests.project.visitors import recognised_once
 
 pytestmark = [
     pytest.mark.django_db,
@@ -36,12 +38,13 @@ def test_every_screen_finds_its_files(client, staff):
     urls += [page.url for _, _, page in page_routes()]
     visitor = Client()
     seen = 0
-    for url in urls:
-        response = client.get(url)
-        if response.streaming:
-            response.getvalue()
-        assert response.status_code < 500, url
-        seen += response.status_code == 200
+    with menu_made_once(), recognised_once():
+        for url in urls:
+            response = client.get(url)
+            if response.streaming:
+                response.getvalue()
+            assert response.status_code < 500, url
+            seen += response.status_code == 200
     for _, _, page in page_routes():
         assert visitor.get(page.url).status_code == 200
     assert visitor.get("/nulle-part/").status_code == 404
