@@ -1,14 +1,14 @@
 """A process that tries several wrong passwords at once.
 
-    python -m tests.accounts.drill ADDRESS THREADS START
+    python -m tests.accounts.drill ADDRESS THREADS
 
-Writes how many passwords were compared with the account's.
+Says that it is ready, waits for a line, then writes how many passwords were compared with the account's.
 """
 
 import os
 import sys
 import threading
-import time
+from importlib import import_module
 
 import django
 
@@ -39,12 +39,15 @@ def attempt(address, number):
     connection.close()
 
 
-def main(address, threads, start):
+def main(address, threads):
     os.environ.setdefault("ALLOWED_HOSTS", "testserver")
     django.setup()
     count()
     crowd = [threading.Thread(target=attempt, args=(address, number)) for number in range(threads)]
-    time.sleep(max(0, start - time.time()))
+    import_module("cms.urls")
+    sys.stdout.write("ready\n")
+    sys.stdout.flush()
+    sys.stdin.readline()
     for one in crowd:
         one.start()
     for one in crowd:
@@ -53,4 +56,4 @@ def main(address, threads, start):
 
 
 if __name__ == "__main__":
-    main(sys.argv[1], int(sys.argv[2]), float(sys.argv[3]))
+    main(sys.argv[1], int(sys.argv[2]))

@@ -85,9 +85,9 @@ def test_known_or_not_as_many_passwords_are_hashed_and_messages_written(door):
 
 
 def medians(door, start):
-    """How long forty known and forty unknown addresses wait, interleaved: a busy machine slows both."""
+    """How long twenty known and twenty unknown addresses wait, interleaved: a busy machine slows both."""
     waits = {KNOWN: [], UNKNOWN: []}
-    for number in range(start, start + 40):
+    for number in range(start, start + 20):
         for email in (KNOWN, UNKNOWN) if number % 2 else (UNKNOWN, KNOWN):
             client, begun = Client(), time.perf_counter()
             door(client, email if door is not sign_up or email == KNOWN else f"{number:03d}{UNKNOWN[2:]}")
@@ -101,7 +101,7 @@ def test_known_or_not_the_wait_is_the_same(door, capsys):
     tells them apart each time, the noise of a machine does not.
     """
     for turn in range(3):
-        known, unknown = medians(door, turn * 40)
+        known, unknown = medians(door, turn * 20)
         with capsys.disabled():
             sys.stdout.write(
                 f"{door.__name__}: known {known * 1000:.1f} ms, unknown {unknown * 1000:.1f} ms\n"

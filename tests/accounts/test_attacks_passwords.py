@@ -1,7 +1,6 @@
 """Guessing passwords: the limits hold across processes, spoofed addresses and a crowded cache."""
 
 import subprocess
-import time
 
 import pytest
 from allauth.account.models import EmailAddress
@@ -40,12 +39,13 @@ def test_parallel_bad_passwords_over_several_processes(tmp_path, cache_url, hold
         user.save(using=ALIAS)
         EmailAddress.objects.using(ALIAS).create(user=user, email=address, verified=True, primary=True)
         env = environment(tmp_path, url, CACHE_URL=cache_url, LOG_LEVEL="ERROR", ALLOWED_HOSTS="testserver")
-        start = time.time() + 12
-        drill = ["-m", "tests.accounts.drill", address, str(THREADS), str(start)]
-        crowd = [
-            python(*drill, env=env, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-            for _ in range(PROCESSES)
-        ]
+        drill = ["-m", "tests.accounts.drill", address, str(THREADS)]
+        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        crowd = [python(*drill, env=env, text=True, **pipes) for _ in range(PROCESSES)]
+        assert [process.stdout.readline() for process in crowd] == ["ready\n"] * PROCESSES
+        for process in crowd:
+            process.stdin.write("go\n")
+            process.stdin.flush()
         outputs = [process.communicate(timeout=120) for process in crowd]
     assert all(process.returncode == 0 for process in crowd), outputs
     compared = sum(int(output.split()[-1]) for output, _ in outputs)

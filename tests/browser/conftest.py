@@ -28,7 +28,7 @@ DISABLED = (
     # The suggestions of an address bar nobody sees: loading them was two thirds of opening a window.
     "WebUIOmniboxPopup", "WebUIOmniboxAimPopup",
 )  # fmt: skip
-#: A page lives a second or two: optimising its scripts, or freeing its memory early, costs more than it saves.
+#: A page lives a second or two: optimising its scripts, or freeing memory early, costs more than it saves.
 SHORT_LIVED = (
     "--no-turbofan", "--no-maglev", "--no-flush-bytecode", "--single-threaded-gc", "--min-semi-space-size=32",
     "--max-semi-space-size=64",

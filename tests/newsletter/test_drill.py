@@ -1,4 +1,7 @@
-"""The kill drill of the letters: nobody is lost in silence, nobody receives one twice."""
+"""The kill drill of the letters: nobody is lost in silence, nobody receives one twice.
+
+`make drill-letters` runs it longer and prints the figures.
+"""
 
 import os
 
@@ -6,8 +9,8 @@ import pytest
 
 from tests import scratch
 
-KILLS = os.environ.get("DRILL_KILLS", "20")
-RECIPIENTS = os.environ.get("DRILL_MESSAGES", "2000")
+KILLS = os.environ.get("DRILL_KILLS", "8")
+RECIPIENTS = os.environ.get("DRILL_MESSAGES", "800")
 
 
 @pytest.mark.long

@@ -2,6 +2,7 @@
 
 import itertools
 import json
+from dataclasses import replace
 from datetime import UTC, date, datetime, time
 from types import SimpleNamespace
 
@@ -231,14 +232,14 @@ def named_in(field):
 
 
 def mark_every_text(made):
-    """Put a mark of its own in each text column of the rows that are the person's.
+    """Put a mark of its own in each text column of the rows that are the person's own.
 
     Returns (the subject as it was before, {mark: where}).
     """
     subject = subject_of(user=made.user)
     marks, number = {}, itertools.count(100)
     for one in handlings():
-        for row in one.rows_of(subject):
+        for row in one.rows_of(replace(subject, quoted=False)):
             for field in text_columns(one):
                 mark = f"{CANARY}{next(number)}"
                 marks[mark] = f"{one.model}.{field.name}"
