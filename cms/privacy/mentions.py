@@ -13,6 +13,8 @@ from django.db.models import Q
 from cms.cleaners import plain_address, without_accents
 
 BLANK = "[effacé]"
+#: Levels of JSON in a text. Deeper, it is read as plain text: a stranger typed brackets to stop the search.
+DEEPEST = 30
 
 
 class Mentions:
@@ -140,9 +142,17 @@ def json_in(value):
     if not isinstance(value, str) or not value.startswith(("[", "{")):
         return None
     try:
-        return json.loads(value)
-    except ValueError:
+        inside = json.loads(value)
+    except (ValueError, RecursionError):
         return None
+    return inside if _fits_in(inside, DEEPEST) else None
+
+
+def _fits_in(value, levels):
+    if not isinstance(value, (dict, list)):
+        return True
+    items = value.values() if isinstance(value, dict) else value
+    return levels > 0 and all(_fits_in(one, levels - 1) for one in items)
 
 
 def texts_of(value):

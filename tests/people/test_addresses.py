@@ -143,7 +143,7 @@ def test_the_link_of_somebody_else_proves_nothing(client, anne):
     other = factories.person(user=factories.UserFactory())
     client.force_login(other.user)
     for token in (
-        signing.dumps(typed.pk, salt=address_proofs.SALT),
+        address_proofs.token_of(typed),
         "rien",
         signing.dumps(typed.pk, salt="autre"),
     ):
@@ -199,3 +199,11 @@ def test_nor_does_a_merge_made_while_both_are_gone_take_somebody_s_letters_in_si
     merge(model="people.Person", kept_id=dummy.pk, absorbed_id=victim.pk, user=None)
     gone.take_back(person=dummy)
     assert Message.objects.get(kind="people.address_changed").address == "anne@chu.invalid"
+
+
+def test_a_link_proves_the_address_it_was_sent_to_and_no_other_written_in_its_place(anne):
+    email = address_proofs.add_own_email(person=anne, address="anne@ville.invalid", user=anne.user)
+    token = address_proofs.token_of(email)
+    PersonEmail.objects.filter(pk=email.pk).update(address="patiente@exemple.invalid")
+    with pytest.raises(Refusal, match="plus valable"):
+        address_proofs.prove_email(person=anne, token=token, user=anne.user)

@@ -10,7 +10,7 @@ from association.people.models import Person, PersonEmail
 from association.people.services.emails import add_email, tell_former_address
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
-from cms.keys import carried_by
+from cms.keys import carried_by, is_one_of, signatures
 from cms.outbox.models import Message
 from cms.outbox.services import write
 
@@ -46,9 +46,18 @@ def send_proof(*, email):
         kind=KIND,
         to=email.address,
         template="people/prove_address",
-        context={"person": person, "token": signing.dumps(email.pk, salt=SALT)},
+        context={"person": person, "token": token_of(email)},
         recipient=person,
     )
+
+
+def token_of(email):
+    """With a print of the address: staff may write another one in the same row."""
+    return signing.dumps([email.pk, _prints(email.address)[0]], salt=SALT)
+
+
+def _prints(address):
+    return [one[:20] for one in signatures(SALT, address)]
 
 
 @transaction.atomic
@@ -56,12 +65,13 @@ def prove_email(*, person, token, user):
     """Take an address of the person for verified, by the link sent to it. Returns the PersonEmail.
 
     It becomes the one to write to if there is no other. Raises Refusal for a link that is too old,
-    damaged, or somebody else's.
+    damaged, somebody else's, or sent to what the address was before.
     """
     person = Person.objects.locked(person)
-    key = carried_by(token, SALT, GOOD_FOR)
+    carried = carried_by(token, SALT, GOOD_FOR)
+    key, sent_to = carried if isinstance(carried, list) else (None, "")
     email = merged_records.find_by_link(person.emails.all(), key) if key else None
-    if email is None:
+    if email is None or not is_one_of(sent_to, _prints(email.address)):
         raise Refusal("Ce lien n’est plus valable : demandez-en un autre sur cette page.")
     if email.verified_at is None:
         before = person.preferred_email

@@ -4,7 +4,6 @@ What each table does at an erasure is declared by its app; what somebody typed w
 not. It is shown to staff, who settle it.
 """
 
-import json
 from dataclasses import dataclass
 
 from django.apps import apps
@@ -14,7 +13,7 @@ from wagtail.fields import StreamField
 
 from association.people.models import Person
 from cms.privacy.handling import Erasure, handlings
-from cms.privacy.mentions import Mentions
+from cms.privacy.mentions import Mentions, json_in
 
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
 #: Rows told of each table: the first ones show what kind of text it is.
@@ -83,12 +82,9 @@ def _hinted(text, mentions):
 
 def _read(text):
     """A text as it reads: what is kept as JSON has its accents written in code."""
-    if text and text[0] in '[{"':
-        try:
-            return json.loads(text)
-        except ValueError:
-            pass
-    return text
+    # Between brackets, a column of JSON that holds one text is read too.
+    inside = json_in(f"[{text}]") if text and text[0] in '[{"' else None
+    return text if inside is None else inside
 
 
 def told(found):

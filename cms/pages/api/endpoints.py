@@ -35,6 +35,8 @@ from cms.pages.rate_limits import network_of
 #: The last item that may be asked for: nobody reads further, and a database counts all it skips.
 MOST_OFFSET = 10_000
 MOST_QUERY = 1_000
+#: Of a search: each one nests the query a level deeper.
+MOST_WORDS = 20
 #: Addresses that differ by these alone may be kept by the page cache.
 SHARED_QUERY = ("limit", "offset", "type", "order", "child_of", "descendant_of", "fields")
 WORD = re.compile(r"\w+")
@@ -72,7 +74,7 @@ class Public(BaseAPIViewSet):
         if "search" in request.GET:
             # SQLite reads its own signs in what is searched, and fails on those it does not expect.
             query = request.GET.copy()
-            query["search"] = " ".join(WORD.findall(query["search"]))
+            query["search"] = " ".join(WORD.findall(query["search"])[:MOST_WORDS])
             request._request.GET = query
 
     def handle_exception(self, exc):
