@@ -4,6 +4,7 @@ When Django starts, every file with one of the names below is imported, in which
 and registers what it adds. `git ls-files '*/search.py'` lists what can be searched.
 """
 
+import os
 from importlib import import_module
 from pathlib import Path
 
@@ -48,6 +49,11 @@ def our_apps():
 def import_all():
     """Import each of these files, in the order of INSTALLED_APPS, then by path."""
     for app in our_apps():
-        for path in sorted(Path(app.path).glob("**/*.py")):
-            if path.stem in NAMES:
-                import_module(".".join(path.relative_to(settings.BASE_DIR).with_suffix("").parts))
+        for path in sorted(_named_files(app.path)):
+            import_module(".".join(path.relative_to(settings.BASE_DIR).with_suffix("").parts))
+
+
+def _named_files(folder):
+    for parent, folders, files in os.walk(folder):
+        folders[:] = set(folders) - {"__pycache__", "migrations"}
+        yield from (Path(parent, name) for name in files if name.endswith(".py") and name[:-3] in NAMES)
