@@ -49,6 +49,11 @@ def signatures(salt, value):
     return [salted_hmac(salt, value, secret=key, algorithm="sha256").hexdigest() for key in signing_keys()]
 
 
+def short_prints(salt, value):
+    """The beginnings of these signatures: enough for a signed link to know an address without saying it."""
+    return [one[:20] for one in signatures(salt, value)]
+
+
 def is_one_of(given, expected):
     """Whether a text is one of these signatures, compared in constant time."""
     return any(constant_time_compare(given, one) for one in expected)

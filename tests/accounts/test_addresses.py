@@ -1,7 +1,9 @@
 """The addresses of an account: the new one is confirmed before it counts, and the former one is told."""
 
+from contextlib import nullcontext
 from datetime import timedelta
 from functools import partial
+from unittest.mock import patch
 
 import pytest
 import time_machine
@@ -18,7 +20,7 @@ from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import PASSWORD, confirm, is_signed_in, reauthenticate, sign_in
 from tests.outbox.reading import link_in, mailed
-from tests.racing import at_once
+from tests.racing import at_once, without_locks
 
 pytestmark = pytest.mark.django_db
 
@@ -178,18 +180,21 @@ def test_adding_a_stranger_s_address_does_not_use_up_the_messages_that_open_thei
 
 @pytest.mark.postgresql
 @pytest.mark.django_db(transaction=True)
-def test_an_address_is_not_removed_as_it_becomes_the_main_one(anne, user):
+@pytest.mark.parametrize("locks", [True, False])
+def test_an_address_is_not_removed_as_it_becomes_the_main_one(anne, user, locks):
     EmailAddress.objects.create(user=user, email=NEW, verified=True)
-    other = Client()
+    other, ran, as_primary = Client(), [], EmailAddress.set_as_primary
     other.cookies = anne.cookies
     remove = partial(other.post, "/compte/email/", {"email": NEW, "action_remove": ""})
-    at_once(
-        partial(make_primary, anne),
-        remove,
-        before=[(EmailAddress, "set_as_primary"), (EmailAddress, "remove")],
-    )
-    user.refresh_from_db()
-    assert user.emailaddress_set.get(primary=True).email == user.email
+    # Once one of them is done the other is refused, or finds nothing: both run only where they read at once.
+    with (
+        nullcontext() if locks else without_locks(),
+        patch.object(EmailAddress, "remove", lambda row: ran.append(row.delete())),
+        patch.object(EmailAddress, "set_as_primary", lambda row: ran.append(as_primary(row))),
+    ):
+        before = [(EmailAddress, "set_as_primary"), (EmailAddress, "remove")]
+        at_once(partial(make_primary, anne), remove, before=before)
+    assert len(ran) == (1 if locks else 2)
 
 
 def test_saving_one_s_preferences_signs_nobody_out(client, staff):

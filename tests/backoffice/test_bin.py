@@ -22,6 +22,7 @@ from cms.backoffice.roles import Role
 from cms.pages.models import HomePage, NewsPage, StandardPage
 from knowledge.models import Resource
 from tests import factories
+from tests.accounts.doing import reauthenticate
 from tests.every_page import whole_site
 from tests.knowledge import making
 from tests.public_site import add, document, picture
@@ -261,6 +262,7 @@ def test_every_delete_button_of_records_leads_to_the_bin(staff_client):
 
 def test_an_account_is_closed_rather_than_deleted(client, staff):
     client.force_login(factories.UserFactory(is_superuser=True))
+    reauthenticate(client)
     colleague = staff(Role.COMMUNICATION_OFFICER)
     several = reverse("wagtail_bulk_action", args=["people", "user", "delete"])
     for address in (

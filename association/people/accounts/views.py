@@ -38,9 +38,7 @@ class PasswordResetView(AllauthPasswordResetView):
 
 
 class EmailView(AllauthEmailView):
-    """One change of addresses at a time: removing one as it becomes the main one left an account with
-    none.
-    """
+    """One change at a time: an address removed as it became the main one left its account without any."""
 
     @transaction.atomic
     def post(self, request, *args, **kwargs):

@@ -10,7 +10,7 @@ from association.people.models import Person, PersonEmail
 from association.people.services.emails import add_email, tell_former_address
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
-from cms.keys import carried_by, is_one_of, signatures
+from cms.keys import carried_by, is_one_of, short_prints
 from cms.outbox.models import Message
 from cms.outbox.services import write
 
@@ -53,11 +53,7 @@ def send_proof(*, email):
 
 def token_of(email):
     """With a print of the address: staff may write another one in the same row."""
-    return signing.dumps([email.pk, _prints(email.address)[0]], salt=SALT)
-
-
-def _prints(address):
-    return [one[:20] for one in signatures(SALT, address)]
+    return signing.dumps([email.pk, short_prints(SALT, email.address)[0]], salt=SALT)
 
 
 @transaction.atomic
@@ -71,7 +67,7 @@ def prove_email(*, person, token, user):
     carried = carried_by(token, SALT, GOOD_FOR)
     key, sent_to = carried if isinstance(carried, list) else (None, "")
     email = merged_records.find_by_link(person.emails.all(), key) if key else None
-    if email is None or not is_one_of(sent_to, _prints(email.address)):
+    if email is None or not is_one_of(sent_to, short_prints(SALT, email.address)):
         raise Refusal("Ce lien n’est plus valable : demandez-en un autre sur cette page.")
     if email.verified_at is None:
         before = person.preferred_email

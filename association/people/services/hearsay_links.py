@@ -4,7 +4,7 @@ Such a link ends once the network knows the person at a surer address: who made 
 """
 
 from association.people.models import PersonEmail
-from cms.keys import is_one_of, signatures
+from cms.keys import is_one_of, short_prints
 
 SALT = "people.hearsay"
 
@@ -12,13 +12,13 @@ SALT = "people.hearsay"
 def hearsay_prints(person):
     """What a link to this person carries beside their key: the short print of such an address, or nothing."""
     email = person.preferred_contact
-    return _prints(email.address)[:1] if email and email.is_hearsay else []
+    return short_prints(SALT, email.address)[:1] if email and email.is_hearsay else []
 
 
 def opens_still(person, prints):
     """Whether a link that carries these prints may still be opened for a person."""
     theirs = person.emails.trusted() if prints else ()
-    return not prints or any(is_one_of(prints[0], _prints(email.address)) for email in theirs)
+    return not prints or any(is_one_of(prints[0], short_prints(SALT, email.address)) for email in theirs)
 
 
 def reads_still(person, address):
@@ -29,8 +29,3 @@ def reads_still(person, address):
     if person.emails.trusted().filter(address=address).exists():
         return True
     return person.source not in PersonEmail.HEARSAY and not person.emails.filter(address=address).exists()
-
-
-def _prints(address):
-    """The short prints of an address by each signing key, the current one first."""
-    return [one[:20] for one in signatures(SALT, address)]

@@ -13,6 +13,10 @@ ACTS = {
     "account_email": "changer les adresses de ce compte",
     "socialaccount_connections": "retirer Pro Santé Connect de ce compte",
     "usersessions_list": "fermer des sessions de ce compte",
+    "staff_invite": "inviter quelqu’un dans l’équipe",
+    "staff_grant": "confier un rôle à un compte",
+    "staff_reopen": "rouvrir un compte",
+    "staff_remove_factors": "retirer le second facteur d’un compte",
 }
 
 

@@ -29,21 +29,16 @@ def farthest_cell(workbook, memory, seconds):
 def _try(memory, seconds):
     from python_calamine import CalamineWorkbook, SheetTypeEnum
 
-    limits = {resource.RLIMIT_CORE: 0, resource.RLIMIT_CPU: seconds, resource.RLIMIT_AS: memory}
+    limits = {resource.RLIMIT_CORE: 0, resource.RLIMIT_CPU: seconds, resource.RLIMIT_DATA: memory}
     for what, most in limits.items():
         with suppress(ValueError):  # macOS bounds no memory
             resource.setrlimit(what, (most, most))
-    workbook, values, rows, columns = (
-        CalamineWorkbook.from_filelike(BytesIO(sys.stdin.buffer.read())),
-        [],
-        0,
-        0,
-    )
+    workbook = CalamineWorkbook.from_filelike(BytesIO(sys.stdin.buffer.read()))
+    values, rows, columns = [], 0, 0
     for rank, about in enumerate(workbook.sheets_metadata):
         if about.typ == SheetTypeEnum.WorkSheet and (sheet := workbook.get_sheet_by_index(rank)).end:
-            values.append(
-                sheet.to_python(skip_empty_area=False)
-            )  # a text written once is copied for each cell
+            # Held as the site will hold them: a text written once is copied for each cell.
+            values.append(sheet.to_python(skip_empty_area=False))
             rows, columns = max(rows, sheet.end[0] + 1), max(columns, sheet.end[1] + 1)
     json.dump([rows, columns], sys.stdout)
 

@@ -41,9 +41,7 @@ def opened_by(token):
 
 
 def _may_fill(one):
-    """The address that staff chose; the secretaries and representatives of the organisation, or of its
-    parent.
-    """
+    """The address that staff chose; who keeps or represents the organisation, or its parent."""
     if one.address:
         yield one.address
     organisations = [one.organisation, *filter(None, [one.organisation.parent])]

@@ -8,7 +8,7 @@ from association.membership.representatives.services.recipients import recipient
 from association.people.models import Person
 from association.people.services.hearsay_links import hearsay_prints, opens_still
 from cms.backoffice import merged_records
-from cms.keys import signatures
+from cms.keys import short_prints
 
 
 def reader_mark(salt, key, reader):
@@ -52,4 +52,4 @@ def _as_numbered(readers):
 def _marks(salt, key, reader):
     """One for each signing key, today's first."""
     who = f"person {reader.pk}" if isinstance(reader, Person) else f"address {reader.lower()}"
-    return [signature[:20] for signature in signatures(salt, f"{key} {who}")]
+    return short_prints(salt, f"{key} {who}")
