@@ -13,8 +13,9 @@ from django.db.models import Q
 from cms.cleaners import plain_address, without_accents
 
 BLANK = "[effacé]"
-#: Levels of JSON in a text. Deeper, it is read as plain text: a stranger typed brackets to stop the search.
+#: Levels of JSON that are read in a text.
 DEEPEST = 30
+SURROGATE = re.compile("[\ud800-\udfff]")
 
 
 class Mentions:
@@ -138,21 +139,34 @@ def plain_run(text):
 
 def json_in(value):
     """What a text of JSON holds, or None for another: a former version of a page has its blocks so, in which
-    « é » is written \\u00e9."""
+    « é » is written \\u00e9.
+
+    A stranger may type JSON: what could not be walked through, or written again, is a plain text.
+    """
+    inside = _parsed(value)
+    return inside if _is_sound(inside, DEEPEST) else None
+
+
+def _parsed(value):
     if not isinstance(value, str) or not value.startswith(("[", "{")):
         return None
     try:
-        inside = json.loads(value)
+        return json.loads(value)
     except (ValueError, RecursionError):
         return None
-    return inside if _fits_in(inside, DEEPEST) else None
 
 
-def _fits_in(value, levels):
+def _is_sound(value, levels):
+    """No deeper than so many levels, those of the JSON in its texts included, and without half a
+    character.
+    """
+    if isinstance(value, str):
+        inside = _parsed(value)
+        return not SURROGATE.search(value) and (inside is None or _is_sound(inside, levels - 1))
     if not isinstance(value, (dict, list)):
         return True
-    items = value.values() if isinstance(value, dict) else value
-    return levels > 0 and all(_fits_in(one, levels - 1) for one in items)
+    items = [*value, *value.values()] if isinstance(value, dict) else value
+    return levels > 0 and all(_is_sound(one, levels - 1) for one in items)
 
 
 def texts_of(value):

@@ -16,6 +16,7 @@ def test_a_superuser_opens_an_account_in_a_role(client):
     assert client.post("/admin/users/new/").url.startswith("/compte/reauthenticate/"), (
         "not by a session left open"
     )
+    assert client.delete("/admin/groups/delete/1/").url.startswith("/compte/reauthenticate/")
     reauthenticate(client)
     assert client.get("/admin/users/new/").status_code == 200
     group = Group.objects.get(name=Role.TRAINING_MANAGER.label)

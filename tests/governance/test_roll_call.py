@@ -9,6 +9,7 @@ from association.governance.votes.redo_result import redo
 from association.governance.votes.rules.tallies import AGAINST
 from association.governance.votes.services import ballots, corrections, counting
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from tests.documents.reading import read as read_pdf
 from tests.governance.making import again, closed, line
 from tests.governance.screens import act
@@ -36,6 +37,7 @@ def test_members_are_called_beside_the_telephones_and_named_in_the_minutes(secre
     assert has_focus(answers(abstention=elector("Hôpitaux 2"))) == elector("Hôpitaux 3")
     answers(pour=elector("Hôpitaux 3"))
     answers(contre=elector("Hôpitaux 3"))  # a slip of the hand, mended
+    assert AuditEntry.objects.filter(action="governance.call_name").latest("pk").data["instead_of"] == "pour"
     answers(absent=elector("Libéraux 1"))
     assert "Les 2 autres sont pour" in read(secretary.get(call))
     assert "Restent : 0" in read(answers(autres="1"))

@@ -124,7 +124,7 @@ def asked_who_is_there(request):
 
     What they typed is not kept meanwhile: it may hold a password.
     """
-    changes_accounts = request.method == "POST" and request.path.startswith(ACCOUNTS)
+    changes_accounts = request.method not in ("GET", "HEAD") and request.path.startswith(ACCOUNTS)
     if not (changes_accounts and request.user.is_superuser and is_reauthentication_required(request, app="")):
         return None
     messages.warning(request, "Rien n’est enregistré\u00a0: confirmez que c’est bien vous, puis recommencez.")

@@ -40,6 +40,8 @@ def note_answer(*, ballot, answer, elector=None, user=None):
     lines = row.electors.filter(pk=elector) if elector else to_call(row)
     choice = ANSWERS[answer]
     data = {"ballot": row.pk, "elector": elector, "choice": answer}
+    if replaced := lines.filter(voted=True).first():
+        data["instead_of"] = answer_of(replaced)  # which its telephone may have cast
     noted = lines.update(voted=choice is not None, declines=choice is None, choice=choice)
     if not noted:
         raise Refusal("Il n’y a plus personne à appeler\u00a0: rien ne change.")
