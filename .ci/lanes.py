@@ -29,7 +29,7 @@ by_folder = Counter()
 for (folder, _), spent in seconds.items():
     by_folder[folder] += spent
 by_lane = {lane: sum(spent for (_, where), spent in seconds.items() if where == lane) for lane in lanes}
-print("Seconds of tests, of all workers together, by folder and lane")
+print("Seconds of tests, of all workers together, by folder and lane (the manifest’s are mostly waiting)")
 print(f"{'':14}{'all':>10}", *(f"{lane:>10}" for lane in lanes), sep="  ")
 print(f"{'all':14}{by_folder.total():10.0f}", *(f"{by_lane[lane]:10.0f}" for lane in lanes), sep="  ")
 for folder, spent in by_folder.most_common():
