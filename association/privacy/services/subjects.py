@@ -29,9 +29,7 @@ def subject_of(*, person=None, user=None):
             names.add((person.first_name, person.last_name))
     if user is not None:
         # An address typed for an account and never confirmed from its mailbox may be anybody's.
-        addresses |= set(
-            EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
-        )
+        addresses |= set(_confirmed_by(user))
         names |= set(Invitation.objects.filter(accepted_by=user).values_list("first_name", "last_name"))
     lowered = {address.lower() for address in addresses}
     return Subject(
@@ -49,12 +47,8 @@ def signed_in_subject(user):
     A name may be that of a namesake, and staff may have typed anybody's address on the record.
     """
     subject = subject_of(user=user)
-    proved = {
-        *EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True),
-        *PersonEmail.objects.filter(person__user=user)
-        .exclude(verified_at=None)
-        .values_list("address", flat=True),
-    }
+    on_the_record = PersonEmail.objects.filter(person__user=user).exclude(verified_at=None)
+    proved = {*_confirmed_by(user), *on_the_record.values_list("address", flat=True)}
     return replace(subject, names=(), emails=tuple(one for one in subject.emails if one in proved))
 
 
@@ -71,12 +65,18 @@ def subjects_of(subject):
     return [subject, *(subject_of(user=account) for account in closed)]
 
 
+def _confirmed_by(user):
+    """The addresses that an account confirmed from their mailbox, as a query."""
+    return EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
+
+
 def _shared(addresses, person, user):
     """Those of the addresses that somebody else has too (a secretariat): they name nobody."""
     others = PersonEmail.objects.vouched().filter(address__in=addresses)
     # What a member or an applicant typed of somebody else takes no address from whoever proved it.
-    proved = EmailAddress.objects.filter(user=user, verified=True).values("email")
-    others = others.filter(~Q(address__in=proved) | Q(pk__in=PersonEmail.objects.sure().values("pk")))
+    others = others.filter(
+        ~Q(address__in=_confirmed_by(user)) | Q(pk__in=PersonEmail.objects.sure().values("pk"))
+    )
     # Whoever has no account may well own one not linked yet: it is not somebody else's.
     accounts = EmailAddress.objects.filter(email__in=addresses if user else (), verified=True)
     if person is not None:

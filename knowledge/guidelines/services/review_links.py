@@ -12,6 +12,7 @@ from django.utils import timezone
 from association.records.dated import today
 from cms.backoffice import merged_records
 from cms.backoffice.errors import Refusal
+from cms.keys import carried_by
 from cms.outbox.services import write
 from knowledge.guidelines.models.reviews import Stage
 from knowledge.guidelines.rules.lifecycle import State
@@ -33,10 +34,9 @@ def review_of(token):
 
     Once answered it opens still, to be read again, until the review is closed.
     """
-    try:
-        key, link_key = signing.loads(token, salt=SALT)
-    except signing.BadSignature:
+    if (carried := carried_by(token, SALT)) is None:
         return None
+    key, link_key = carried
     if not link_key:
         return None
     rows = GuidelineReview.objects.filter(withdrawn_on=None, expires_on__gte=today())

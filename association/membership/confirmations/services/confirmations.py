@@ -20,6 +20,7 @@ from association.people.models import Person
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
 from cms.french import counted
+from cms.keys import carried_by
 from cms.outbox.services import write
 
 SALT = "membership.confirmation.reader"
@@ -42,10 +43,9 @@ def confirmation_of(token):
     the network would write to today. That of a former holder is closed, and that sent to an address which
     proved not to be theirs.
     """
-    try:
-        key, *mark = signing.loads(token, salt=SALT)
-    except signing.BadSignature:
+    if (carried := carried_by(token, SALT)) is None:
         return None
+    key, *mark = carried
     found = merged_records.find_by_link(Confirmation.objects.select_related("campaign", "organisation"), key)
     if found is None or not found.campaign.accepts_answers():
         return None
