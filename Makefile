@@ -99,7 +99,7 @@ test-long: $(VENV)/.dev ## The crawl of the back office, crash and load tests: m
 	$(TEST_ENV) $(BIN)/pytest -m long $(PYTEST_ARGS)
 
 .PHONY: test-deep
-test-deep: $(VENV)/.dev ## Property tests with twenty times the examples: an hour
+test-deep: $(VENV)/.dev ## Property tests with thirty times the examples: an hour
 	$(TEST_ENV) $(BIN)/pytest -m hypothesis --hypothesis-profile=deep $(PYTEST_ARGS)
 
 .PHONY: test-manifest

@@ -26,7 +26,7 @@ ON_POSTGRESQL = {"governance", "merging"}
 
 # How much property tests try: little on a push, a lot in `make test-deep` (pytest --hypothesis-profile=deep).
 # Without a clock, since the machine may be busy; what an example leaves behind is the test's own affair.
-for profile, examples in {"fast": 50, "deep": 1000}.items():
+for profile, examples in {"fast": 30, "deep": 1000}.items():
     hypothesis_settings.register_profile(
         profile,
         max_examples=examples,

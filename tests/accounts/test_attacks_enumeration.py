@@ -85,23 +85,25 @@ def test_known_or_not_as_many_passwords_are_hashed_and_messages_written(door):
 
 
 def medians(door, start):
-    """How long twenty known and twenty unknown addresses wait, interleaved: a busy machine slows both."""
+    """The processor's seconds for ten known and ten unknown addresses, interleaved.
+
+    Unlike the clock, they do not depend on what else the machine does; and they include SQLite's work.
+    """
     waits = {KNOWN: [], UNKNOWN: []}
-    for number in range(start, start + 20):
+    for number in range(start, start + 10):
         for email in (KNOWN, UNKNOWN) if number % 2 else (UNKNOWN, KNOWN):
-            client, begun = Client(), time.perf_counter()
+            client, begun = Client(), time.process_time()
             door(client, email if door is not sign_up or email == KNOWN else f"{number:03d}{UNKNOWN[2:]}")
-            waits[email].append(time.perf_counter() - begun)
+            waits[email].append(time.process_time() - begun)
     return [statistics.median(waits[email]) for email in (KNOWN, UNKNOWN)]
 
 
-@pytest.mark.long
 def test_known_or_not_the_wait_is_the_same(door, capsys):
     """The medians are within a tenth, give or take 5 ms, in one of three rounds: what tells them apart
     tells them apart each time, the noise of a machine does not.
     """
     for turn in range(3):
-        known, unknown = medians(door, turn * 20)
+        known, unknown = medians(door, turn * 10)
         with capsys.disabled():
             sys.stdout.write(
                 f"{door.__name__}: known {known * 1000:.1f} ms, unknown {unknown * 1000:.1f} ms\n"

@@ -32,10 +32,23 @@
     return [innerWidth, frame.id, frame.className, frame.textContent.length, ...marked].join();
   }
 
+  // Which elements are shown, and what they say. Where another width changes neither, only room is to be judged.
+  const OF_ROOM = ["target-size", "scrollable-region-focusable"];
+  let shownBefore;
+  function shown() {
+    const own = [...document.body.querySelectorAll(`:not(${FRAMES}):not(:is(${FRAMES}) *)`)];
+    const seen = own.filter((one) => one.checkVisibility({ visibilityProperty: true }));
+    return seen.map((one) => `${one.cloneNode().outerHTML}${one.firstChild?.nodeValue}`).join();
+  }
+
   window.violations = async (rules, framesRead) => {
     measured = new Map();
     const frames = [...document.querySelectorAll(FRAMES)];
-    const found = await axe.run({ exclude: frames.filter((one) => framesRead.includes(nameOf(one))) }, rules);
+    const exclude = frames.filter((one) => framesRead.includes(nameOf(one)));
+    const now = shown();
+    const same = now === shownBefore && exclude.length === frames.length;
+    const found = await axe.run({ exclude }, same ? { ...rules, runOnly: OF_ROOM } : rules);
+    shownBefore = found.violations.length ? undefined : now;
     return [found.violations, frames.map(nameOf)];
   };
 })();

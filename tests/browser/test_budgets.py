@@ -14,8 +14,9 @@ import pytest
 
 from tests.browser.axe import violations
 from tests.browser.conftest import settled
-from tests.every_page import whole_site
+from tests.every_page import doors_and_frame, whole_site
 from tests.project.markup import faults
+from tests.public_site import make_site
 
 pytestmark = pytest.mark.browser
 PHONE, DESKTOP = {"width": 320, "height": 640}, {"width": 1280, "height": 900}
@@ -149,9 +150,11 @@ def test_every_page_type_keeps_to_its_budget_is_sound_accessible_and_fits_from_3
     assert not wrongs, "\n".join(wrongs)
 
 
-def test_the_foot_of_a_short_page_does_not_move_while_its_lines_arrive(open_page, site):
+def test_the_foot_of_a_short_page_does_not_move_while_its_lines_arrive(open_page, transactional_db):
+    site = make_site()
+    doors_and_frame(site)
     page = open_page(DESKTOP)
-    page.goto("/ressources/dossier-vide/")
+    page.goto(site.missions.url)
     whole = page.evaluate(TOP_OF_FOOT)
     page.evaluate("document.querySelector('.site-footer').replaceChildren()")
     assert page.evaluate(TOP_OF_FOOT) == whole

@@ -4,10 +4,10 @@ import pytest
 from playwright.sync_api import expect
 
 from cms.pages.audiences import Audience
-from cms.pages.models import Theme
+from cms.pages.models import NewsPage, Theme
 from cms.search import index_rebuild
 from tests.browser.conftest import NARROW
-from tests.public_site import add_member, add_news, make_site
+from tests.public_site import add, add_member, make_site
 
 pytestmark = pytest.mark.browser
 
@@ -17,12 +17,11 @@ def site(live_server, transactional_db):
     site = make_site()
     theme = Theme.objects.first()
     for number in range(15):
-        item = add_news(site, 1)
-        item.title = f"Dépistage, nouvelle campagne {number}"
+        item = NewsPage(title=f"Dépistage, nouvelle campagne {number}", slug=f"nouvelle-{number}")
         item.summary = "Un texte très long sur le dépistage organisé. " * 6
         item.audience = Audience.PATIENTS if number % 2 else Audience.PROFESSIONALS
         item.themes.set([theme])
-        item.save_revision().publish()
+        add(site.news, item)
     add_member("Centre de dépistage des Essais")
     index_rebuild.rebuild()
     return site

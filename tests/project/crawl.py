@@ -13,9 +13,10 @@ from django.db import connection
 from django.template.response import SimpleTemplateResponse
 from wagtail.admin.menu import admin_menu
 
+from cms.backoffice.roles import Role
 from tests.project.addresses import address, inside_page
 from tests.project.links import closed_by_the_table, links_of, refuses
-from tests.project.private import MET_ON_PURPOSE, unread_by, unwritten_by
+from tests.project.private import MET_ON_PURPOSE, UNREAD, unread_by, unwritten_by
 from tests.project.routes import page_routes, routes
 from tests.project.visitors import DENIED, LOGIN, mark, recognised_once
 
@@ -37,11 +38,10 @@ def lines():
         yield Line(label, page.url + inside_page(inside, page))
 
 
-def reading(visitor, url, kinds=("csv", "xlsx")):
-    """What the visitor meets, the secrets they are told, and the text: the page, then spreadsheets of these
-    kinds.
+def reading(visitor, url, secrets, kinds=("csv", "xlsx")):
+    """What the visitor meets, which of the secrets they are told, and the text: the page, then spreadsheets
+    of these kinds.
     """
-    secrets = unread_by(visitor.name)
     with visitor.asks("get", url) as response:
         text = body(response)
     if secrets and response.status_code == 200:
@@ -96,22 +96,35 @@ def writes_to(tables):
         yield written
 
 
+def refused_together(visitors, url, label, table):
+    """The roles that the table refuses, if one account that holds them all is refused: rights only add up."""
+    expected = table.get((label, "GET"), {})
+    refused = [each for each in visitors if each.name in Role.values and expected.get(each.name) == DENIED]
+    if len(refused) < 2:
+        return []
+    met, told, _ = reading(visitors[-1].colleague(each.name for each in refused), url, UNREAD, kinds=())
+    return refused if met == DENIED and not told else []
+
+
 def read_by_each(visitors, url, label, table):
     """The superuser, who is the last of them, reads first."""
-    # What does not give them a CSV gives nobody any spreadsheet.
-    kinds = ("csv", "xlsx") if spreadsheet(visitors[-1], url, "csv") else ()
+    whole_list = spreadsheet(visitors[-1], url, "csv")
     answers, all_links = {}, set()
-    for visitor in reversed(visitors):
+    refused = refused_together(visitors, url, label, table)
+    for visitor in reversed([each for each in visitors if each not in refused]):
+        secrets = unread_by(visitor.name)
+        # Nobody's spreadsheet has more in it than the superuser's.
+        kinds = ("csv", "xlsx") if any(secret in whole_list for secret in secrets) else ()
         # Who may read everything would read the same page again, unless a link of it refuses them.
-        reads_again = answers and not unread_by(visitor.name)
+        reads_again = answers and not secrets
         reads_again = reads_again and not closed_by_the_table(visitor, all_links, table)
         with without_page() if reads_again else nullcontext():
-            met, told, text = reading(visitor, url, kinds)
+            met, told, text = reading(visitor, url, secrets, kinds)
         links = links_of(text, url)
         all_links = all_links or links
         closed = [link for link in closed_by_the_table(visitor, links, table) if refuses(visitor, link)]
         answers[visitor] = met, told + [f"a link to {link}, which refuses them" for link in closed]
-    return answers
+    return answers | {visitor: (DENIED, []) for visitor in refused}
 
 
 def sent_by_each(visitors, url, label, table):

@@ -50,7 +50,9 @@ def test_nothing_is_to_be_had_by_guessing(visitors, method):
 )
 def test_a_secret_is_there_to_be_read(built_world, staff, role, secret, where):
     insider = Visitor("anonymous", staff(role))
-    assert any(secret in reading(insider, line.url)[1] for line in lines() if line.label.startswith(where))
+    assert any(
+        secret in reading(insider, line.url, [secret])[1] for line in lines() if line.label.startswith(where)
+    )
 
 
 @pytest.mark.parametrize("role", [Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY])

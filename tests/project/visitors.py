@@ -13,6 +13,8 @@ from django.db import transaction
 from django.test import Client
 
 from association.people.services import staff
+from cms.backoffice.roles import Role
+from tests.factories import UserFactory
 
 # The marks of the table of permissions.
 ALLOWED, LOGIN, DENIED, METHOD, MISSING, ERROR = "+", "login", "no", "-", "404", "ERROR"
@@ -23,10 +25,21 @@ class Visitor:
 
     def __init__(self, name, user=None):
         self.name = name
+        self.colleagues = {}
         self.client = Client(raise_request_exception=False)
         if user:
             self.client.force_login(user)
         self.session = self.client.cookies.output(header="", sep=";")
+
+    def colleague(self, roles):
+        """A visitor who holds all these roles, made the first time it is asked for."""
+        roles = tuple(roles)
+        if roles not in self.colleagues:
+            user = UserFactory()
+            for role in roles:
+                staff.grant_role(user=user, role=Role(role), by=None)
+            self.colleagues[roles] = Visitor(" + ".join(roles), user)
+        return self.colleagues[roles]
 
     @contextmanager
     def asks(self, method, url, data=None):
@@ -43,13 +56,17 @@ def recognised_once():
 
     What a request writes is taken back, so they never change; reading them was half of a crawl.
     """
-    find_user, load, sessions = ModelBackend.get_user, SessionStore.load, {}
+    find_user, load, save, sessions = ModelBackend.get_user, SessionStore.load, SessionStore.save, {}
 
     @cache
     def user_with_rights(pk):
         user = find_user(ModelBackend(), pk)
         user.get_all_permissions()  # which the object keeps
         return user
+
+    def save_once(store, must_create=False):
+        if store.session_key not in sessions:  # whoever signs in during the crawl
+            save(store, must_create)
 
     def session(store):
         if store.session_key not in sessions:
@@ -58,7 +75,7 @@ def recognised_once():
 
     with (
         patch.object(SessionStore, "load", session),
-        patch.object(SessionStore, "save", lambda store, must_create=False: None),
+        patch.object(SessionStore, "save", save_once),
         patch.object(ModelBackend, "get_user", lambda backend, pk: copy(user_with_rights(pk))),
         patch.object(staff, "lapsed_groups", cache(staff.lapsed_groups)),
     ):
