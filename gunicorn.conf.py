@@ -11,6 +11,8 @@ threads = int(os.environ.get("WEB_THREADS", "4"))
 
 # Pages kept by an earlier start are forgotten: the code or the data may have been replaced meanwhile.
 raw_env = [f"STARTED_AT={time.time_ns()}"]
+# A page that nobody waits for any more must not keep PostgreSQL at work.
+raw_env.append(f"QUERY_SECONDS={os.environ.get('QUERY_SECONDS', '30')}")
 
 # Resizing images leaves memory behind: a process is replaced after a while, not all at once.
 # A page from the cache counts too, and there may be a thousand of them a second.

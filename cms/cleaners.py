@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from itertools import groupby, islice
 
 from django.core.exceptions import ValidationError
 from django.core.validators import URLValidator, validate_email
@@ -50,16 +51,35 @@ CONTROLS = re.compile(r"[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
 NO_NAME = re.compile(r"[/@:]|\w\.\w{2}")
 NOT_A_NAME = "Un nom et un prénom s’écrivent sans adresse ni chiffre."
 
+#: Accents on one letter, at most (Unicode annex 15, « Stream-Safe Text Format »).
+MOST_MARKS = 30
+BEYOND_LATIN = re.compile(f"[^\\x00-\\u02ff]{{{MOST_MARKS + 1},}}")
+#: Letters by their category, which decompose into marks.
+HALF_WIDTH_MARKS = "\uff9e\uff9f"
+
+
+def normalized(form: str, text: str) -> str:
+    """unicodedata.normalize, for a text of anybody: it takes minutes over thousands of accents on one letter.
+
+    Those beyond MOST_MARKS are left out.
+    """
+    return unicodedata.normalize(form, BEYOND_LATIN.sub(_with_few_marks, text))
+
+
+def _with_few_marks(found):
+    runs = groupby(found[0], lambda one: unicodedata.category(one)[0] == "M" or one in HALF_WIDTH_MARKS)
+    return "".join("".join(islice(run, MOST_MARKS if marks else None)) for marks, run in runs)
+
 
 def in_one_form(text: str) -> str:
     """A text as it is kept and compared, wherever it was copied from: trimmed, each accent in one letter with
     its own (NFC), and nothing in it that nobody sees. Its lines stay.
     """
-    if text.isprintable() and unicodedata.is_normalized("NFC", text):  # nearly all
+    text = normalized("NFC", text)
+    if text.isprintable():  # nearly all
         return text.strip()
-    text = INVISIBLE.sub("", unicodedata.normalize("NFC", text))
-    text = CONTROLS.sub(" ", USELESS_JOINERS.sub("", text))
-    return unicodedata.normalize("NFC", text).strip()
+    text = CONTROLS.sub(" ", USELESS_JOINERS.sub("", INVISIBLE.sub("", text)))
+    return normalized("NFC", text).strip()
 
 
 def one_line(text: str) -> str:
@@ -83,9 +103,7 @@ def without_accents(text: str) -> str:
     if text.isascii():  # most names of registers: nothing to decompose, and much faster
         return text
     text = INVISIBLE.sub("", text).replace("œ", "oe").replace("æ", "ae")
-    return "".join(
-        letter for letter in unicodedata.normalize("NFKD", text) if not unicodedata.combining(letter)
-    )
+    return "".join(letter for letter in normalized("NFKD", text) if not unicodedata.combining(letter))
 
 
 def plain_address(address: str | None) -> str:
@@ -100,14 +118,14 @@ def plain_address(address: str | None) -> str:
 
 def holds_link(text: str) -> bool:
     """Whether a text holds the beginning of a web address, or that of a mailbox, however it is spelt."""
-    plain = unicodedata.normalize("NFKC", text).casefold()
+    plain = normalized("NFKC", text).casefold()
     return any(mark in plain for mark in ("://", "www.", "@"))
 
 
 def is_no_name(text: str) -> bool:
     """Whether a text typed as somebody's name holds an address, a figure or a symbol, however it is spelt: it
     is written in our messages."""
-    plain = unicodedata.normalize("NFKC", text)
+    plain = normalized("NFKC", text)
     symbols = any(unicodedata.category(letter)[0] in "NS" for letter in plain)
     return holds_link(text) or symbols or bool(NO_NAME.search(plain))
 

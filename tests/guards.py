@@ -56,6 +56,7 @@ PASSED_THROUGH = (
     "/.venv/",
     "/tests/",
     "/middleware",
+    "/cms/form_counts",
     "/accounts/adapter",
     "/cms/backoffice/csp",
     "/cms/page_cache/database_writes",

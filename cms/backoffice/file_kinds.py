@@ -6,7 +6,6 @@ import zlib
 from pathlib import PurePath
 
 from django.conf import settings
-from PIL import Image, UnidentifiedImageError
 
 OFFICE_TYPES = {
     kind: settings.WAGTAILDOCS_CONTENT_TYPES[kind] for kind in ("docx", "xlsx", "pptx", "odt", "ods", "odp")
@@ -17,7 +16,10 @@ OFFICE_PARTS = {"word/document.xml": "docx", "xl/workbook.xml": "xlsx", "ppt/pre
 MAX_PARTS = 5_000
 #: What reading a damaged archive raises.
 DAMAGED = (zipfile.BadZipFile, zlib.error, lzma.LZMAError, EOFError, OSError, ValueError, RuntimeError)
-IMAGE_FORMATS = {"PNG": "png", "JPEG": "jpg"}
+#: How each entry of the directory of a zip begins.
+ZIP_ENTRY = b"PK\x01\x02"
+#: How files begin. They are not opened here: a false one would fill the memory.
+BEGINNINGS = {"pdf": b"%PDF-", "png": b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "jpg": b"\xff\xd8\xff"}
 #: How much of a file is read to know a text or a film.
 HEAD = 4096
 UTF_16 = (b"\xff\xfe", b"\xfe\xff")
@@ -49,25 +51,18 @@ def head_of(upload):
 
 def kind_of(upload):
     """pdf, png or jpg by the content of the file; None for anything else."""
-    if is_pdf(head_of(upload)):
-        return "pdf"
-    try:
-        with Image.open(upload, formats=list(IMAGE_FORMATS)) as image:
-            image.verify()
-            return IMAGE_FORMATS[image.format]
-    except (UnidentifiedImageError, OSError, SyntaxError, ValueError, Image.DecompressionBombError):
-        return None
-    finally:
-        upload.seek(0)
+    head = head_of(upload)
+    return next((kind for kind, beginning in BEGINNINGS.items() if head.startswith(beginning)), None)
 
 
 def office_kind(upload):
     """docx, xlsx, pptx, odt, ods or odp by what is in the archive; None for anything else, and for macros."""
-    upload.seek(0)
     try:
+        if has_too_many_parts(upload):
+            return None
         with zipfile.ZipFile(upload) as archive:
             names = archive.namelist()
-            if len(names) > MAX_PARTS or any(carries_macros(name) for name in names):
+            if any(carries_macros(name) for name in names):
                 return None
             if names and names[0] == "mimetype" and is_short(archive.getinfo("mimetype")):
                 return OPEN_DOCUMENTS.get(archive.read("mimetype").decode("ascii", "replace"))
@@ -78,6 +73,12 @@ def office_kind(upload):
         return None
     finally:
         upload.seek(0)
+
+
+def has_too_many_parts(upload):
+    """Counted before the archive is opened, which makes an object of each."""
+    upload.seek(0)
+    return sum(block.count(ZIP_ENTRY) for block in iter(lambda: upload.read(2**20), b"")) > MAX_PARTS
 
 
 def is_short(entry):
@@ -105,7 +106,7 @@ def is_archive(upload):
 
 
 def is_pdf(head):
-    return head.startswith(b"%PDF-")
+    return head.startswith(BEGINNINGS["pdf"])
 
 
 def is_mp4(head):

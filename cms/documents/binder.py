@@ -5,6 +5,7 @@ import shutil
 from pathlib import PurePath
 
 from cms.documents import pdf
+from cms.documents.typesetter import TypesettingError
 
 #: What Typst draws: the others stay apart.
 DRAWN = {"pdf", "png", "jpg"}
@@ -45,14 +46,12 @@ def _put(stored, folder, number, room):
 
 def _pages(folder, name):
     """How many pages a file has; 0 for one that cannot be read. Typst says it when asked for one too far."""
-    import typst
-
     asked = f", page: {NO_SUCH_PAGE}" if name.endswith("pdf") else ""
     source = folder / "pages.typ"
     source.write_text(f'#image("{name}"{asked})')
     try:
         pdf.compile_source(source)
-    except typst.TypstError as error:
+    except TypesettingError as error:
         found = LAST_PAGE.search(" ".join(error.hints))
         return int(found[1]) if found else 0
     return 1

@@ -7,17 +7,18 @@ import unicodedata
 from contextlib import contextmanager
 from datetime import date, datetime
 from decimal import Decimal
-from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from django.conf import settings
 from django.utils import timezone
 
+from cms.cleaners import normalized
+from cms.documents.typesetter import Typesetter, TypesettingError
 from cms.outbox import identity
 
 TEMPLATES = Path(settings.BASE_DIR) / "templates" / "documents"
-FONTS = Path(settings.BASE_DIR) / "static" / "fonts"
+TYPESETTER = Typesetter(fonts=Path(settings.BASE_DIR) / "static" / "fonts")
 NAME = re.compile(r"[a-z][a-z_]*")
 #: What Typst says of a character none of our fonts draws: PDF/UA-1 does not allow an empty box.
 UNDRAWN = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DOTALL)
@@ -37,13 +38,11 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
     It also finds there: network (name, postal, phone, email, legal) and demo, true where the
     document is marked « Démonstration ». A day is given as a date, shown as the template says, in
     the form 2026-03-12; French sentences with days are made by the caller. Characters no font of
-    ours draws become a box. Raises ValueError for the name of no template, and typst.TypstError for
-    a template that is wrong.
+    ours draws become a box. Raises ValueError for the name of no template, and TypesettingError for
+    a template that is wrong or a document that is too heavy.
 
     folder, standards: for a document that holds other files (folder_of_templates).
     """
-    import typst
-
     path = folder / f"{template_name}.typ"
     if not NAME.fullmatch(template_name) or not path.is_file():
         raise ValueError(f"not the name of a document: {template_name!r}")
@@ -51,7 +50,7 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
     for _ in range(TRIES):
         try:
             return compile_source(path, text, standards)
-        except typst.TypstError as error:
+        except TypesettingError as error:
             if not (found := UNDRAWN.search(str(error))):
                 raise
             # Of a letter of ours joined to a sign that is not, Typst names the letter.
@@ -72,24 +71,9 @@ def folder_of_templates():
 
 def compile_source(path, text="{}", standards=()):
     """Make a Typst file a PDF; it reads nothing outside its folder. text: its data, in JSON."""
-    import typst
-
-    return typst.compile(
-        path,
-        root=path.parent,
-        font_paths=_fonts(),
-        ignore_system_fonts=True,
-        sys_inputs={"data": text},
-        pdf_standards=list(standards),
+    return TYPESETTER.typeset(
+        input=path, root=path.parent, sys_inputs={"data": text}, pdf_standards=list(standards)
     )
-
-
-@cache
-def _fonts():
-    """Our fonts, read once a process: to read them again for each document takes longer than to write it."""
-    import typst
-
-    return typst.Fonts(include_system_fonts=False, font_paths=[FONTS])
 
 
 def _common():
@@ -125,7 +109,7 @@ def plain(value):
 
 def _readable(text):
     """Without control characters, marks nobody sees (what turns a line around, say), nor lone surrogates."""
-    text = unicodedata.normalize("NFC", text.replace("\r\n", "\n").replace("\t", " "))
+    text = normalized("NFC", text.replace("\r\n", "\n").replace("\t", " "))
     return "".join(
         # Word's Symbol font pastes « ≥ » or « µ » as private characters: their place stays seen.
         BOX if unicodedata.category(letter) == "Co" else letter

@@ -31,7 +31,8 @@ ACCOUNT_RATE_LIMITS = {
     "login_failed_anywhere": "50/h/key",
     "signup": "20/m/ip",
     "reset_password": "20/m/ip,5/m/key",
-    "confirm_email": "1/3m/key",
+    # Counted by address, a stranger would keep its owner's message from leaving. The outbox bounds them.
+    "confirm_email": None,
 }
 MFA_ADAPTER = "association.people.accounts.second_factors.MFAAdapter"
 MFA_FORMS = {

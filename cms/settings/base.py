@@ -100,6 +100,7 @@ INSTALLED_APPS = [
 
 MIDDLEWARE = [
     "cms.middleware.RequestReferenceMiddleware",
+    "cms.middleware.HeavyFormMiddleware",
     "cms.page_cache.middleware.PageCacheMiddleware",
     "csp.middleware.CSPMiddleware",
     "django.middleware.security.SecurityMiddleware",
@@ -112,6 +113,7 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "association.people.accounts.middleware.SessionAgeMiddleware",
+    "cms.form_counts.FormCountMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "allauth.account.middleware.AccountMiddleware",
@@ -144,7 +146,11 @@ TEMPLATES = [
     }
 ]
 
-DATABASES = {"default": database_from(env.str("DATABASE_URL", default=""), DATA_DIR)}
+DATABASES = {
+    "default": database_from(
+        env.str("DATABASE_URL", default=""), DATA_DIR, env.int("QUERY_SECONDS", default=0)
+    )
+}
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 # Rate limits (sign-in) must be shared between processes: the cache is a table by default.
@@ -252,6 +258,8 @@ OUTBOX_CLAIM_LEASE = 120
 OUTBOX_KEEP_SECRET_BODIES = False
 # Applications the public form takes in an hour, from anywhere: beyond, it asks to come back later.
 APPLICATIONS_AN_HOUR = env.int("APPLICATIONS_AN_HOUR", default=30)
+# Forms that each process takes in a day from one account, or by one personal link (cms/form_counts.py).
+FORMS_A_DAY = 1000
 DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default="reseau@localhost")
 # The letters leave from an address of their own, under a name of its own if it can be: what mailbox providers
 # think of it then says nothing of the network's other messages.

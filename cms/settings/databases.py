@@ -12,8 +12,11 @@ SHARED_CACHES = (
 )
 
 
-def database_from(url, data_dir):
-    """Return Django's DATABASES entry for a URL; an empty URL means SQLite under data_dir."""
+def database_from(url, data_dir, query_seconds=0):
+    """Return Django's DATABASES entry for a URL; an empty URL means SQLite under data_dir.
+
+    query_seconds: after how long PostgreSQL gives up a statement; 0: never.
+    """
     if not url:
         return sqlite(data_dir / "maillage.sqlite3")
     database = environ.Env.db_url_config(url)
@@ -25,7 +28,7 @@ def database_from(url, data_dir):
     options = database.setdefault("OPTIONS", {})
     options.setdefault("connect_timeout", 10)
     # PostgreSQL would take two seconds to compile a query on all types of pages, and a millisecond to run it.
-    options.setdefault("options", "-c jit=off")
+    options.setdefault("options", f"-c jit=off -c statement_timeout={query_seconds}s")
     return database
 
 

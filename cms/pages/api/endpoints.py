@@ -37,6 +37,8 @@ MOST_OFFSET = 10_000
 MOST_QUERY = 1_000
 #: Of a search: each one nests the query a level deeper.
 MOST_WORDS = 20
+#: Of a filter: each one joins two tables more.
+MOST_TAGS = 5
 #: Addresses that differ by these alone may be kept by the page cache.
 SHARED_QUERY = ("limit", "offset", "type", "order", "child_of", "descendant_of", "fields")
 WORD = re.compile(r"\w+")
@@ -71,6 +73,8 @@ class Public(BaseAPIViewSet):
         offset = request.GET.get("offset", "0")
         if offset.isdecimal() and (len(offset) > 9 or int(offset) > MOST_OFFSET):
             raise BadRequestError(f"offset cannot be higher than {MOST_OFFSET}")
+        if request.GET.get("tags", "").count(",") >= MOST_TAGS:
+            raise BadRequestError(f"no more than {MOST_TAGS} tags")
         if "search" in request.GET:
             # SQLite reads its own signs in what is searched, and fails on those it does not expect.
             query = request.GET.copy()

@@ -8,8 +8,11 @@ from django.views.generic import TemplateView
 from association.organisations.models import Organisation
 from association.people.espace.pages import SpacePage
 from cms.cleaners import one_line, several_lines
+from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
 from training.catalogue.models import TrainingNeed
 from training.catalogue.services import needs
+
+NEEDS_A_DAY = 20
 
 
 class NeedForm(forms.ModelForm):
@@ -48,6 +51,8 @@ class NeedsView(SpacePage, TemplateView):
         form = NeedForm(request.POST, user=request.user)
         if not form.is_valid():
             return self.render_to_response(self.get_context_data(form=form))
+        if is_over_limit_for(str(request.user.pk), "training needs", limit=NEEDS_A_DAY, seconds=24 * HOUR):
+            return too_many_requests(request)
         needs.express(person=self.person, **form.cleaned_data)
         messages.success(request, "Votre besoin est noté. Le réseau vous dira ici ce qu’il en fait.")
         return redirect("espace_training_needs")

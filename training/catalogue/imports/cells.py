@@ -1,11 +1,11 @@
 """Cells of the catalogue's spreadsheets: references, numbers, moments."""
 
 import re
-import unicodedata
 from datetime import datetime, time
 
 from cms.backoffice.days import OUT_OF_REASON, believable_day
 from cms.backoffice.imports.widgets import CellWidget, Day, MultilineText, Number
+from cms.cleaners import normalized
 
 REFERENCE = re.compile(r"F0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
 DAY = r"(\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}|(?:[^\W\d]+\s+)?\d{1,2}(?:er)?\s+[^\W\d]+\.?\s+\d{4})"
@@ -32,7 +32,7 @@ class CourseReference(CellWidget):
 
 def clean_code(text):
     """A provider's own reference, as its field takes it: « ONC 2027/4 » becomes ONC-2027-4, every year."""
-    letters = unicodedata.normalize("NFKD", text).encode("ascii", "ignore").decode()
+    letters = normalized("NFKD", text).encode("ascii", "ignore").decode()
     code = re.sub(r"[^A-Za-z0-9_]+", "-", letters).strip("-")
     if not code:
         raise ValueError("Une référence a des lettres ou des chiffres.")
