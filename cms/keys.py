@@ -31,6 +31,11 @@ def hash_key():
     return data_keys()[-1]
 
 
+def lasting_print(salt, value):
+    """The keyed hash of a text, in hexadecimal: it stays the same when keys are changed."""
+    return salted_hmac(salt, value, secret=hash_key(), algorithm="sha256").hexdigest()
+
+
 def carried_by(token, salt, max_age=None):
     """What the token of a link carries (signing.dumps), or None: damaged, or too old."""
     try:

@@ -11,6 +11,7 @@ from association.people.models import (
     InterestLink,
     PublicProfile,
 )
+from association.people.models.interests import address_print
 from association.people.rules.declarations import valid_until
 from association.records.names import slug_for
 from demo.chance import lots_of
@@ -74,6 +75,7 @@ def _declarations(posts):
             declared_on=on,
             valid_until=valid_until(on),
             source=InterestDeclaration.Source.PAPER,
+            known_at=address_print(post.person.preferred_email),
         )
         declarations.append(declaration)
         if not declaration.nothing_to_declare:

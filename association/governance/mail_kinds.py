@@ -13,10 +13,10 @@ KINDS = {
     "deputy_away": "Suppléant empêché pour une séance",
     "proxy_taken_back": "Pouvoir repris pour une séance",
     "proxy_refused": "Pouvoir refusé pour une séance",
-    "voting_code_used": "Code de vote entré sur un téléphone",
 }
 
 for name, label in KINDS.items():
     kinds.register(f"governance.{name}", label, instead="Relancez la personne depuis la fiche de la séance.")
+kinds.register("governance.voting_code_used", "Code de vote entré sur un téléphone", warning=True)
 kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
 kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")

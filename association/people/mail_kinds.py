@@ -10,4 +10,4 @@ kinds.register(
 )
 kinds.register("people.profile_reminder", "Profil à confirmer")
 kinds.register("people.profile_online", "Fiche publique en ligne")
-kinds.register("people.address_changed", "Changement de l’adresse où le réseau écrit")
+kinds.register("people.address_changed", "Changement de l’adresse où le réseau écrit", warning=True)

@@ -20,8 +20,10 @@ from association.people.rules.duplicates import REASONS
 from association.people.services.account_linking import tell_of_account
 from association.people.services.duplicates import find_duplicates
 from association.people.services.emails import tell_former_address
+from association.people.services.gone import last_address
 from association.records.dated import covers, today
 from cms.french import french_date, since_when
+from cms.outbox.services import write
 
 NOBODY_PROVED = (
     "Seuls des adhérents ou des candidats ont nommé ces deux personnes, et pas avec la même adresse\u00a0: "
@@ -59,6 +61,8 @@ def to_confirm(kept, absorbed):
 
 
 def obstacles(kept, absorbed, values):
+    if kept.is_erased or absorbed.is_erased:
+        return ["Une fiche effacée ne se fusionne pas\u00a0: ce qui en reste n’est plus à personne."]
     if kept.is_gone() != absorbed.is_gone():
         gone, other = (kept, absorbed) if kept.is_gone() else (absorbed, kept)
         return [f"{gone.gone_in_words} Notez-le aussi sur l’autre fiche ({other.reference}), puis fusionnez."]
@@ -66,6 +70,11 @@ def obstacles(kept, absorbed, values):
         return [
             "Un compte lirait les deux fiches, et qui est parti n’en serait pas prévenu. Annulez d’abord le "
             "départ sur chacune."
+        ]
+    if kept.is_gone() and last_address(absorbed) not in (None, last_address(kept)):
+        return [
+            "Le réseau n’écrivait pas à la même adresse aux deux fiches, et qui est parti ne serait pas "
+            "prévenu du changement. Annulez d’abord le départ sur chacune."
         ]
     if kept.rpps and absorbed.rpps and kept.rpps != absorbed.rpps:
         return [
@@ -99,22 +108,33 @@ def accounts(kept, absorbed, compared):
 
 
 def where_written(kept, absorbed):
-    """The addresses one writes to."""
-    return {kept.preferred_email, absorbed.preferred_email}
+    """(the addresses one writes to, those of the accounts)."""
+    both = (kept, absorbed)
+    return {one.preferred_email for one in both} - {None}, {one.user.email for one in both if one.user_id}
 
 
-def tell_of_merge(kept, written):
+def tell_of_merge(kept, before):
     """Its account, and who reads its address, do all that those of the other record could: both are told."""
+    written, signing_in = before
     if kept.user_id:
         tell_of_account(kept)
+        for closed in signing_in - {kept.user.email}:
+            _warn(kept, kept.user.email, "people/records_merged", closed=closed)
     for address in written:
         tell_former_address(kept, address)
 
 
-def tell_of_separation(kept, written):
-    """What came since stays with the kept record: whoever read its letters hears that they go elsewhere."""
-    for address in written if kept.preferred_email else ():
-        tell_former_address(kept, address)
+def tell_of_separation(kept, before):
+    """What came since stays with the kept record: whoever read it, and does no more, is told."""
+    written, signing_in = before
+    still = {kept.preferred_email, kept.user_id and kept.user.email}
+    for address in (written | signing_in) - still:
+        _warn(kept, address, "people/records_separated")
+
+
+def _warn(person, address, template, **more):
+    context = {"person": person, **more}
+    write(kind="people.account_notice", to=address, template=template, context=context, recipient=person)
 
 
 def new_powers(owner, other):
@@ -138,7 +158,8 @@ def addresses(sides):
     """One row per address; the one to write to stays that of the kept record.
 
     What a member or an applicant typed of somebody may be anybody's: it waits to be proved, unless the other
-    record has it too. Where nobody said more than that, nothing tells which address would be the right one.
+    record has it too. So does the address of an account that is closed, if nobody knew whose it was. Where
+    nobody said more than that, nothing tells which address would be the right one.
     """
     ours = {row.address.lower(): row for row in sides.kept_rows}
     said_by_both = ours.keys() & {row.address.lower() for row in sides.absorbed_rows if not row.awaits_proof}
@@ -147,8 +168,9 @@ def addresses(sides):
     only_named = all(side.source in PersonEmail.HEARSAY for side in (sides.kept, sides.absorbed))
     if every and only_named and not said_by_both and all(row.is_hearsay or row.awaits_proof for row in every):
         return [Obstacle(NOBODY_PROVED)]
-    to_prove = {"source": PersonEmail.FROM_SPACE, "preferred": False}
-    doubted = [row for row in every if row.is_hearsay and row.address.lower() not in said_by_both]
+    to_prove = {"source": PersonEmail.FROM_SPACE, "preferred": False, "verified_at": None}
+    doubted = [row for row in every if row.is_hearsay or row.person_id == closed_stranger(sides)]
+    doubted = [row for row in doubted if row.address.lower() not in said_by_both]
     preferred = any(row.preferred for row in sides.kept_rows if row not in doubted)
     drops, changes, moves = [], [Change(row, to_prove) for row in sides.kept_rows if row in doubted], []
     for row in sides.absorbed_rows:
@@ -174,6 +196,14 @@ def addresses(sides):
         if change := {name: value for name, value in wanted.items() if value != getattr(same, name)}:
             changes.append(Change(same, change))
     return [*drops, *changes, *moves]
+
+
+def closed_stranger(sides):
+    """The key of the record whose account the merge closes, if its name is only what that account typed."""
+    if not (sides.kept.user_id and sides.absorbed.user_id):
+        return None
+    closed = sides.kept if sides.compared["user"].taken == "absorbed" else sides.absorbed
+    return closed.pk if closed.is_unrecognised else None
 
 
 def posts(sides):

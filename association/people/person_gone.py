@@ -11,6 +11,7 @@ from association.people.services import staff
 from association.people.services.affiliations import end_affiliation
 from association.records.dated import today
 from cms.french import counted
+from cms.outbox import kinds
 from cms.outbox.models import Message, State
 from cms.outbox.services import NotPossible, cancel
 
@@ -61,11 +62,9 @@ class Account(Ending):
 
 class WaitingMessages(Ending):
     code = "messages"
-    #: They tell that somebody else acts in the person's name: noting a departure must not silence them.
-    WARNINGS = ("people.account_notice", "people.address_changed")
 
     def held_by(self, person):
-        return Message.objects.sent_to(person).filter(state=State.QUEUED).exclude(kind__in=self.WARNINGS)
+        return Message.objects.sent_to(person).filter(state=State.QUEUED).exclude(kind__in=kinds.warnings())
 
     def lines(self, person):
         number = self.held_by(person).count()

@@ -1,6 +1,6 @@
 """What the records of people hold, and how long it is kept."""
 
-from association.people.models import InterestDeclaration, Person, RppsEntry
+from association.people.models import InterestDeclaration, InterestLink, Person, RppsEntry
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, until
 from cms.privacy.retention import declare_retention
 
@@ -46,6 +46,12 @@ def empty(person):
     person.save()
     person.professions.clear()
     person.specialties.clear()
+
+
+def declarations_of(subject):
+    """Theirs; of those, whoever reads by themselves is given what Mon espace shows them."""
+    rows = InterestDeclaration.objects.filter(person=subject.person_id or 0)
+    return rows.open_to(subject.emails, subject.user_id) if subject.signed_in else rows
 
 
 def left_empty(cutoff):
@@ -106,9 +112,18 @@ declare_table(
     "Déclarations d’intérêts",
     **DECLARED,
     person=("person",),
+    rows=declarations_of,
+    hidden=("known_at",),
+    erase=lambda rows, subject: rows.update(known_at=""),
     tie=until("declared_on"),
 )
-declare_table("people.InterestLink", "Liens d’intérêts déclarés", **DECLARED, person=("declaration__person",))
+declare_table(
+    "people.InterestLink",
+    "Liens d’intérêts déclarés",
+    **DECLARED,
+    person=("declaration__person",),
+    rows=lambda subject: InterestLink.objects.filter(declaration__in=declarations_of(subject)),
+)
 declare_table(
     "people.InterestReading",
     "Consultations de déclarations d’intérêts",

@@ -2,4 +2,4 @@
 
 from cms.outbox import kinds
 
-kinds.register("backoffice.security_alert", "Alerte de sécurité")
+kinds.register("backoffice.security_alert", "Alerte de sécurité", warning=True)

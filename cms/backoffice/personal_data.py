@@ -23,10 +23,12 @@ def entries_of(subject):
     """The entries about the person's own rows, and those whose values or label name them."""
     logged = set(AuditEntry.objects.order_by().values_list("content_type", flat=True).distinct())
     about = Q(pk__in=[])
-    # The history of a record that they wrote, or that bears their address, is not their own.
+    # The history of a record that they wrote, or that bears their address, is not their own; nor is that
+    # of a record of which they are shown a part only: it holds the other columns too.
     whose = subject if subject.quoted else Subject(person_id=subject.person_id, quoted=False)
     for one, kind in tables_of_people():
-        if kind.pk in logged and one.erasure != Erasure.KEEP:
+        whole = subject.quoted or "pk" in one.person or not one.describe
+        if kind.pk in logged and one.erasure != Erasure.KEEP and whole:
             keys = [str(pk) for pk in one.rows_of(whose).values_list("pk", flat=True)]
             about |= Q(content_type=kind, object_id__in=keys)
     named = Mentions(subject).rows(AuditEntry.objects.all(), "values", "label")

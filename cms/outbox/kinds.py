@@ -17,6 +17,8 @@ class Kind:
     secret: bool = False
     #: Sent to whatever address somebody typed: one mailbox is written few of each a day (rules.ASKED_A_DAY).
     unproven: bool = False
+    #: It tells of what somebody may have done in its reader's name, or behind their back: nobody cancels it.
+    warning: bool = False
     #: What to do when a forgotten one should leave again: a sentence shown to staff.
     instead: str = "Un nouveau lien doit être demandé."
     #: On a person's sheet its subject is shown to whoever holds this; "" when it tells nothing reserved.
@@ -41,6 +43,11 @@ def kind(code):
 def short_lived():
     """The codes of the kinds whose messages do not leave any more after a week."""
     return [one.code for one in _kinds.values() if one.secret]
+
+
+def warnings():
+    """The codes of the kinds whose messages cannot be cancelled."""
+    return [one.code for one in _kinds.values() if one.warning]
 
 
 def label_of(code):

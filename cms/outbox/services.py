@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from cms.cleaners import plain_address, untagged
 from cms.outbox import identity, rules
-from cms.outbox.kinds import instead_of
+from cms.outbox.kinds import instead_of, warnings
 from cms.outbox.kinds import kind as declared_kind
 from cms.outbox.models import Attachment, Message, MessageEvent, State
 from cms.outbox.personal_links import holds_a_personal_link
@@ -227,10 +227,13 @@ def mark_delivered(*, message, user):
 
 
 def cancel(*, message, user):
-    """Take back a message whose content has not left. Raises NotPossible in any other state.
+    """Take back a message whose content has not left. Raises NotPossible in any other state, and for a
+    warning.
 
     A sender that already took it sees it at its last look before sending (ledger.intend).
     """
+    if message.kind in warnings():
+        raise NotPossible("Ce message est un avertissement de sécurité\u00a0: il ne s’annule pas.")
     return _settle_by_hand(
         message,
         user,

@@ -6,15 +6,23 @@ told apart here; whoever erases is told so (docs/privacy.md).
 """
 
 import json
+import logging
 import re
+from bisect import bisect
+from functools import lru_cache
+from itertools import accumulate
 
-from django.db.models import Q
+from django.db import DataError, IntegrityError, transaction
+from django.db.models import CharField, Q
 
 from cms.cleaners import plain_address, without_accents
 
+logger = logging.getLogger(__name__)
+
 BLANK = "[effacé]"
-#: Levels of JSON that are read in a text.
-DEEPEST = 30
+#: Levels of JSON that are read in a text; JSON in one of its own texts counts for many, as each such layer
+#: doubles the backslashes when it is written again.
+DEEPEST, A_LAYER = 45, 12
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 
@@ -25,7 +33,7 @@ class Mentions:
         names = [tuple(words(part) for part in name) for name in subject.names]
         #: Both names, or nothing: half the region is called Martin.
         self.names = [name for name in names if all(name)]
-        exact = [folded(text)[0] for text in (*subject.emails, subject.rpps, *more) if text]
+        exact = [folded(text) for text in (*subject.emails, subject.rpps, *more) if text]
         self.addresses = {plain_address(address) for address in subject.emails}
         # Not a part of a longer address or number.
         choices = [rf"(?<![\w.+-])(?<!\w['’&]){re.escape(text)}(?![\w-]|\.\w)" for text in exact]
@@ -43,9 +51,10 @@ class Mentions:
         Names are found whatever their accents. An address is not: with another accent it is another mailbox,
         which a stranger may open.
         """
-        plain, places = folded(text)
-        for found in self.pattern.finditer(plain):
-            start, end = places[found.start()], places[found.end() - 1] + 1
+        ends = []  # for each letter of the text, where it ends once folded
+        for found in self.pattern.finditer(folded(text)):
+            ends = ends or list(accumulate(map(len, map(_folded_letter, text))))
+            start, end = bisect(ends, found.start()), bisect(ends, found.end() - 1) + 1
             if "@" not in found[0] or plain_address(text[start:end]) in self.addresses:
                 yield start, end
 
@@ -81,7 +90,7 @@ class Mentions:
         if (inside := json_in(value)) is None:
             return self._blanked_text(value) if isinstance(value, str) else value
         blanked = self.blanked(inside)
-        return value if blanked == inside else json.dumps(blanked)
+        return value if blanked == inside else json.dumps(blanked, ensure_ascii=False)
 
     def _blanked_text(self, text):
         if self.pattern is None:
@@ -109,27 +118,37 @@ class Mentions:
         return found
 
     def blank(self, rows, *columns):
-        """Blank the person's mentions in these columns. Returns the number of rows."""
+        """Blank the person's mentions in these columns. Returns the number of rows.
+
+        Anybody may have typed the text: one that grows too long for its column is cut, and a row that the
+        database refuses stops no erasure. It stays as it was, among what is found afterwards.
+        """
         number = 0
         for row in rows.only("pk", *columns):
-            new = {column: self.blanked(getattr(row, column)) for column in columns}
-            rows.model._base_manager.filter(pk=row.pk).update(**new)
-            number += 1
+            new = {column: _fitted(self.blanked(getattr(row, column)), row, column) for column in columns}
+            try:
+                with transaction.atomic():
+                    number += rows.model._base_manager.filter(pk=row.pk).update(**new)
+            except (DataError, IntegrityError):
+                logger.error("row %s of %s could not be blanked", row.pk, row._meta.label)
         return number
 
 
+def _fitted(value, row, column):
+    field = row._meta.get_field(column)
+    return value[: field.max_length] if isinstance(field, CharField) and value else value
+
+
+_folded_letter = lru_cache(maxsize=4096)(without_accents)
+
+
 def folded(text):
-    """(the text in lower case without accents, the place in the text of each of its letters)."""
-    letters, places = [], []
-    for place, letter in enumerate(text):
-        for plain in without_accents(letter):
-            letters.append(plain)
-            places.append(place)
-    return "".join(letters), places
+    """The text in lower case without accents, letter by letter."""
+    return text.lower() if text.isascii() else "".join(map(_folded_letter, text))
 
 
 def words(text):
-    return re.findall(r"[^\W_]+", folded(text)[0])
+    return re.findall(r"[^\W_]+", folded(text))
 
 
 def plain_run(text):
@@ -162,7 +181,7 @@ def _is_sound(value, levels):
     """
     if isinstance(value, str):
         inside = _parsed(value)
-        return not SURROGATE.search(value) and (inside is None or _is_sound(inside, levels - 1))
+        return not SURROGATE.search(value) and (inside is None or _is_sound(inside, levels - A_LAYER))
     if not isinstance(value, (dict, list)):
         return True
     items = [*value, *value.values()] if isinstance(value, dict) else value

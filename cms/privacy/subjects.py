@@ -10,7 +10,8 @@ class Subject:
     emails are in lower case, and nobody else's: an address shared by two people (a secretariat) is left out.
     names: (first name, last name) pairs. Any part may be missing: a person without an account, an account
     nobody has linked to a person yet. quoted: whether what only quotes them, in a text that is somebody
-    else's, counts as theirs.
+    else's, counts as theirs. signed_in: whether they read it themselves, and nobody checks what they are
+    given.
     """
 
     person_id: int | None = None
@@ -19,3 +20,4 @@ class Subject:
     names: tuple[tuple[str, str], ...] = ()
     rpps: str = ""
     quoted: bool = True
+    signed_in: bool = False

@@ -34,6 +34,8 @@ def test_members_are_called_beside_the_telephones_and_named_in_the_minutes(secre
     page = secretary.get(call)
     assert "Contre : 1" in read(page) and "Restent : 5" in read(page)
     assert has_focus(page) == elector("Hôpitaux 2"), "who voted from a telephone is not called"
+    assert "depuis son téléphone" in read(page)
+    assert "lui seul peut changer son vote" in read(answers(pour=elector("Hôpitaux 1")))
     assert has_focus(answers(abstention=elector("Hôpitaux 2"))) == elector("Hôpitaux 3")
     answers(pour=elector("Hôpitaux 3"))
     answers(contre=elector("Hôpitaux 3"))  # a slip of the hand, mended

@@ -86,7 +86,7 @@ def test_whose_account_is_closed_for_another_hears_of_it():
     kept, absorbed = (factories.person(email=account.email, user=account) for account in accounts)
     merge(model=Person, kept_id=kept.pk, absorbed_id=absorbed.pk, user=None, chosen={"user": "absorbed"})
     assert Person.objects.get().user == accounts[1]
-    assert told() == ["eva@exemple.invalid"]
+    assert sorted(told()) == ["autre@exemple.invalid", "eva@exemple.invalid"]
 
 
 def test_who_has_a_second_address_hears_of_an_account_opened_with_it():
@@ -110,7 +110,7 @@ def test_nor_is_a_record_given_back_to_a_made_up_address_unnoticed():
     made = merge(model="people.Person", kept_id=made_up.pk, absorbed_id=known.pk, user=None)
     Message.objects.all().delete()
     undo(merge=made, user=None)
-    assert Message.objects.get(kind="people.address_changed").address == "eva@chu.invalid"
+    assert told() == ["eva@chu.invalid"]
 
 
 @pytest.mark.parametrize("made_up_stays", [True, False])

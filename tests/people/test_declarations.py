@@ -1,6 +1,7 @@
 """Declarations of interests in the back office: listed without their content, read for a reason."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 
@@ -22,7 +23,7 @@ def secretary(staff_client):
 
 
 def declared(days_ago=0, person=None, **options):
-    person = person or factories.affiliation().person
+    person = person or factories.affiliation(factories.person(email=f"{uuid4().hex}@chu.invalid")).person
     options = {"links": [LINK], "nothing_to_declare": False} | options
     on = factories.today() - timedelta(days=days_ago)
     return declare_interests(person=person, source="space", on=on, **options)
@@ -39,7 +40,7 @@ def test_reading_takes_a_reason_and_the_person_sees_it(secretary, client):
     reading = InterestReading.objects.get()
     assert reading.reason == "Relecture du référentiel sein"
     assert AuditEntry.objects.filter(action="people.read_interests").exists()
-    declaration.person.user = factories.UserFactory()
+    declaration.person.user = factories.UserFactory(email=declaration.person.preferred_email)
     declaration.person.save()
     client.force_login(declaration.person.user)
     mine = client.get(f"/espace/interets/{declaration.pk}/").text

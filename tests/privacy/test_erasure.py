@@ -31,6 +31,7 @@ from tests.privacy import somebody
 from tests.privacy.somebody import CANARY, EMAIL, readable, tables_with
 from tests.queries import Questions
 from tests.training import making
+from training.catalogue.models import TrainingNeed
 from training.registration.services.registering import register
 
 pytestmark = pytest.mark.django_db
@@ -272,3 +273,12 @@ def test_a_name_that_somebody_chose_erases_nothing_of_others(to_confirm):
     noted.refresh_from_db()
     assert noted.notes == f"Centre hospitalier, vu par {'Clarisse Marchandeau' if to_confirm else '[effacé]'}"
     assert "organisations.Organisation" in request.leftovers, "staff are told"
+
+
+def test_a_text_that_grows_beyond_its_column_stops_no_erasure():
+    person, longest = factories.person(email="a@b.fr"), TrainingNeed._meta.get_field("subject").max_length
+    for subject in (f'["a@b.fr"{",0" * (longest // 2 - 6)}]', f"a@b.fr {'é' * (longest - 7)}"):
+        TrainingNeed.objects.create(person=factories.person(), subject=subject)
+    erase_person(person=person)
+    for subject in TrainingNeed.objects.values_list("subject", flat=True):
+        assert "a@b.fr" not in subject and len(subject) == longest

@@ -46,7 +46,7 @@ def test_every_table_of_the_person_is_in_it_and_says_why_and_what_was_written():
         "socialaccount.SocialToken", "backoffice.ImportEffect", "merging.Merge", "merging.Suspicion",
         "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionPaper", "care.Keeper",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin", "observatory.RefusedFile",
-        "observatory.Sentinel", "observatory.Answer", "steering.Reading",
+        "observatory.Sentinel", "observatory.Answer", "steering.Reading", "registration.OpinionAsked",
     }  # fmt: skip
 
 

@@ -9,6 +9,7 @@ from wagtail.contrib.forms.models import FormSubmission
 from wagtail.models import Page
 
 from association.membership.models import Application
+from association.people.services.address_proofs import prove_email, token_of
 from association.people.services.emails import add_email
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
@@ -17,6 +18,7 @@ from cms.backoffice import audit
 from cms.backoffice.roles import Role
 from cms.outbox.services import store
 from newsletter.audiences.models import Contact
+from steering.models import Project
 from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.outbox.reading import mailed
@@ -142,15 +144,15 @@ def test_an_address_one_typed_and_never_proved_opens_nothing(client, person):
         person=person, address="compta@clinique.invalid", source=person.emails.model.FROM_SPACE
     )
     assert "Le comptable" not in client.get("/espace/donnees/tout/").text
-    type(typed).objects.filter(pk=typed.pk).update(verified_at=timezone.now())
+    prove_email(person=person, token=token_of(typed), user=person.user)
     assert "Le comptable" in client.get("/espace/donnees/tout/").text
 
 
 def test_an_address_that_staff_typed_on_the_record_opens_nothing_that_was_sent_there(client, person):
     store(kind="outbox.other", to="patiente@exemple.invalid", subject="Votre question", text="Sa maladie")
-    add_email(person=person, address="patiente@exemple.invalid")
+    typed = add_email(person=person, address="patiente@exemple.invalid")
     assert "Votre question" not in client.get("/espace/donnees/telecharger/").text
-    person.emails.update(verified_at=timezone.now())
+    prove_email(person=person, token=token_of(typed), user=person.user)
     assert "Votre question" in client.get("/espace/donnees/telecharger/").text
 
 
@@ -194,3 +196,9 @@ def test_a_stranger_s_brackets_stop_neither_the_copy_nor_the_erasure(client, per
     factories.OrganisationFactory(notes=text)
     assert client.get("/espace/donnees/telecharger/").status_code == 200
     assert requests.grant_request(request=requests.ask_erasure(user=person.user), by=None).state == "done"
+
+
+def test_the_history_of_a_record_one_is_named_in_is_not_given_whole(client, person):
+    project = Project.objects.create(title="Parcours", lead=person)
+    audit.record(project, "wagtail.edit", changes={"notes": ["", "À signaler à la tutelle"]})
+    assert "À signaler" not in client.get("/espace/donnees/telecharger/").text

@@ -294,3 +294,17 @@ def test_a_period_of_another_unit_stops_the_start():
     for lengths in ({}, {"months": 1, "days": 1}):
         with pytest.raises(ImproperlyConfigured):
             declare_retention("x.y", "x", basis="x", due=Person.objects.filter, **lengths)
+
+
+def test_a_rule_that_fails_holds_back_no_other(monkeypatch):
+    first, *others = retention.rules()
+
+    def carry_out(rule, rows):
+        if rule == first:
+            raise LookupError
+        return 1
+
+    monkeypatch.setattr(type(first), "carry_out", carry_out)
+    with pytest.raises(LookupError):
+        purge()
+    assert len(Purge.objects.get().counts) == len(others)

@@ -67,6 +67,17 @@ declare_table(
     describe={"Document": str, "Ajouté le": "added_at"},
     related=("session__course",),
 )
+declare_table(
+    "registration.OpinionAsked",
+    "Questionnaires envoyés à la personne, et si elle y a répondu\u00a0; pas ses réponses",
+    why="Ne relancer que ceux qui n’ont pas répondu",
+    kept="Aussi longtemps que l’inscription",
+    erasure=Erasure.DELETE,
+    person=("registration__person",),
+    describe={"Session": "registration__session", "Envoyé le": "asked_at", "A répondu": "answered"},
+    first=True,
+    confidential=True,  # beside the answers, it would tell whose they are
+)
 declare_without_people(
     "registration",
     Question="what is asked, not what is answered",

@@ -245,6 +245,7 @@ class Elector(models.Model):
     voted = models.BooleanField("a voté", default=False)
     declines = models.BooleanField("ne prend pas part au vote", default=False)
     by_code = models.BooleanField("avec un code de vote", default=False)
+    by_call = models.BooleanField("à l’appel de son nom", default=False)
     choice = models.JSONField("vote", null=True, blank=True)
 
     class Meta:

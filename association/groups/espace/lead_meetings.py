@@ -47,7 +47,7 @@ class MeetingAct(LeadAct):
 
 
 class WritingToAll(MeetingAct):
-    """An act that may send the lead's own words to everybody who is invited, in the name of the network."""
+    """An act that may send the lead's own words to others, in the name of the network."""
 
     def form_valid(self, form):
         if is_over_limit_for(
@@ -79,7 +79,7 @@ class RemindView(MeetingAct):
         return f"Relance\u00a0: {told}."
 
 
-class InviteView(MeetingAct):
+class InviteView(WritingToAll):
     form_class = work_forms.FindForm
     name = "guest"
     anchor = "inviter"

@@ -6,6 +6,9 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadAct, LeadFormView
 from association.groups.models import GroupDocument
 from association.groups.services import actions, deliverables, documents
+from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
+
+DOCUMENTS_A_DAY = 40
 
 
 class AddDocumentView(LeadAct):
@@ -15,6 +18,12 @@ class AddDocumentView(LeadAct):
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"group": self.group}
+
+    def form_valid(self, form):
+        who = str(self.request.user.pk)
+        if is_over_limit_for(who, "lead_documents", limit=DOCUMENTS_A_DAY, seconds=24 * HOUR):
+            return too_many_requests(self.request)
+        return super().form_valid(form)
 
     def perform(self, data):
         documents.add_document(

@@ -9,6 +9,7 @@ from allauth.socialaccount.models import SocialAccount
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.core.mail import EmailMultiAlternatives
+from django.core.validators import validate_email
 from django.urls import reverse
 
 from association.people.accounts import known_browsers, password_attempts, second_factors
@@ -58,6 +59,7 @@ class AccountAdapter(DefaultAccountAdapter):
         its owner would be told that they have an account, and choose a password for that one.
         """
         address = plain_address(super().clean_email(email))
+        validate_email(address)  # again: « （a） » has become a comment, which mail servers drop
         EmailAddress.objects.filter(email=address, verified=False, primary=False).delete()
         return address
 
@@ -183,7 +185,10 @@ class AccountAdapter(DefaultAccountAdapter):
             return False
         confirmed = super().confirm_email(request, email_address)
         if confirmed:
-            account_linking.link_by_verified_address(user=email_address.user)
+            account_linking.link_by_verified_address(user=user)
+            if email_address.email != user.email.lower():  # it opens the account too, from now on
+                added = {"added": email_address.email}
+                self.send_notification_mail("account/email/email_confirm", user, added, email=user.email)
         return confirmed
 
     def post_login(self, request, user, **kwargs):

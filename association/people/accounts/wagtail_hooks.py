@@ -35,7 +35,11 @@ urlpatterns = [
 
 
 def note_edited_by_hand(request, user):
-    """Wagtail's own screens of accounts, kept for superusers, change more than roles: note the result."""
+    """Wagtail's own screens of accounts, kept for superusers, change more than roles: note the result.
+
+    An address that was replaced there opens the account no more.
+    """
+    user.emailaddress_set.filter(primary=True).exclude(email=user.email.lower()).delete()
     journal.record(
         SecurityEvent.Kind.ACCOUNT_EDITED, user=user, active=user.is_active, superuser=user.is_superuser
     )

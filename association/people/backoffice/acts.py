@@ -73,7 +73,7 @@ class OnPerson(TransitionView):
 
     @classmethod
     def possible(cls, person):
-        return not person.is_gone()
+        return not (person.is_gone() or person.is_erased)
 
     def get_form_kwargs(self):
         kwargs = super().get_form_kwargs()

@@ -1,6 +1,7 @@
 """« Personnes »: the list, the form and the sheet of a person."""
 
 from django.db.models import BooleanField, ExpressionWrapper, OuterRef, Q, Subquery
+from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel
@@ -242,6 +243,12 @@ class PersonCreateView(FromRegister, RecordCreateView):
 
 
 class PersonEditView(FromRegister, RecordEditView):
+    def post(self, request, *args, **kwargs):
+        if self.get_object().is_erased:
+            messages.error(request, "Cette fiche est effacée\u00a0: elle ne se modifie plus.")
+            return redirect("person:inspect", self.kwargs["pk"])
+        return super().post(request, *args, **kwargs)
+
     def save_instance(self):
         before = Person.objects.get(pk=self.object.pk).preferred_email
         addresses = PersonEmail.objects.filter(person=self.object).values_list("address", flat=True)

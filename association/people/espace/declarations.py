@@ -12,7 +12,12 @@ from association.people.espace.registry import Card, register_card
 from association.people.interest_link_forms import kept, links_from, links_sent, with_one_more
 from association.people.models import InterestDeclaration
 from association.people.rules.declarations import declaration_status
-from association.people.services.declarations import LINK_FIELDS, current_declaration, declare_interests
+from association.people.services.declarations import (
+    LINK_FIELDS,
+    current_declaration,
+    declare_interests,
+    own_declarations,
+)
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
 
@@ -56,6 +61,7 @@ class DeclarationsView(SpacePage, TemplateView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
+            "readable": set(own_declarations(self.request.user).values_list("pk", flat=True)),
             "declarations": self.person.declarations.prefetch_related("links", "readings__reader"),
             "standing": declaration_status_of(self.person),
             "today": today(),
@@ -70,7 +76,7 @@ class DeclarationView(SpacePage, TemplateView):
     needs_person = True
 
     def get_context_data(self, **kwargs):
-        mine = self.person.declarations.prefetch_related("links", "readings__reader")
+        mine = own_declarations(self.request.user).prefetch_related("links", "readings__reader")
         return super().get_context_data(**kwargs) | {
             "declaration": get_object_or_404(mine, pk=self.kwargs["pk"]),
             "today": today(),
@@ -89,7 +95,7 @@ class DeclareView(SpacePage, TemplateView):
         return {"links": self.initial_links(), "nothing": False, "error": ""} | context | kwargs
 
     def initial_links(self):
-        last = current_declaration(self.person)
+        last = own_declarations(self.request.user).first()
         rows = list(last.links.values(*LINK_FIELDS)) if last else []
         # A link that ended more than five years ago is no longer declared.
         limit = today() - timedelta(days=5 * 365)

@@ -18,9 +18,12 @@ from association.people.services.public_profiles import published_profiles
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
 from cms.cleaners import in_one_form
+from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
 
 CONFIRMED_FOR = timedelta(days=365)
 FOUND_SHOWN = 20
+#: Of one's addresses: each change writes a message.
+CHANGES_AN_HOUR = 10
 
 
 def organisations():
@@ -106,6 +109,7 @@ class ConfirmProfileView(ProfilePage, View):
         return redirect(self.get_success_url())
 
 
+@method_decorator(reauthentication_required, name="dispatch")
 class AddEmailView(ServiceFormView):
     title = "Ajouter une adresse"
     template_name = "espace/form.html"
@@ -145,6 +149,8 @@ class EmailActView(ProfilePage, View):
     @method_decorator(reauthentication_required)
     def post(self, request, pk):
         email = get_object_or_404(self.person.emails, pk=pk)
+        if is_over_limit_for(str(request.user.pk), "addresses", limit=CHANGES_AN_HOUR, seconds=HOUR):
+            return too_many_requests(request)
         try:
             self.act(email=email, user=request.user)
         except Refusal as refusal:

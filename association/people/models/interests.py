@@ -6,6 +6,25 @@ from django.db.models import F, Q
 
 from association.people.models.people import Person
 from cms.backoffice.account_field import account_field
+from cms.keys import lasting_print
+
+
+def address_print(address):
+    """What a declaration keeps of an address, or "" for None."""
+    return lasting_print("people.declaration", address.lower()) if address else ""
+
+
+class DeclarationQuerySet(models.QuerySet):
+    def open_to(self, addresses, account=None):
+        """Those that somebody may read as their own: made by their account (a key), or while the network
+        knew the person at one of these addresses.
+
+        Staff say whose a record is, and may be wrong, or lie: being given a record opens no declaration.
+        """
+        theirs = Q(known_at__in=[address_print(one) for one in addresses if one])
+        if account:
+            theirs |= Q(recorded_by=account, source=self.model.Source.SPACE)
+        return self.filter(theirs)
 
 
 class InterestDeclaration(models.Model):
@@ -24,6 +43,10 @@ class InterestDeclaration(models.Model):
     source = models.CharField("recueillie par", max_length=10, choices=Source)
     recorded_by = account_field("saisie par", editable=True)
     recorded_at = models.DateTimeField("saisie le", auto_now_add=True)
+    #: Of the address at which the network knew the person that day (address_print), or empty.
+    known_at = models.CharField(max_length=64, blank=True, editable=False)
+
+    objects = DeclarationQuerySet.as_manager()
 
     class Meta:
         verbose_name = "déclaration d’intérêts"

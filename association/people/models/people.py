@@ -168,6 +168,11 @@ class Person(ClusterableModel):
         """Whether the network never made sure who they are: their name is only what somebody typed."""
         return self.to_confirm == self.ToConfirm.IDENTITY
 
+    @property
+    def is_erased(self):
+        """Whether the record was emptied: what is kept under it is nobody's any more."""
+        return self.source == self.ERASED
+
     def await_confirmation(self, what):
         """Note what the person alone says. An identity to be confirmed stays so, whatever they add."""
         if not self.is_unrecognised:

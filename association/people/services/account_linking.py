@@ -156,8 +156,10 @@ def _locked(emails):
 
 
 def _is_free(person, user):
-    """Whether the person may be this account's: nobody else's, and not somebody who died or left."""
-    if person.user_id == user.pk or (person.user_id is None and not person.is_gone()):
+    """Whether the person may be this account's: nobody else's, and not somebody who died, left or was
+    erased.
+    """
+    if person.user_id == user.pk or (person.user_id is None and not (person.is_gone() or person.is_erased)):
         return True
     logger.warning("Account of somebody who has another, or is gone", extra={"fields": {"user": user.pk}})
     return False

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from allauth.account.models import EmailAddress
 from django.core import signing
 from django.db import transaction
 from django.utils import timezone
@@ -10,12 +11,14 @@ from association.people.models import Person, PersonEmail
 from association.people.services.emails import add_email, tell_former_address
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from cms.keys import carried_by, is_one_of, short_prints
 from cms.outbox.models import Message
 from cms.outbox.services import write
 
 KIND = "people.prove_address"
 SALT = "people.address"
+PROVED = "people.prove_email"
 GOOD_FOR = timedelta(days=3)
 #: Messages one person may have sent to addresses nobody vouches for, in a day.
 A_DAY = 5
@@ -75,5 +78,13 @@ def prove_email(*, person, token, user):
         email.preferred = not person.emails.in_use().exists()
         email.save(update_fields=["verified_at", "preferred"])
         tell_former_address(person, before)
-        audit.record(person, "people.prove_email", user=user, data={"email": email.pk})
+        audit.record(person, PROVED, user=user, data={"email": email.pk})
     return email
+
+
+def proved_addresses(user):
+    """The addresses that an account itself proved: to sign in with, or on its record. Returns a set."""
+    signing_in = EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
+    proofs = AuditEntry.objects.filter(action=PROVED, user=user).values_list("data", flat=True)
+    rows = PersonEmail.objects.filter(person__user=user, pk__in=[one["email"] for one in proofs])
+    return {*signing_in, *rows.exclude(verified_at=None).values_list("address", flat=True)}

@@ -4,7 +4,9 @@ from django.db import transaction
 from django.db.models import OuterRef, Q, Subquery
 
 from association.people.models import InterestDeclaration, InterestLink, InterestReading, Person
+from association.people.models.interests import address_print
 from association.people.rules.declarations import REMINDED_BEFORE, valid_until
+from association.people.services.address_proofs import proved_addresses
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -39,6 +41,7 @@ def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, 
         valid_until=valid_until(on),
         source=source,
         recorded_by=user,
+        known_at=address_print(person.preferred_email),
     )
     InterestLink.objects.bulk_create(_link(declaration, link) for link in links)
     audit.record(person, "people.declare_interests", user=user, data={"declaration": declaration.pk})
@@ -69,6 +72,11 @@ def read_declaration(*, declaration, reader, reason):
 def current_declaration(person, on=None):
     """The last declaration made by a day, valid or not; None if there is none."""
     return person.declarations.filter(declared_on__lte=on or today()).first()
+
+
+def own_declarations(user):
+    """Those of an account's record whose content it may read."""
+    return InterestDeclaration.objects.filter(person__user=user).open_to(proved_addresses(user), user.pk)
 
 
 def with_declaration_status(people, on=None):

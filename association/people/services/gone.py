@@ -7,7 +7,7 @@ from association.people.models import Person
 from association.people.services.emails import tell_former_address
 from association.people.services.staff import refuse_staff
 from association.records.dated import today
-from cms.backoffice import audit, merged_records
+from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 
 #: Among the rows that ended: where they were written to.
@@ -63,10 +63,10 @@ def take_back(*, person, user=None):
     person.save(update_fields=NOTED)
     audit.record(person, "people.not_gone", user=user, changes={"gone_on": [was, None]})
     back = [ending.give_back(person, kept[ending.code], user) for ending in endings() if ending.code in kept]
-    # A record merged into theirs meanwhile was written to at an address of its own.
-    absorbed = (
-        person.emails.sure().values_list("address", flat=True) if merged_records.former_keys(person) else ()
-    )
-    for address in {kept.get(ADDRESS), *absorbed}:
-        tell_former_address(person, address)
+    tell_former_address(person, kept.get(ADDRESS))
     return person, [sentence for said in back for sentence in said]
+
+
+def last_address(person):
+    """Where the network wrote to somebody until they were gone, or None."""
+    return (person.ended_rows or {}).get(ADDRESS)

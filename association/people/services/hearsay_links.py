@@ -1,4 +1,4 @@
-"""Personal links sent to an address of which only a member or an applicant says whose it is.
+"""Personal links sent where only a member, an applicant or an unknown account says whose address it is.
 
 Such a link ends once the network knows the person at a surer address: who made them up acts no more for them.
 """
@@ -12,7 +12,8 @@ SALT = "people.hearsay"
 def hearsay_prints(person):
     """What a link to this person carries beside their key: the short print of such an address, or nothing."""
     email = person.preferred_contact
-    return short_prints(SALT, email.address)[:1] if email and email.is_hearsay else []
+    doubtful = email and (email.is_hearsay or person.is_unrecognised)
+    return short_prints(SALT, email.address)[:1] if doubtful else []
 
 
 def opens_still(person, prints):

@@ -1,5 +1,7 @@
 """« Mes données »: what the product holds of me, to read and to take away, and how to have it erased."""
 
+import threading
+
 from allauth.account.decorators import reauthentication_required
 from django import forms
 from django.contrib import messages
@@ -22,6 +24,8 @@ from cms.pages.rate_limits import MINUTE, is_over_limit_for, too_many_requests
 
 #: Each of these pages looks through every table: a second or two.
 READ_A_MINUTE = 10
+#: In each process of the site: however long they take, its other threads serve everybody else.
+ONE_AT_A_TIME = threading.Lock()
 
 #: An unattended session does not show, nor give away, everything about somebody.
 confirmed = method_decorator(reauthentication_required, name="dispatch")
@@ -38,9 +42,15 @@ class ErasureForm(forms.Form):
 class DataPage(SpacePage):
     def dispatch(self, request, *args, **kwargs):
         account = request.user.pk
-        if account and is_over_limit_for(str(account), "own data", limit=READ_A_MINUTE, seconds=MINUTE):
+        if not account:
+            return super().dispatch(request, *args, **kwargs)
+        too_often = is_over_limit_for(str(account), "own data", limit=READ_A_MINUTE, seconds=MINUTE)
+        if too_often or not ONE_AT_A_TIME.acquire(blocking=False):
             return too_many_requests(request)
-        return super().dispatch(request, *args, **kwargs)
+        try:
+            return super().dispatch(request, *args, **kwargs)
+        finally:
+            ONE_AT_A_TIME.release()
 
     @property
     def subject(self):

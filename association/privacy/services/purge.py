@@ -49,15 +49,20 @@ def purge(*, by=None):
     """Remove or anonymise what is due, rule after rule, each in its transaction. Returns the Purge.
 
     by: who asked; None at night, and then a night without anything to do leaves no line (returns None).
+    A rule that fails holds back no other: its error is raised once they are done.
     """
-    counts = {}
+    counts, failures, done = {}, [], None
     for due in due_now():
+        try:
+            with transaction.atomic():
+                if number := due.rule.carry_out(due.rows):
+                    counts[due.rule.code] = number
+        except Exception as failure:  # noqa: BLE001 (raised below)
+            failures.append(failure)
+    if counts or by is not None:
         with transaction.atomic():
-            if number := due.rule.carry_out(due.rows):
-                counts[due.rule.code] = number
-    if not counts and by is None:
-        return None
-    with transaction.atomic():
-        done = Purge.objects.create(ran_by=by, counts=counts)
-        audit.record(done, "privacy.purge", user=by, data={"counts": counts})
+            done = Purge.objects.create(ran_by=by, counts=counts)
+            audit.record(done, "privacy.purge", user=by, data={"counts": counts})
+    if failures:
+        raise failures[0]
     return done

@@ -8,6 +8,7 @@ from django.db.models import Q
 from association.merging.personal_data import former_accounts
 from association.people.models import Invitation, Person, PersonEmail, User
 from association.people.services.account_linking import rpps_is_trusted
+from association.people.services.address_proofs import proved_addresses
 from cms.privacy.subjects import Subject
 
 
@@ -44,12 +45,13 @@ def subject_of(*, person=None, user=None):
 def signed_in_subject(user):
     """The Subject that an account reads as its own data: by the addresses it proved, and by no name.
 
-    A name may be that of a namesake, and staff may have typed anybody's address on the record.
+    A name may be that of a namesake, and staff may have typed anybody's address on the record, or merged it
+    with somebody else's.
     """
     subject = subject_of(user=user)
-    on_the_record = PersonEmail.objects.filter(person__user=user).exclude(verified_at=None)
-    proved = {*_confirmed_by(user), *on_the_record.values_list("address", flat=True)}
-    return replace(subject, names=(), emails=tuple(one for one in subject.emails if one in proved))
+    proved = proved_addresses(user)
+    emails = tuple(one for one in subject.emails if one in proved)
+    return replace(subject, names=(), emails=emails, signed_in=True)
 
 
 def with_typed_names(subject):
@@ -61,6 +63,8 @@ def with_typed_names(subject):
 
 def subjects_of(subject):
     """A subject, and a Subject for each account that their merged records had and nobody has any more."""
+    if subject.signed_in:
+        return [subject]
     closed = User.objects.filter(pk__in=former_accounts(subject.person_id), is_active=False, person=None)
     return [subject, *(subject_of(user=account) for account in closed)]
 

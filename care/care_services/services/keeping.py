@@ -128,7 +128,7 @@ def _forget(requests):
 def _forget_address(address, **kinds):
     """Its link and the messages of these kinds, unless it keeps something else."""
     if address and not kept_by(address):
-        KeeperLink.objects.filter(address__iexact=address).delete()
+        KeeperLink.objects.filter(address=address.lower()).delete()
         empty(Message.objects.filter(address__iexact=address, **kinds))
 
 

@@ -9,7 +9,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.transitions import ActView, TransitionView
-from cms.outbox import preview, services
+from cms.outbox import kinds, preview, services
 from cms.outbox.models import Message, State
 
 #: After a night without a server there may be hundreds in doubt: the oldest first, page after page.
@@ -70,6 +70,10 @@ class CancelView(Settling):
     service = services.cancel
     serious = True
     done_message = "il ne partira pas."
+
+    @classmethod
+    def possible(cls, record):
+        return super().possible(record) and record.kind not in kinds.warnings()
 
     def consequences(self):
         return ["Le message ne partira pas."]

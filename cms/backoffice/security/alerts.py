@@ -32,7 +32,9 @@ def alert_if_burst(event):
 
 def alert_if_many_refusals(event):
     recent = SecurityEvent.objects.filter(kind__in=REFUSALS, at__gt=event.at - HOUR)
-    if event.user and (number := recent.filter(user=event.user).count()) >= OF_ONE_ACCOUNT:
+    # Anybody may open an account with anybody's address: until it is confirmed, it guards nothing.
+    confirmed = event.user and event.user.emailaddress_set.filter(verified=True).exists()
+    if confirmed and (number := recent.filter(user=event.user).count()) >= OF_ONE_ACCOUNT:
         send_alert("refusals", event, f"account:{event.user_id}", {"number": number})
     if event.ip and (number := recent.filter(ip=event.ip).count()) >= FROM_ONE_ADDRESS:
         send_alert("attack", event, f"ip:{event.ip}", {"number": number}, the_person=False)

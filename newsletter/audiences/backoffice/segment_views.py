@@ -19,7 +19,7 @@ from newsletter.audiences.backoffice.segment_forms import (
     typed_lines,
     with_first_line,
 )
-from newsletter.audiences.models import Segment
+from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.services.recipients import described, thought_of
 from newsletter.letters.models import Letter
 
@@ -119,5 +119,6 @@ class CountView(PermissionCheckedMixin, View):
         said = lines.said() if lines.is_valid() else []
         key = record_number(request.POST.get("letter", ""))
         letter = Letter.objects.filter(pk=key).first() if key else None
-        shown = found(said, request.POST.getlist("contacts"), letter)
+        contacts = [kind for kind in request.POST.getlist("contacts") if kind in Contact.Kind.values]
+        shown = found(said, contacts, letter)
         return render(request, "backoffice/audiences/count.html", {"found": shown})

@@ -5,11 +5,12 @@ from django.db import models
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.membership.models import DuesSettings
+from cms.backoffice.security.bank_details import TellsOfBankDetails
 from training.billing.rules.amounts import Vat
 
 
 @register_setting(icon="tag")
-class BillingSettings(BaseGenericSetting):
+class BillingSettings(TellsOfBankDetails, BaseGenericSetting):
     """The SIREN and the address of the network are those of its identity; its number of activity, that of the
     training body."""
 

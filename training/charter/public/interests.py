@@ -39,7 +39,10 @@ class InterestsView(InterestsPage):
 
     def initial_links(self):
         """What they last declared to be shown with a programme; the rest is between them and the network."""
-        made = self.interest.person.declarations.filter(source=InterestDeclaration.Source.PROGRAMME)
+        person = self.interest.person
+        made = person.declarations.open_to([person.preferred_email]).filter(
+            source=InterestDeclaration.Source.PROGRAMME
+        )
         last = self.interest.declaration or made.first()
         rows = list(last.links.values(*LINK_FIELDS)) if last else []
         limit = today() - FIVE_YEARS

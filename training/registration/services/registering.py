@@ -56,10 +56,10 @@ def register(*, session, person, by_staff=False, user=None, fee=None, **said):
     course, terms = session.course, terms_of(session.course)
     # Where somebody works is what they say, until staff know them or their employer signs them up.
     alone = person.awaits_recognition and user is not None and user.pk == person.user_id
-    if alone and _same_mailbox_is_there(session, user):
-        raise Refusal(SAME_MAILBOX)
     priority = waiting_list.priority(terms, session, None if alone else said.get("organisation"))
     session = places.lock_session(session.pk)
+    if alone and _same_mailbox_is_there(session, user):
+        raise Refusal(SAME_MAILBOX)
     session.course = course
     there = places.signed_up(session)
     known = next((key for key, somebody, _, _ in there if somebody == person.pk), None)

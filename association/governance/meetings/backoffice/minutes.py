@@ -23,7 +23,9 @@ READ_AT_ONCE = (
     "Les membres le lisent aussitôt dans Mon espace, marqué comme projet jusqu’à son approbation. Pour le "
     "relire avant eux, téléchargez «\u00a0Projet de procès-verbal\u00a0» sur la page de la séance."
 )
-CONFIDENTIAL = "Confidentiel\u00a0: gardé ici, pas repris dans le procès-verbal."
+CONFIDENTIAL = (
+    "Confidentiel\u00a0: gardé ici, pas repris dans le procès-verbal. Les résolutions, elles, y figurent."
+)
 
 
 class NotesForm(forms.Form):

@@ -17,6 +17,7 @@ from association.people.models import Person
 from association.people.services.hearsay_links import hearsay_prints, opens_still
 from association.records.meetings import day_in_words, when_in_words, where_in_words
 from cms.backoffice import merged_records
+from cms.keys import carried_by
 from cms.outbox.calendar import appointment
 from cms.outbox.models import Message, State
 from cms.outbox.services import write
@@ -77,10 +78,9 @@ def reader_of_token(token):
     """(participant, person) of a personal link, or None: damaged, expired, or the person does not represent
     the participant any more. It works from the convocation to the end of the day of the meeting.
     """
-    try:
-        participant, person, *prints = signing.loads(token, salt=SALT)
-    except (signing.BadSignature, ValueError, TypeError):
+    if (carried := carried_by(token, SALT)) is None:
         return None
+    participant, person, *prints = carried
     found = reader(participant, person)
     return found if found and opens_still(found[1], prints) else None
 

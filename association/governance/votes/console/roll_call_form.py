@@ -52,6 +52,7 @@ class RollCallView(OnBallot):
             f"{side}__{of}" for side in ("participant", "caster") for of in ("organisation", "person", "seat")
         ]
         rows = self.subject.electors.select_related("participant__college", *sides)
+        by_phone = set(roll_call.cast_by_phone(self.subject).values_list("pk", flat=True))
         return [
             {
                 "pk": row.pk,
@@ -59,6 +60,7 @@ class RollCallView(OnBallot):
                 "college": str(row.participant.college or ""),
                 "cast_by": member_in_words(row.caster) if row.caster_id != row.participant_id else "",
                 "answer": roll_call.answer_of(row),
+                "by_phone": row.pk in by_phone,
             }
             for row in rows
         ]

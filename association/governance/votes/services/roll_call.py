@@ -20,6 +20,11 @@ def answer_of(elector):
     return "absent" if elector.declines else None
 
 
+def cast_by_phone(ballot):
+    """The electors whose vote came from a telephone: they alone change it."""
+    return ballot.electors.filter(ballot__by_phone=True, voted=True, by_call=False)
+
+
 def to_call(ballot):
     """The electors who did not answer yet, and whose vote somebody in the room casts."""
     here = Presence.objects.filter(left_at=None).values("participant")
@@ -32,17 +37,20 @@ def note_answer(*, ballot, answer, elector=None, user=None):
 
     answer: a key of ANSWERS; elector: its number, by default all those left to_call().
 
-    Raises Refusal for a vote that is not by name, once it is closed, and where it is nobody's.
+    Raises Refusal for a vote that is not by name, once it is closed, where it is nobody's, and for one cast
+    from a telephone.
     """
     row = held(ballot)
     if not row.by_name or not row.running:
         raise Refusal("Ce vote n’est pas à l’appel\u00a0: rien n’est noté.")
     lines = row.electors.filter(pk=elector) if elector else to_call(row)
+    if elector and cast_by_phone(row).filter(pk=elector).exists():
+        raise Refusal("Ce membre a voté depuis son téléphone\u00a0: lui seul peut changer son vote.")
     choice = ANSWERS[answer]
     data = {"ballot": row.pk, "elector": elector, "choice": answer}
     if replaced := lines.filter(voted=True).first():
-        data["instead_of"] = answer_of(replaced)  # which its telephone may have cast
-    noted = lines.update(voted=choice is not None, declines=choice is None, choice=choice)
+        data["instead_of"] = answer_of(replaced)
+    noted = lines.update(voted=choice is not None, declines=choice is None, choice=choice, by_call=True)
     if not noted:
         raise Refusal("Il n’y a plus personne à appeler\u00a0: rien ne change.")
     log(row.resolution.item.meeting, "governance.call_name", user, data=data)

@@ -52,7 +52,7 @@ def cast(*, ballot, casters, electors, choice, sending="", by_code=False):
     named = _checked(now, choice)
     _check_is_there(now, lines)
     mine = Elector.objects.filter(pk__in=wanted, ballot__state=Ballot.State.OPEN)
-    if not mine.update(voted=True, by_code=by_code, choice=None if now.secret else named):
+    if not mine.update(voted=True, by_code=by_code, by_call=False, choice=None if now.secret else named):
         raise Refusal(CLOSED)
     if now.secret:
         SecretVote.objects.bulk_create(

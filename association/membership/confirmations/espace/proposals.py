@@ -87,7 +87,7 @@ class WithdrawView(OrganisationPage, View):
 def with_one_more(data):
     """The lines as they were typed, and a blank one."""
     data, name = data.copy(), "contacts-TOTAL_FORMS"
-    total = int(data[name]) if data.get(name, "").isdecimal() else 0
+    total = int(data[name][:4]) if data.get(name, "").isdecimal() else 0
     data[name] = min(total + 1, MOST_CONTACTS)
     contacts = Contacts(data, prefix="contacts")
     for form in contacts.forms:

@@ -6,10 +6,11 @@ from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
 from association.membership.dues.rules.arrears import ArrearsRule
+from cms.backoffice.security.bank_details import TellsOfBankDetails
 
 
 @register_setting(icon="clipboard-list")
-class DuesSettings(BaseGenericSetting):
+class DuesSettings(TellsOfBankDetails, BaseGenericSetting):
     """What the statutes say of the dues, and how the network asks for them."""
 
     payment_days = models.PositiveSmallIntegerField(

@@ -1,0 +1,21 @@
+"""Tells the administrators when somebody changes the bank account that the network asks to be paid on."""
+
+from allauth.core import context
+
+from cms.backoffice.security.alerts import administrators
+from cms.outbox.services import write
+
+
+class TellsOfBankDetails:
+    """For a model of settings with a column how_to_pay."""
+
+    def save(self, *args, **kwargs):
+        before = type(self).objects.filter(pk=self.pk).values_list("how_to_pay", flat=True).first() or ""
+        super().save(*args, **kwargs)
+        if context.request is None or before.split() == self.how_to_pay.split():
+            return
+        said = {"user": context.request.user, "where": self._meta.verbose_name, "text": self.how_to_pay}
+        for address in administrators().values_list("email", flat=True):
+            write(
+                kind="backoffice.security_alert", to=address, template="security/bank_details", context=said
+            )

@@ -1,0 +1,36 @@
+"""An account adds an address: that keeps nobody out, and its owner hears of it."""
+
+import pytest
+from django.test import Client
+
+from tests.accounts.doing import confirm, reauthenticate, sign_up
+from tests.factories import UserFactory
+from tests.outbox.reading import mailed
+
+pytestmark = pytest.mark.django_db
+OTHER = "autre@chu.invalid"
+
+
+@pytest.fixture
+def account(client, site):
+    """It has just added the address."""
+    user = UserFactory()
+    client.force_login(user)
+    reauthenticate(client)
+    client.post("/compte/email/", {"email": OTHER, "action_add": ""})
+    return user
+
+
+def test_whose_address_a_stranger_added_still_opens_an_account(account):
+    sign_up(Client(), OTHER)
+    assert {one.kind for one in mailed(OTHER)} == {"people.confirm_added_address", "people.confirm_address"}
+
+
+def test_the_main_address_hears_of_another_that_opens_the_account(client, account):
+    confirm(client, OTHER)
+    assert any(f"{OTHER} est ajoutée à votre compte" in one.text for one in mailed(account.email))
+
+
+def test_an_address_that_becomes_another_once_it_is_read_is_refused(client, site):
+    assert sign_up(client, "autre@chu\uff08a\uff09.invalid").status_code == 200
+    assert not mailed(OTHER)

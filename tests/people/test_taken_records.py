@@ -1,0 +1,115 @@
+"""Staff say whose a record is. Who is given somebody else's does not read all of it, nor go unnoticed."""
+
+import pytest
+
+from association.merging.services.merging import merge
+from association.merging.services.undoing import undo
+from association.people.models import Person
+from association.people.services.account_linking import link_by_verified_address
+from association.people.services.declarations import declare_interests
+from association.people.services.emails import add_email, prefer_email
+from association.people.services.gone import note_gone
+from association.privacy.services.erasure import erase_person
+from cms.backoffice.errors import Refusal
+from cms.backoffice.roles import Role
+from cms.outbox.models import State
+from cms.outbox.services import NotPossible, cancel
+from tests import factories
+from tests.accounts.doing import reauthenticate
+from tests.outbox.reading import mailed
+from tests.people.test_declarations import LINK
+from tests.registration.conftest import course as course
+from tests.registration.writing import signed_up
+from tests.training import making
+from training.registration.services.links import registration_of, token_of
+
+pytestmark = pytest.mark.django_db
+HERS, HIS = "eva@chu.invalid", "moi@exemple.invalid"
+
+
+@pytest.fixture
+def eva():
+    """She declared an interest, on paper, and has no account."""
+    person = factories.person(email=HERS)
+    declare_interests(person=person, nothing_to_declare=False, links=[LINK], source="paper")
+    return person
+
+
+def with_account(address, **fields):
+    account = factories.UserFactory(email=address)
+    person = Person.objects.create(last_name="Durand", user=account, **fields)
+    link_by_verified_address(user=account)
+    return person
+
+
+def merged(kept, absorbed):
+    return merge(model="people.Person", kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+
+
+@pytest.mark.parametrize(("address", "reads"), [(HERS, True), (HIS, False)])
+def test_a_declaration_is_read_from_the_address_it_was_made_under(client, site, eva, address, reads):
+    add_email(person=eva, address=HIS)
+    account = factories.UserFactory(email=address)
+    assert link_by_verified_address(user=account) == eva
+    client.force_login(account)
+    reauthenticate(client)
+    for page in (f"interets/{eva.declarations.get().pk}/", "interets/declarer/", "donnees/telecharger/"):
+        assert (LINK["company"] in client.get(f"/espace/{page}").text) is reads, page
+    assert ("faite sous une autre adresse" in client.get("/espace/interets/").text) is not reads
+
+
+def test_the_warning_is_not_cancelled(staff_client, eva):
+    prefer_email(email=add_email(person=eva, address=HIS))
+    (warning,) = mailed(HERS)
+    with pytest.raises(NotPossible):
+        cancel(message=warning, user=None)
+    administrator = staff_client(Role.NETWORK_ADMINISTRATOR)
+    assert "Annuler l’envoi" not in administrator.get(f"/admin/message/inspect/{warning.pk}/").text
+    administrator.post(f"/admin/message/annuler/{warning.pk}/")
+    assert mailed(HERS)[0].state == State.QUEUED
+
+
+def test_who_was_merged_into_an_empty_record_hears_of_the_separation(eva):
+    undo(merge=merged(factories.person(), eva), user=None)
+    assert "reste sur l’autre fiche" in mailed(HERS)[-1].text
+
+
+def test_a_namesake_whose_account_is_closed_keeps_no_way_in(course):
+    hers, his = with_account(HERS), with_account(HIS, to_confirm=Person.ToConfirm.IDENTITY)
+    link = token_of(*signed_up(making.session(course), his))
+    assert registration_of(link)
+    merged(hers, his)
+    assert registration_of(link) is None
+    assert hers.emails.get(address=HIS).awaits_proof
+    assert any(f"le compte {HIS} est fermé" in " ".join(one.text.split()) for one in mailed(HERS))
+
+
+def test_a_merge_gives_no_copy_of_what_the_closed_account_did(client, site):
+    hers, his = with_account(HERS), with_account(HIS)
+    merged(his, hers)
+    client.force_login(his.user)
+    reauthenticate(client)
+    tables = {
+        one["table"]: one["rows"] for one in client.get("/espace/donnees/telecharger/").json()["tables"]
+    }
+    assert len(tables["people.User"]) == 1
+
+
+def test_an_erased_record_is_nobody_s_again(staff_client, eva):
+    erase_person(person=eva)
+    administrator = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    administrator.post(f"/admin/person/ajouter-adresse/{eva.pk}/", {"address": HIS})
+    assert not eva.emails.exists()
+    assert "ne se modifie plus" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
+    with pytest.raises(Refusal, match="effacée"):
+        merged(with_account(HIS), eva)
+    assert eva.declarations.get().known_at == ""
+
+
+def test_the_gone_are_not_merged_into_another_address(eva):
+    both = [
+        note_gone(person=one, because="left", on=factories.today())
+        for one in (factories.person(email=HIS), eva)
+    ]
+    with pytest.raises(Refusal, match="Annulez d’abord le départ"):
+        merged(*both)

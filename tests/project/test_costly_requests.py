@@ -1,0 +1,98 @@
+"""What a stranger, or an account, sends so that the site spends its memory or its hours on it."""
+
+import time
+import tracemalloc
+import unicodedata
+from io import BytesIO
+from zipfile import ZipFile
+
+import pytest
+from django.test import Client
+from hypothesis import given
+from hypothesis import strategies as st
+
+from association.privacy.espace.pages import ONE_AT_A_TIME
+from cms.backoffice.file_kinds import MAX_PARTS, kind_of, office_kind
+from cms.backoffice.roles import Role
+from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
+from newsletter.audiences.models import Wish
+from newsletter.audiences.services import links
+from newsletter.letters.models import Letter
+from tests import factories
+
+FORM = "application/x-www-form-urlencoded"
+
+
+@pytest.mark.parametrize("pile", ["\u0301\u0316", "\u0301", "\u0f73", "\uff9e\u0334", "\u0301\u0316\u00ad"])
+def test_thousands_of_accents_on_one_letter_are_read_at_once(pile):
+    typed, begun = "a" + pile * 100_000 + "b", time.process_time()
+    assert len(in_one_form(typed)) <= 2 * MOST_MARKS + 2
+    assert without_accents(typed) == "ab"
+    assert time.process_time() - begun < 3
+
+
+@given(st.text(max_size=MOST_MARKS), st.sampled_from(["NFC", "NFKD"]))
+def test_any_honest_text_is_normalized_as_unicode_says(text, form):
+    honest = f"{text} {'नमस्ते' * 20}{'Жуков' * 20}"
+    assert normalized(form, honest) == unicodedata.normalize(form, honest)
+
+
+@pytest.mark.parametrize("charset", ["punycode", "utf-16", "latin-1", "hex"])
+def test_a_request_is_read_in_utf_8_whatever_it_says(client, site, charset):
+    """The page would be kept for the next visitor."""
+    answer = client.get("/recherche/?q=r%C3%A9seau", CONTENT_TYPE=f"text/plain; charset={charset}")
+    assert 'value="réseau"' in answer.text
+
+
+def test_a_form_made_of_escapes_is_not_read_unless_staff_send_it(site, staff):
+    client, escapes = Client(enforce_csrf_checks=True), "a=" + "%" * 200_000
+    assert client.post("/compte/login/", escapes, content_type=FORM).status_code == 400
+    assert client.post("/compte/login/", "a=" + "%C3%A9" * 20_000, content_type=FORM).status_code == 403
+    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    assert client.post("/admin/", escapes, content_type=FORM).status_code == 403
+
+
+@pytest.mark.parametrize("kind", ["documents", "images"])
+def test_the_api_filters_by_few_tags(client, site, kind):
+    assert client.get(f"/api/v2/{kind}/?tags=a,b,c,d,e").status_code == 200
+    assert client.get(f"/api/v2/{kind}/?tags=a,b,c,d,e,f").status_code == 400
+
+
+def test_false_pictures_and_archives_are_told_without_being_opened():
+    picture, archive = BytesIO(b"\xff\xd8" + b"\xff\xe5\0\x02" * 500_000), BytesIO()
+    with ZipFile(archive, "w") as parts:
+        for name in ("[Content_Types].xml", "word/document.xml", *map(str, range(6 * MAX_PARTS))):
+            parts.writestr(name, "")
+    tracemalloc.start()
+    kind_of(picture)
+    found, peak = office_kind(archive), tracemalloc.get_traced_memory()[1]
+    tracemalloc.stop()
+    assert found is None
+    assert peak < 4_000_000
+
+
+def test_a_link_is_not_sent_in_a_loop(client, site, settings):
+    settings.FORMS_A_DAY = 3
+    letter = Letter.objects.create(name="La lettre", slug="la-lettre")
+    one, other = (
+        f"/lettre/confirmer/{links.request_token(f'{name}@exemple.invalid', letter)}/" for name in "ab"
+    )
+    assert [client.post(one).status_code == 429 for _ in range(5)] == [False, False, False, True, True]
+    assert Wish.objects.count() == 3
+    assert client.post(other).status_code != 429
+
+
+@pytest.mark.parametrize("role", [None, Role.EDITOR_IN_CHIEF])
+def test_nor_are_the_forms_of_an_account_unless_it_is_of_the_staff(client, site, settings, staff, role):
+    settings.FORMS_A_DAY = 2
+    client.force_login(factories.person(user=staff(role) if role else factories.UserFactory()).user)
+    said = [client.post("/espace/profil/confirmer/").status_code for _ in range(3)]
+    assert said == [302, 302, 302 if role else 429]
+    assert client.get("/espace/profil/").status_code == 200
+
+
+def test_one_s_own_data_are_looked_for_by_one_thread_at_a_time(client, site):
+    client.force_login(factories.UserFactory())
+    with ONE_AT_A_TIME:
+        assert client.get("/espace/donnees/").status_code == 429
+    assert [client.get("/espace/donnees/").status_code for _ in range(2)] == [200, 200]
