@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from functools import cache
 from itertools import groupby, islice
 
 from django.core.exceptions import ValidationError
@@ -103,7 +104,13 @@ def without_accents(text: str) -> str:
     if text.isascii():  # most names of registers: nothing to decompose, and much faster
         return text
     text = INVISIBLE.sub("", text).replace("œ", "oe").replace("æ", "ae")
-    return "".join(letter for letter in normalized("NFKD", text) if not unicodedata.combining(letter))
+    return normalized("NFKD", text).translate(_no_accents())
+
+
+@cache
+def _no_accents():
+    """The table by which str.translate takes them away; Unicode has none beyond its first two planes."""
+    return dict.fromkeys(code for code in range(0x300, 0x20000) if unicodedata.combining(chr(code)))
 
 
 def plain_address(address: str | None) -> str:

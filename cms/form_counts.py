@@ -4,6 +4,7 @@ Each may write a row or a message, which pages then read: sent in a loop, they w
 process counts by itself, so that no form costs a query more; the staff are not counted.
 """
 
+import re
 import time
 
 from django.conf import settings
@@ -13,6 +14,8 @@ from django.core.cache.backends.locmem import LocMemCache
 from cms.pages.rate_limits import HOUR, too_many_requests
 
 DAY = 24 * HOUR
+#: They have limits of their own. Whoever stole a session must not keep its owner from closing it, or voting.
+NEVER_REFUSED = ("/compte/", "/mesure/", "/espace/instances/voter/")
 
 
 class FormCountMiddleware:
@@ -29,12 +32,17 @@ class FormCountMiddleware:
         return response
 
     def process_view(self, request, view, args, kwargs):
-        if request.method in ("GET", "HEAD") or not settings.FORMS_A_DAY:
+        if request.method in ("GET", "HEAD") or request.path.startswith(NEVER_REFUSED):
             return None
         # The session says whose it is, without a query.
-        senders = [request.session.get(SESSION_KEY), kwargs.get("token")]
+        senders = [request.session.get(SESSION_KEY), _spelt_one_way(kwargs.get("token", ""))]
         request.senders = [f"{time.time() // DAY}:{hash(one)}" for one in senders if one]
         too_many = any(self.counts.get(one, 0) >= settings.FORMS_A_DAY for one in request.senders)
         if too_many and not request.user.has_perm("wagtailadmin.access_admin"):
             return too_many_requests(request)
         return None
+
+
+def _spelt_one_way(token):
+    """Its first letters: base64 is read in spite of spaces, and of what follows its end."""
+    return re.sub("[^A-Za-z0-9]", "", token)[:60]

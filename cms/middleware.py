@@ -1,13 +1,11 @@
-"""The middleware of every request: reference, bounds of what is read, maintenance mode, privacy headers."""
+"""The middleware of every request: reference, documents too heavy, maintenance mode, privacy headers."""
 
 import secrets
 
 from django.conf import settings
-from django.core.exceptions import RequestDataTooBig
-from django.core.signals import request_started
-from django.dispatch import receiver
 from django.shortcuts import render
 
+from cms.documents.typesetter import TooHeavyError
 from cms.logs import reference
 from cms.token_addresses import holds_token
 
@@ -30,24 +28,8 @@ class RequestReferenceMiddleware:
         return response
 
 
-@receiver(request_started)
-def forget_charset(environ, **kwargs):
-    """Have every request read in UTF-8, as our pages are written, whatever its header says.
-
-    Django takes any charset, for the address too: some take hours (punycode), and others would put in the
-    cache the page of another address.
-    """
-    kind, *parameters = environ.get("CONTENT_TYPE", "").split(";")
-    if parameters:
-        boundary = [one for one in parameters if one.strip().lower().startswith("boundary=")]
-        environ["CONTENT_TYPE"] = ";".join([kind, *boundary[:1]])
-
-
-class HeavyFormMiddleware:
-    """Refuses a form that would fill the memory as it is read, unless staff send it."""
-
-    #: Such as « %E9 »: Python 3.11 takes 190 bytes to read each.
-    MOST_ESCAPES = 100_000
+class HeavyDocumentMiddleware:
+    """Says so where a page fails because its PDF was too heavy, or waited too long for its turn."""
 
     def __init__(self, get_response):
         self.get_response = get_response
@@ -55,12 +37,10 @@ class HeavyFormMiddleware:
     def __call__(self, request):
         return self.get_response(request)
 
-    def process_view(self, request, *view):
-        """Before the check against CSRF, which reads the form."""
-        is_form = request.content_type == "application/x-www-form-urlencoded"
-        is_heavy = is_form and request.body.count(b"%") > self.MOST_ESCAPES
-        if is_heavy and not request.user.has_perm("wagtailadmin.access_admin"):
-            raise RequestDataTooBig("A form with too many escaped characters.")
+    def process_exception(self, request, error):
+        return (
+            render(request, "pages/too_heavy.html", status=503) if isinstance(error, TooHeavyError) else None
+        )
 
 
 class MaintenanceMiddleware:

@@ -3,9 +3,15 @@
 from functools import wraps
 
 from django.core.exceptions import ValidationError
+from django.core.validators import MaxLengthValidator
 from django.db import models
+from django.forms import PasswordInput
 
 from cms.cleaners import in_one_form
+
+#: Characters that cleaning may take away from what is pasted, beside half of it.
+SPARE = 2000
+LONGEST_PASSWORD = 128
 
 
 def read_in_one_form(form_field):
@@ -18,6 +24,9 @@ def read_in_one_form(form_field):
 
     @wraps(to_python)
     def read(self, value):
+        longest = self.max_length or (LONGEST_PASSWORD if isinstance(self.widget, PasswordInput) else None)
+        if longest and isinstance(value, str) and len(value) > 2 * longest + SPARE:
+            MaxLengthValidator(longest)(value)  # before anything works on it: every validator would
         return to_python(self, in_one_form(value) if self.strip and isinstance(value, str) else value)
 
     form_field.to_python = read

@@ -57,6 +57,7 @@ PASSED_THROUGH = (
     "/tests/",
     "/middleware",
     "/cms/form_counts",
+    "/cms/heavy_requests",
     "/accounts/adapter",
     "/cms/backoffice/csp",
     "/cms/page_cache/database_writes",

@@ -49,7 +49,7 @@ class AskedDeclarationPage(InterestsPage):
     over_template = "people/declaration_asked_over.html"
 
     def opens(self, token):
-        self.sent_to, self.made = asked_by(token) or (None, None)
+        self.sent_to, self.made, self.known_at = asked_by(token) or (None, None, "")
         return self.sent_to is not None
 
     def get_context_data(self, **kwargs):
@@ -64,4 +64,5 @@ class AskedDeclarationPage(InterestsPage):
             nothing_to_declare=nothing_to_declare,
             links=links,
             source=InterestDeclaration.Source.LINK,
+            known_at=self.known_at,
         )

@@ -119,7 +119,7 @@ def tell_of_merge(kept, before):
     if kept.user_id:
         tell_of_account(kept)
         for closed in signing_in - {kept.user.email}:
-            _warn(kept, kept.user.email, "people/records_merged", closed=closed)
+            _warn(kept, kept.user.email, "people/records_merged", account=kept.user.email, closed=closed)
     for address in written:
         tell_former_address(kept, address)
 

@@ -110,10 +110,10 @@ declare_table(
 declare_table(
     "people.InterestDeclaration",
     "Déclarations d’intérêts",
-    **DECLARED,
+    **DECLARED
+    | {"kept": f"{DECLARED['kept']}. Ce qui fut déclaré sous une autre adresse se demande au réseau"},
     person=("person",),
-    rows=declarations_of,
-    hidden=("known_at",),
+    hidden=("known_at", "nothing_to_declare"),
     erase=lambda rows, subject: rows.update(known_at=""),
     tie=until("declared_on"),
 )

@@ -20,6 +20,8 @@ DAMAGED = (zipfile.BadZipFile, zlib.error, lzma.LZMAError, EOFError, OSError, Va
 ZIP_ENTRY = b"PK\x01\x02"
 #: How files begin. They are not opened here: a false one would fill the memory.
 BEGINNINGS = {"pdf": b"%PDF-", "png": b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", "jpg": b"\xff\xd8\xff"}
+#: What a picture that was cut short lacks.
+ENDS = {"png": b"IEND", "jpg": b"\xff\xd9"}
 #: How much of a file is read to know a text or a film.
 HEAD = 4096
 UTF_16 = (b"\xff\xfe", b"\xfe\xff")
@@ -52,13 +54,24 @@ def head_of(upload):
 def kind_of(upload):
     """pdf, png or jpg by the content of the file; None for anything else."""
     head = head_of(upload)
-    return next((kind for kind, beginning in BEGINNINGS.items() if head.startswith(beginning)), None)
+    kind = next((kind for kind, beginning in BEGINNINGS.items() if head.startswith(beginning)), None)
+    return kind if kind not in ENDS or times_in(upload, ENDS[kind]) else None
+
+
+def times_in(upload, mark):
+    """How often a file holds these bytes, read a megabyte at a time."""
+    upload.seek(0)
+    times, rest = 0, b""
+    while block := upload.read(2**20):
+        times, rest = times + (rest + block).count(mark), block[1 - len(mark) :]
+    upload.seek(0)
+    return times
 
 
 def office_kind(upload):
     """docx, xlsx, pptx, odt, ods or odp by what is in the archive; None for anything else, and for macros."""
     try:
-        if has_too_many_parts(upload):
+        if times_in(upload, ZIP_ENTRY) > MAX_PARTS:  # opening it would make an object of each
             return None
         with zipfile.ZipFile(upload) as archive:
             names = archive.namelist()
@@ -73,12 +86,6 @@ def office_kind(upload):
         return None
     finally:
         upload.seek(0)
-
-
-def has_too_many_parts(upload):
-    """Counted before the archive is opened, which makes an object of each."""
-    upload.seek(0)
-    return sum(block.count(ZIP_ENTRY) for block in iter(lambda: upload.read(2**20), b"")) > MAX_PARTS
 
 
 def is_short(entry):

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import time
 import unicodedata
 from contextlib import contextmanager
 from datetime import date, datetime
@@ -25,8 +26,8 @@ UNDRAWN = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DO
 ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
 #: Drawn in the place of such a character.
 BOX = "\u25a1"
-#: Beyond so many different ones, only the letters of our own alphabet are kept.
-TRIES = 12
+#: Beyond so many different ones, or seconds spent on them, only the letters of our own alphabet are kept.
+TRIES, SECONDS = 12, 3
 OURS = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20ac]")
 
 
@@ -47,6 +48,7 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
     if not NAME.fullmatch(template_name) or not path.is_file():
         raise ValueError(f"not the name of a document: {template_name!r}")
     text = json.dumps(plain(data | _common()), ensure_ascii=False)
+    until = time.monotonic() + SECONDS
     for _ in range(TRIES):
         try:
             return compile_source(path, text, standards)
@@ -54,7 +56,7 @@ def compile(template_name, data, *, folder=TEMPLATES, standards=("ua-1",)):
             if not (found := UNDRAWN.search(str(error))):
                 raise
             # Of a letter of ours joined to a sign that is not, Typst names the letter.
-            if not (undrawn := _undrawn(found)):
+            if not (undrawn := _undrawn(found)) or time.monotonic() > until:
                 break
             text = text.translate(dict.fromkeys(map(ord, undrawn), BOX))
     return compile_source(path, OURS.sub("?", text), standards)

@@ -14,7 +14,9 @@ import threading
 from contextlib import suppress
 
 #: For one document; binding the most that binder.py allows takes some 400 MB.
-MOST_BYTES, MOST_SECONDS = 700_000_000, 50
+MOST_BYTES, MOST_SECONDS = 700_000_000, 30
+#: For its turn: a page that waits holds a thread of the site.
+WAITED_SECONDS = 10
 #: Typst keeps what it has computed: beyond this, a new process gives the memory back.
 KEPT_BYTES = 250_000_000
 
@@ -28,7 +30,7 @@ class TypesettingError(Exception):
 
 
 class TooHeavyError(TypesettingError):
-    """The document takes more memory or time than is allowed."""
+    """The document takes more memory or time than is allowed, or another one keeps it waiting."""
 
 
 class Typesetter:
@@ -42,22 +44,30 @@ class Typesetter:
 
     def typeset(self, **arguments):
         """The bytes that typst.compile returns for these arguments. Raises TypesettingError."""
-        with self.turn:
-            if self.process is None or self.process.poll() is not None:
-                self.start()
-            try:
-                _send((arguments, MOST_BYTES, MOST_SECONDS), self.process.stdin)
-                document, error, held = pickle.load(self.process.stdout)  # noqa: S301 (our own process)
-            except BaseException as failure:
-                self.stop()  # its answer would be taken for that of the next document
-                if isinstance(failure, (EOFError, OSError, pickle.UnpicklingError)):
-                    raise TooHeavyError("Typst was stopped") from None
-                raise
-            if held > KEPT_BYTES:
-                self.stop()
+        if not self.turn.acquire(timeout=WAITED_SECONDS):
+            raise TooHeavyError("Typst is busy")
+        try:
+            document, error = self.ask(arguments)
+        finally:
+            self.turn.release()
         if error:
             raise TypesettingError(*error)
         return document
+
+    def ask(self, arguments):
+        if self.process is None or self.process.poll() is not None:
+            self.start()
+        held = None
+        try:
+            _send((arguments, MOST_BYTES, MOST_SECONDS), self.process.stdin)
+            document, error, held = pickle.load(self.process.stdout)  # noqa: S301 (our own process)
+        except (EOFError, OSError, pickle.UnpicklingError):
+            raise TooHeavyError("Typst was stopped") from None
+        finally:
+            # An answer that was not read would be taken for that of the next document.
+            if held is None or held > KEPT_BYTES:
+                self.stop()
+        return document, error
 
     def start(self):
         self.stop()

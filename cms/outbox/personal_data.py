@@ -3,6 +3,7 @@
 from django.db.models import Q
 from django.utils import timezone
 
+from cms.outbox import kinds
 from cms.outbox.models import Attachment, Message, MessageEvent, State
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
 from cms.privacy.mentions import Mentions
@@ -12,12 +13,19 @@ ERASED_ADDRESS = "efface@maillage.invalid"
 
 
 def messages_to(subject):
-    """The messages to a person, by record, by account and by address."""
-    to = Q(address__in=subject.emails)
+    """The messages to a person, by record, by account and by address.
+
+    Staff say whose a record is, and which addresses it has. So an account reads what went to the addresses it
+    proved, and no more; and a warning written to another record is not this person's, nor erased with them.
+    """
+    to = Q(address__in=subject.emails) & ~Q(kind__in=kinds.warnings(), recipient_id__isnull=False)
+    by_record = Q(pk__in=[])
     for model, key in (("person", subject.person_id), ("user", subject.user_id)):
         record = {"recipient_type__app_label": "people", "recipient_type__model": model}
-        to |= Q(recipient_id=key or 0, **record)
-    return Message.objects.filter(to)
+        by_record |= Q(recipient_id=key or 0, **record)
+    if subject.signed_in:
+        by_record &= Q(address__in=subject.emails)
+    return Message.objects.filter(to | by_record)
 
 
 def anonymise(rows, subject):
@@ -25,7 +33,9 @@ def anonymise(rows, subject):
     others about them, or answered to them, lose what names them."""
     empty(rows)
     mentions = Mentions(subject)
-    rows = mentions.rows(Message.objects.all(), "subject", "text", "html", "reply_to")
+    # A warning that waits to leave is left whole.
+    others = Message.objects.exclude(kind__in=kinds.warnings(), state__in=(State.QUEUED, State.CLAIMED))
+    rows = mentions.rows(others, "subject", "text", "html", "reply_to")
     mentions.blank(rows, "subject", "text", "reply_to")
     # A name is cut by tags and entities: the same words stay in the text.
     rows.exclude(html="").update(html="")

@@ -43,7 +43,9 @@ class Mentions:
             re.compile(rf"(?<!\w)(?:{'|'.join(choices)})(?!\w)") if choices and subject.quoted else None
         )
         self.hints = exact + [plain_run(last) for _, last in subject.names if all((_, last))]
-        self.hints += [plain_run(address) for address in subject.emails if not address.isascii()]
+        for address in subject.emails:
+            if not address.isascii():  # SQLite knows the capitals of ASCII only, and JSON may escape the rest
+                self.hints += [address, address.upper(), json.dumps(address)[1:-1]]
 
     def places_in(self, text):
         """Yield (start, end) of what names the person in a text.

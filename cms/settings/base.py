@@ -100,7 +100,7 @@ INSTALLED_APPS = [
 
 MIDDLEWARE = [
     "cms.middleware.RequestReferenceMiddleware",
-    "cms.middleware.HeavyFormMiddleware",
+    "cms.heavy_requests.HeavyFormMiddleware",
     "cms.page_cache.middleware.PageCacheMiddleware",
     "csp.middleware.CSPMiddleware",
     "django.middleware.security.SecurityMiddleware",
@@ -119,6 +119,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "association.people.accounts.middleware.StaffDoorMiddleware",
     "cms.backoffice.security.middleware.ExportJournalMiddleware",
+    "cms.middleware.HeavyDocumentMiddleware",
     "wagtail.contrib.redirects.middleware.RedirectMiddleware",
 ]
 

@@ -12,6 +12,9 @@ from observatory.deposits.upload import MOST_BYTES
 
 TOO_HEAVY = "plus de 2 Mo\u00a0: un fichier de comptes pèse bien moins, est-ce l’export brut\u00a0?"
 
+#: In all the different cells of a file: the days of ten years and 500 names of boards make 60,000.
+MOST_LETTERS = 300_000
+
 
 def judge(file_name, content, vocabulary, today):
     """The Table of a file (bytes) that holds counts and nothing else. Raises Refused, and nothing else."""
@@ -35,13 +38,17 @@ def judge(file_name, content, vocabulary, today):
 def _read(file_name, content, vocabulary, today):
     is_workbook = check_file(file_name, content, WHILE_ONE_WAITS).kind == "xlsx"
     sheets = workbooks.sheets_of(content) if is_workbook else [("", csv_rows(content, MOST_TITLES))]
-    tables, in_cells = [], set()
+    tables, in_cells, letters = [], set(), 0
     for rank, (name, values) in enumerate(sheets, start=1):
         vocabulary.check(name, f"nom de la feuille {rank}")
         values = list(values)
         if len(values) * max(map(len, values), default=0) > workbooks.MOST_CELLS:
             raise Refused(Rule.UNREADABLE, "trop de cellules")
-        texts = {cell: day_in_figures(text_of(cell)) for cell in set().union(*values)}
+        cells = set().union(*values)
+        letters += sum(len(cell) for cell in cells if isinstance(cell, str))
+        if letters > MOST_LETTERS:
+            raise Refused(Rule.FREE_TEXT, "trop de texte pour un fichier de comptes")
+        texts = {cell: day_in_figures(text_of(cell)) for cell in cells}
         rows = [[texts[cell] for cell in row] for row in values]
         in_cells.update(texts)
         try:

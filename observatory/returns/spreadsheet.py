@@ -13,6 +13,8 @@ from observatory.returns.lines import REASONS
 
 TYPED = ("Nombre ou moyenne", "Sur combien", "Non concerné ou non disponible", "Explication")
 HEADINGS = ["Code", "Indicateur", "Ce qu’il faut", "An passé", *TYPED]
+#: A return has a line an indicator, and is read while its sender waits.
+MOST_LINES, MOST_TEXT = 500, 500_000
 
 
 def rows_of(lines):
@@ -43,7 +45,8 @@ def with_file(data, lines, file):
     content = file.read()
     kind = check_file(file.name, content, WHILE_ONE_WAITS).kind
     try:
-        rows = {row.cells.get("Code"): row.cells for row in read_table(kind, content).lines}
+        table = read_table(kind, content, most_lines=MOST_LINES, most_text=MOST_TEXT)
+        rows = {row.cells.get("Code"): row.cells for row in table.lines}
     except Refusal:  # it may quote the file
         rows = {}
     data, reasons = data.copy(), {folded(label): code for code, label in REASONS}

@@ -260,7 +260,9 @@ def test_a_session_left_open_gives_no_role_without_the_password(client, florence
     colleague = staff(Role.EDITOR_IN_CHIEF)
     client.force_login(florence)
     page = f"/admin/equipe/{colleague.pk}/role/"
-    assert "confier un rôle" in shown(client.post(page, {"role": Role.TRAINING_MANAGER}, follow=True))
-    assert colleague.role_holdings.count() == 1
+    assert client.get(page).url.startswith("/compte/reauthenticate/")
+    assert "Rien n’est enregistré" in shown(client.post(page, {"role": Role.TRAINING_MANAGER}, follow=True))
     reauthenticate(client, then=page)
+    assert colleague.role_holdings.count() == 1, "what a thief sent meanwhile is not done with her password"
+    client.post(page, {"role": Role.TRAINING_MANAGER})
     assert colleague.role_holdings.count() == 2

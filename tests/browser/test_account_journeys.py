@@ -77,13 +77,13 @@ def test_a_colleague_is_invited_sets_a_second_factor_and_signs_in_with_it(page, 
     give_password(page, florence.email)
     page.goto("/admin/equipe/")
     page.get_by_role("link", name="Inviter un collègue").click()
+    page.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
+    page.keyboard.press("Enter")
     page.locator("#id_first_name").fill("Léa")
     page.locator("#id_last_name").fill("Fabre")
     page.locator("#id_email").fill("lea.fabre@reseau.invalid")
     page.get_by_label("Gestion des formations").check()
     page.locator("main form button[type=submit]").last.click()
-    page.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
-    page.keyboard.press("Enter")
     expect(page.locator(".messages")).to_contain_text("L’invitation est faite.")
 
     settings.SECOND_FACTOR_REQUIRED = True

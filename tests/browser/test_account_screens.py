@@ -189,6 +189,10 @@ def test_the_screens_of_the_team(page, wrongs, staff):
     factories.UserFactory(email="secretariat@chu.invalid")
     give_password(page, by.email)
     page.wait_for_url("**/admin/")
+    page.goto("/admin/equipe/inviter/")
+    page.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
+    page.keyboard.press("Enter")
+    page.wait_for_url("**/admin/equipe/inviter/")
     acts = [f"/admin/equipe/{louis.pk}/{act}" for act in ("", "role/", "fermer/", "rouvrir/")]
     acts += [f"/admin/equipe/roles/{louis.role_holdings.get().pk}/terminer/"]
     acts += [f"/admin/equipe/invitations/{invited.pk}/{act}/" for act in ("renvoyer", "annuler")]

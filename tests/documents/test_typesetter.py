@@ -1,8 +1,10 @@
 """A document that costs too much stops the process that typesets it, and the next one is made."""
 
 import pytest
+from django.contrib.auth.models import AnonymousUser
 
 from cms.documents import pdf, typesetter
+from cms.middleware import HeavyDocumentMiddleware
 
 
 @pytest.fixture
@@ -43,3 +45,13 @@ def test_it_ends_with_whoever_started_it(make):
     make("Un")
     pdf.TYPESETTER.process.stdin.close()
     assert pdf.TYPESETTER.process.wait(timeout=10) == 0
+
+
+def test_nobody_waits_long_for_their_turn(make, monkeypatch, rf, site):
+    monkeypatch.setattr(typesetter, "WAITED_SECONDS", 0.01)
+    with pdf.TYPESETTER.turn, pytest.raises(typesetter.TooHeavyError) as refused:
+        make("Un")
+    request = rf.get("/")
+    request.user = AnonymousUser()
+    answer = HeavyDocumentMiddleware(None).process_exception(request, refused.value)
+    assert "Réessayez dans une minute" in answer.text

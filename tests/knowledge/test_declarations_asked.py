@@ -53,7 +53,7 @@ def test_an_author_declares_by_the_link_that_the_officer_asked_for(site, officer
 def test_the_link_dies_after_sixty_days_and_with_who_leaves(client):
     person = making.author(declared=False, email="jeanne@exemple.invalid")
     token = token_of(person)
-    assert asked_by(token) == (person, None)
+    assert asked_by(token)[:2] == (person, None)
     with time_machine.travel(timezone.now() + timedelta(days=61)):
         assert asked_by(token) is None
     Person.objects.filter(pk=person.pk).update(gone_on=factories.today())

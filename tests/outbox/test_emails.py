@@ -30,6 +30,8 @@ LINK = "http://testserver/compte/lien/cle-4f/"
 #: What the producers of the messages of accounts and people give them.
 CONTEXT = {
     "email": "eva@chu.invalid",
+    "added": "autre@chu.invalid",
+    "closed": "autre@chu.invalid",
     "deleted_email": "eva@chu.invalid",
     "from_email": "ancienne@chu.invalid",
     "to_email": "nouvelle@chu.invalid",

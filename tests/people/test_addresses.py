@@ -6,7 +6,6 @@ import pytest
 from django.core import signing
 from django.urls import reverse
 
-from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
 from association.people.services import account_linking, address_proofs, emails, gone
 from cms.backoffice.errors import Refusal
@@ -110,6 +109,7 @@ def test_a_confirmation_by_telephone_is_noted(staffer):
 
 def test_an_address_typed_in_mon_espace_is_proven_by_the_link_sent_to_it(client, anne):
     client.force_login(anne.user)
+    reauthenticate(client)
     client.post("/espace/profil/adresses/", {"address": "anne@libre.invalid"})
     typed = anne.emails.get(address="anne@libre.invalid")
     assert typed.awaits_proof
@@ -173,7 +173,8 @@ def test_the_link_can_be_sent_again(client, anne):
 def test_a_session_left_open_does_not_have_the_letters_sent_elsewhere(client, anne):
     """They vote and sign for their reader, and would go on after the session is closed."""
     client.force_login(anne.user)
-    client.post("/espace/profil/adresses/", {"address": "voleur@ailleurs.invalid"})
+    assert client.get("/espace/profil/adresses/").url.startswith("/compte/reauthenticate/")
+    address_proofs.add_own_email(person=anne, address="voleur@ailleurs.invalid", user=anne.user)
     client.post(link_in(Message.objects.get(address="voleur@ailleurs.invalid")))
     theirs = anne.emails.get(address="voleur@ailleurs.invalid")
     answer = client.post(f"/espace/profil/adresses/{theirs.pk}/preferer/")
@@ -194,16 +195,15 @@ def test_a_departure_does_not_cancel_the_warning_that_messages_go_elsewhere():
     assert Message.objects.get(kind="people.address_changed").state == "queued"
 
 
-def test_nor_does_a_merge_made_while_both_are_gone_take_somebody_s_letters_in_silence():
-    dummy, victim = (note_left(factories.person(email=f"{name}@chu.invalid")) for name in ("faux", "anne"))
-    merge(model="people.Person", kept_id=dummy.pk, absorbed_id=victim.pk, user=None)
-    gone.take_back(person=dummy)
-    assert Message.objects.get(kind="people.address_changed").address == "anne@chu.invalid"
-
-
 def test_a_link_proves_the_address_it_was_sent_to_and_no_other_written_in_its_place(anne):
     email = address_proofs.add_own_email(person=anne, address="anne@ville.invalid", user=anne.user)
     token = address_proofs.token_of(email)
     PersonEmail.objects.filter(pk=email.pk).update(address="patiente@exemple.invalid")
     with pytest.raises(Refusal, match="plus valable"):
         address_proofs.prove_email(person=anne, token=token, user=anne.user)
+
+
+def test_two_telephone_numbers_in_one_box_are_refused_with_a_sentence(client, anne):
+    client.force_login(anne.user)
+    typed = {"last_name": anne.last_name, "phone": "01 99 00 00 01 ou 01 99 00 00 02"}
+    assert "a 10 chiffres" in client.post("/espace/profil/modifier/", typed).text

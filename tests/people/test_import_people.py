@@ -183,6 +183,7 @@ def test_a_post_is_ended_and_a_service_filled_in(hospital):
     [
         ({"Référence": "P99999"}, "Aucune personne ne porte cette référence"),
         ({"Référence": "douze"}, "P suivi du numéro"),
+        ({"Source": "Personne effacée"}, "marquent une fiche effacée"),
         ({"Nom": ""}, "Une personne a un nom"),
         ({"N° RPPS": "10001234568"}, "mal recopié"),
         ({"Adresses e-mail": "pas une adresse"}, "pas une adresse e-mail"),

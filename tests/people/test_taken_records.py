@@ -5,9 +5,10 @@ import pytest
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.people.models import Person
+from association.people.services import address_proofs, declaration_requests
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declarations import declare_interests
-from association.people.services.emails import add_email, prefer_email
+from association.people.services.emails import add_email, prefer_email, remove_email
 from association.people.services.gone import note_gone
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.errors import Refusal
@@ -18,6 +19,7 @@ from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.outbox.reading import mailed
 from tests.people.test_declarations import LINK
+from tests.people.test_import_people import EVA, refusal
 from tests.registration.conftest import course as course
 from tests.registration.writing import signed_up
 from tests.training import making
@@ -103,6 +105,7 @@ def test_an_erased_record_is_nobody_s_again(staff_client, eva):
     assert "ne se modifie plus" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
     with pytest.raises(Refusal, match="effacée"):
         merged(with_account(HIS), eva)
+    assert "Cette fiche est effacée" in refusal(**EVA | {"Référence": eva.reference})
     assert eva.declarations.get().known_at == ""
 
 
@@ -113,3 +116,27 @@ def test_the_gone_are_not_merged_into_another_address(eva):
     ]
     with pytest.raises(Refusal, match="Annulez d’abord le départ"):
         merged(*both)
+
+
+def test_a_declaration_is_of_the_address_that_its_link_went_to(client, site):
+    dummy = factories.person(email=HERS)
+    link = f"/declaration/{declaration_requests.token_of(dummy)}/"
+    dummy.emails.update(address=HIS)
+    client.post(link, {"nothing": "on"})
+    assert [dummy.declarations.open_to([one]).count() for one in (HERS, HIS)] == [1, 0]
+
+
+def test_a_proof_is_of_an_address_not_of_its_row():
+    his = with_account(HIS)
+    row = add_email(person=his, address="aussi@exemple.invalid")
+    address_proofs.prove_email(person=his, token=address_proofs.token_of(row), user=his.user)
+    assert address_proofs.proved_addresses(his.user) == {HIS, row.address}
+    his.emails.filter(pk=row.pk).update(address=HERS)
+    assert address_proofs.proved_addresses(his.user) == {HIS}
+
+
+def test_no_warning_is_silenced_by_erasing_a_record_made_up_with_her_address(eva):
+    remove_email(email=eva.emails.get())
+    erase_person(person=factories.person(email=HERS))
+    (warning,) = mailed(HERS)
+    assert (warning.state, eva.last_name in warning.text) == (State.QUEUED, True)

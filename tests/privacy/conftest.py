@@ -21,4 +21,7 @@ def person(site, client):
 
 @pytest.fixture
 def administrator(staff_client):
-    return staff_client(Role.NETWORK_ADMINISTRATOR)
+    """Who has just given their password too."""
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    reauthenticate(client)
+    return client

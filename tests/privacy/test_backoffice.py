@@ -11,6 +11,7 @@ from association.privacy.models import ErasureRequest, ProcessingActivity, Purge
 from association.privacy.services import requests
 from association.records.dated import today
 from cms.backoffice.models import AuditEntry
+from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from tests import factories
 from tests.backoffice.forms import edit_data, shown
@@ -157,3 +158,11 @@ def test_the_register_is_corrected_and_exported(administrator):
     administrator.post(url, edit_data(administrator, url, in_charge="Direction"))
     assert "Direction" in administrator.get("/admin/processingactivity/?export=csv").getvalue().decode()
     assert administrator.get("/admin/processingactivity/?export=xlsx").status_code == 200
+
+
+def test_a_session_left_open_erases_nobody(staff_client, request_):
+    answer = staff_client(Role.NETWORK_ADMINISTRATOR).post(
+        act(request_, "effacer"), {"confirmation": "EFFACER"}
+    )
+    assert answer.url.startswith("/compte/reauthenticate/")
+    assert ErasureRequest.objects.get().state == ErasureRequest.State.WAITING

@@ -12,7 +12,7 @@ from association.privacy.tasks import forget_farewells, nightly_purge
 from cms.backoffice.roles import Role
 from cms.logs import JSONFormatter
 from cms.outbox.sender import Sender
-from tests.accounts.doing import sign_up
+from tests.accounts.doing import reauthenticate, sign_up
 from tests.outbox.reading import link_in, mailed
 from tests.people.test_declarations import paper
 
@@ -49,6 +49,7 @@ def journeys(client, administrator):
     client.post("/espace/donnees/effacement/", {"understood": "on"})
     made = ErasureRequest.objects.get()
     client.force_login(administrator)
+    reauthenticate(client)
     client.post(f"/admin/erasurerequest/effacer/{made.pk}/", {"confirmation": "EFFACER"})
     Sender().turn()
     forget_farewells()

@@ -7,6 +7,7 @@ from io import BytesIO
 from zipfile import ZipFile
 
 import pytest
+from django import forms
 from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
@@ -46,10 +47,40 @@ def test_a_request_is_read_in_utf_8_whatever_it_says(client, site, charset):
 
 def test_a_form_made_of_escapes_is_not_read_unless_staff_send_it(site, staff):
     client, escapes = Client(enforce_csrf_checks=True), "a=" + "%" * 200_000
-    assert client.post("/compte/login/", escapes, content_type=FORM).status_code == 400
-    assert client.post("/compte/login/", "a=" + "%C3%A9" * 20_000, content_type=FORM).status_code == 403
+    assert client.post("/adherer/", escapes, content_type=FORM).status_code == 400
+    assert client.post("/adherer/", "a=%41" + "aaā" * 60_000, content_type=FORM).status_code == 400
+    assert client.post("/adherer/", "a=" + "%C3%A9" * 20_000, content_type=FORM).status_code == 403
     client.force_login(staff(Role.EDITOR_IN_CHIEF))
     assert client.post("/admin/", escapes, content_type=FORM).status_code == 403
+
+
+@pytest.mark.parametrize(
+    "field", [forms.CharField(max_length=80), forms.CharField(widget=forms.PasswordInput)]
+)
+def test_what_is_far_too_long_is_refused_before_any_validator_works_on_it(field):
+    with pytest.raises(forms.ValidationError):
+        field.to_python("\ufdfa" * 3000)  # 18 letters each, once decomposed
+
+
+def test_the_forms_of_accounts_are_short(client, site):
+    answer = client.post("/compte/second-facteur/webauthn/login/", {"credential": "[" * 40_000})
+    assert answer.status_code == 400
+
+
+@pytest.mark.parametrize(
+    ("head", "times", "status"),
+    [
+        ('Content-Disposition: form-data; name="a"; filename="a;b.pdf"\r\nContent-Type: text/plain', 3, 403),
+        ("content-disposition:;filename=a", 2000, 400),
+        ("content-disposition:;name=a" + "\r\n;" * 50, 1, 400),
+        ("content-disposition:;name=a;b*=inconnu''x", 1, 400),
+    ],
+)
+def test_a_form_with_files_is_read_as_browsers_write_it(site, head, times, status):
+    client, body = Client(enforce_csrf_checks=True), f"--B\r\n{head}\r\n\r\nx\r\n" * times + "--B--"
+    client.cookies["csrftoken"] = "a" * 32
+    answer = client.generic("POST", "/adherer/signer/x/", body, "multipart/form-data; boundary=B")
+    assert answer.status_code == status
 
 
 @pytest.mark.parametrize("kind", ["documents", "images"])
@@ -78,6 +109,7 @@ def test_a_link_is_not_sent_in_a_loop(client, site, settings):
         f"/lettre/confirmer/{links.request_token(f'{name}@exemple.invalid', letter)}/" for name in "ab"
     )
     assert [client.post(one).status_code == 429 for _ in range(5)] == [False, False, False, True, True]
+    assert client.post(f"{one[:-1]}%20/").status_code == 429
     assert Wish.objects.count() == 3
     assert client.post(other).status_code != 429
 

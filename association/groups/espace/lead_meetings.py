@@ -127,7 +127,7 @@ class RecordView(NotesPage, MeetingAct):
         self.write(self.meeting, data)
 
 
-class MinutesView(MeetingAct):
+class MinutesView(WritingToAll):
     """The first version wants a button alone; those after it say what they correct."""
 
     name = "minutes"

@@ -7,6 +7,9 @@ from django.contrib.auth.password_validation import password_validators_help_tex
 
 from cms.cleaners import NOT_A_NAME, is_no_name
 
+#: Each is read again at every sign-in.
+MOST_KEYS = 10
+
 
 class SignupForm(forms.Form):
     """What sign-up asks besides the address and the password (ACCOUNT_SIGNUP_FORM_CLASS)."""
@@ -42,6 +45,13 @@ class AddWebAuthnForm(AllauthAddWebAuthnForm):
         alone = self.fields["passwordless"]
         alone.label = "Cette clé seule ouvre mon compte"
         alone.help_text = "Sans mot de passe : elle demande alors votre empreinte, votre visage ou son code."
+
+    def clean(self):
+        if self.user.authenticator_set.filter(type="webauthn").count() >= MOST_KEYS:
+            raise forms.ValidationError(
+                f"Un compte a {MOST_KEYS} clés au plus\u00a0: retirez-en une d’abord."
+            )
+        return super().clean()
 
 
 class EditWebAuthnForm(AllauthEditWebAuthnForm):

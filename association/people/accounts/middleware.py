@@ -120,16 +120,35 @@ def role_opens(request):
 
 
 def asked_who_is_there(request):
-    """The response that asks a superuser for their password before Wagtail changes accounts, or None.
+    """The response that asks for the password, or None where it was just given.
 
-    What they typed is not kept meanwhile: it may hold a password.
+    What was sent is not kept meanwhile: it may hold a password, and whoever shares the session could put
+    another form in its place.
     """
-    changes_accounts = request.method not in ("GET", "HEAD") and request.path.startswith(ACCOUNTS)
-    if not (changes_accounts and request.user.is_superuser and is_reauthentication_required(request, app="")):
+    if not is_reauthentication_required(request, app=""):
         return None
-    messages.warning(request, "Rien n’est enregistré\u00a0: confirmez que c’est bien vous, puis recommencez.")
+    if request.method not in ("GET", "HEAD"):
+        messages.warning(
+            request, "Rien n’est enregistré\u00a0: confirmez que c’est bien vous, puis recommencez."
+        )
     way = get_adapter().get_reauthentication_methods(request.user)[0]["url"]
     return redirect(f"{way}?{urlencode({'next': request.get_full_path()})}")
+
+
+class AsksWhoIsThere:
+    """For a view that lets somebody in, or erases them: not by a session stolen, or left unattended."""
+
+    def get(self, request, *args, **kwargs):
+        return asked_who_is_there(request) or super().get(request, *args, **kwargs)
+
+    def post(self, request, *args, **kwargs):
+        return asked_who_is_there(request) or super().post(request, *args, **kwargs)
+
+
+def before_accounts_change(request):
+    """The same, before Wagtail changes accounts for a superuser."""
+    changes_accounts = request.method not in ("GET", "HEAD") and request.path.startswith(ACCOUNTS)
+    return asked_who_is_there(request) if changes_accounts and request.user.is_superuser else None
 
 
 class StaffDoorMiddleware:
@@ -139,7 +158,7 @@ class StaffDoorMiddleware:
         self.get_response = get_response
 
     def __call__(self, request):
-        return self.turned_away(request) or asked_who_is_there(request) or self.get_response(request)
+        return self.turned_away(request) or before_accounts_change(request) or self.get_response(request)
 
     def turned_away(self, request):
         """The response that sends somebody elsewhere, or None to let them in."""

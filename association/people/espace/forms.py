@@ -36,6 +36,9 @@ class ProfileForm(forms.ModelForm):
         if self.instance.rpps:
             del self.fields["rpps"]
 
+    def clean_phone(self):
+        return Person._meta.get_field("phone").clean(self.cleaned_data["phone"], self.instance)
+
     def _post_clean(self):
         """The service writes: nothing touches the row from here."""
 

@@ -175,6 +175,10 @@ class PersonReader(LineReader):
         person = recorded.person(cells, organisation, finding, placed=placed)
         if person and organisation and person.is_gone(cells.get("end_on")):
             finding.refuse(person.gone_in_words)
+        if person and person.is_erased:
+            finding.refuse("Cette fiche est effacée\u00a0: elle ne se modifie plus.")
+        elif cells.get("source") == Person.ERASED:
+            finding.refuse(Person.NOT_A_SOURCE, "Source")
         identities = _identities(cells)
         plan = PersonPlan(person=person and person.pk, identity=next(iter(identities), ""))
         finding.keys = [f"person:{one}" for one in _keys(cells, person, organisation, identities)]

@@ -1,6 +1,7 @@
 """A person the network works with, and the addresses one writes to."""
 
 from django.conf import settings
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import Q
 from django.db.models.functions import Lower
@@ -23,6 +24,9 @@ class Person(ClusterableModel):
 
     #: The name and the source of what remains of a person whom kept rows still refer to.
     ERASED = "Personne effacée"
+    NOT_A_SOURCE = (
+        "Ces mots marquent une fiche effacée\u00a0: pour effacer, passez par «\u00a0Vie privée\u00a0»."
+    )
     #: The source of who signed up by themselves.
     SIGNED_UP = "Inscription sur le site"
 
@@ -172,6 +176,11 @@ class Person(ClusterableModel):
     def is_erased(self):
         """Whether the record was emptied: what is kept under it is nobody's any more."""
         return self.source == self.ERASED
+
+    def clean_fields(self, exclude=None):
+        if self.is_erased:
+            raise ValidationError({"source": self.NOT_A_SOURCE})
+        super().clean_fields(exclude)
 
     def await_confirmation(self, what):
         """Note what the person alone says. An identity to be confirmed stays so, whatever they add."""

@@ -12,7 +12,7 @@ from association.people.services.emails import add_email, tell_former_address
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
-from cms.keys import carried_by, is_one_of, short_prints
+from cms.keys import carried_by, is_one_of, lasting_print, short_prints
 from cms.outbox.models import Message
 from cms.outbox.services import write
 
@@ -22,14 +22,18 @@ PROVED = "people.prove_email"
 GOOD_FOR = timedelta(days=3)
 #: Messages one person may have sent to addresses nobody vouches for, in a day.
 A_DAY = 5
+#: Addresses on a record, beyond which its holder adds none: « Mes données » looks for each in every text.
+MOST = 8
 
 
 @transaction.atomic
 def add_own_email(*, person, address, user):
     """Note an address a person types, and send it the link that proves it theirs. Returns the PersonEmail.
 
-    Raises Refusal as add_email does, and once too many links left in a day.
+    Raises Refusal as add_email does, once too many links left in a day, and beyond MOST addresses.
     """
+    if person.emails.count() >= MOST:
+        raise Refusal("Votre fiche a déjà beaucoup d’adresses\u00a0: retirez-en une d’abord.")
     email = add_email(person=person, address=address, source=PersonEmail.FROM_SPACE, user=user)
     send_proof(email=email)
     return email
@@ -78,7 +82,9 @@ def prove_email(*, person, token, user):
         email.preferred = not person.emails.in_use().exists()
         email.save(update_fields=["verified_at", "preferred"])
         tell_former_address(person, before)
-        audit.record(person, PROVED, user=user, data={"email": email.pk})
+        audit.record(
+            person, PROVED, user=user, data={"email": email.pk, "print": _proof(user, email.address)}
+        )
     return email
 
 
@@ -86,5 +92,11 @@ def proved_addresses(user):
     """The addresses that an account itself proved: to sign in with, or on its record. Returns a set."""
     signing_in = EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
     proofs = AuditEntry.objects.filter(action=PROVED, user=user).values_list("data", flat=True)
-    rows = PersonEmail.objects.filter(person__user=user, pk__in=[one["email"] for one in proofs])
-    return {*signing_in, *rows.exclude(verified_at=None).values_list("address", flat=True)}
+    prints = {one.get("print") for one in proofs}
+    noted = PersonEmail.objects.filter(person__user=user).values_list("address", flat=True) if prints else ()
+    return {*signing_in, *(address for address in noted if _proof(user, address) in prints)}
+
+
+def _proof(user, address):
+    """What the audit log keeps of an address that an account proved: staff may write another in its row."""
+    return lasting_print(SALT, f"{user.pk} {address}")[:24]

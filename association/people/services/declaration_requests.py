@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.people.models import Person
+from association.people.models.interests import address_print
 from association.people.rules.declarations import declaration_status
 from association.people.services.declarations import current_declaration
 from association.people.services.hearsay_links import hearsay_prints, opens_still
@@ -24,21 +25,28 @@ GOOD_FOR = timedelta(days=60)
 
 
 def token_of(person):
-    """What the link carries, signed: the person, and the second they were asked."""
-    asked = int(timezone.now().timestamp())
+    """What the link carries, signed: the person, the second they were asked, and a print of where."""
+    asked = [int(timezone.now().timestamp()), address_print(person.preferred_email)]
     return signing.dumps([person.pk, asked, *hearsay_prints(person)], salt=SALT, compress=False)
 
 
 def asked_by(token):
-    """(the person a link was sent to, what they declared since, or None); None for a link that is over."""
+    """(the person a link was sent to, what they declared since or None, the print of the address it went to);
+    None for a link that is over.
+    """
     carried = carried_by(token, SALT, max_age=GOOD_FOR)
     if carried is None:
         return None
     key, asked, *prints = carried
+    asked, sent_to = asked if isinstance(asked, list) else (asked, "")  # links sent before version 0.2
     person = merged_records.find_by_link(Person.objects.not_erased().filter(gone_on=None), key)
     if person is None or not opens_still(person, prints):
         return None
-    return person, person.declarations.filter(recorded_at__gte=datetime.fromtimestamp(asked, UTC)).first()
+    return (
+        person,
+        person.declarations.filter(recorded_at__gte=datetime.fromtimestamp(asked, UTC)).first(),
+        sent_to,
+    )
 
 
 @transaction.atomic

@@ -16,10 +16,11 @@ LINK_FIELDS = ("company", "nature", "subject", "start_on", "end_on", "amount_ban
 
 
 @transaction.atomic
-def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, user=None):
+def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, user=None, known_at=None):
     """Record a declaration, valid for a year from its day. Returns the InterestDeclaration.
 
-    links: dictionaries with company, nature, subject, start_on, end_on, amount_band. Raises Refusal
+    links: dictionaries with company, nature, subject, start_on, end_on, amount_band. known_at: the
+    address_print() of who declares, by default that of the address one writes to. Raises Refusal
     when it says both that there is nothing and something, or neither; for a day to come; for a
     link that ends before it starts.
     """
@@ -41,7 +42,7 @@ def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, 
         valid_until=valid_until(on),
         source=source,
         recorded_by=user,
-        known_at=address_print(person.preferred_email),
+        known_at=address_print(person.preferred_email) if known_at is None else known_at,
     )
     InterestLink.objects.bulk_create(_link(declaration, link) for link in links)
     audit.record(person, "people.declare_interests", user=user, data={"declaration": declaration.pk})

@@ -5,6 +5,7 @@ from django.utils.dateparse import parse_date, parse_datetime
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.services.emails import tell_former_address
 from association.people.services.people_import import COMPLETED, FIELDS, known_by_hearsay
+from cms.outbox.models import Message
 
 
 def take_back(written):
@@ -13,7 +14,8 @@ def take_back(written):
     written: (person, made, before) triples, in the order of the lines.
     """
     people = Person.objects.in_bulk({pk for pk, _, _ in written})
-    given = known_by_hearsay([pk for pk, made, before in written if before is not None and made["emails"]])
+    completed = [pk for pk, made, before in written if before is not None and made["emails"]]
+    given = dict(known_by_hearsay(completed)) | _written_to(completed)
     for name, model in (("posts", Affiliation), ("emails", PersonEmail)):
         model.objects.filter(pk__in=[key for _, made, _ in written for key in made[name]]).delete()
     _reopen(written)
@@ -32,11 +34,19 @@ def take_back(written):
     Person.objects.bulk_update(
         back.values(), [*FIELDS, "search_text", "name_key", "updated_at"], batch_size=100
     )
-    for person, address in given:
+    for person, address in given.items():
         tell_former_address(person, address)
     gone = [pk for pk, _, before in written if before is None]
     Person.objects.filter(pk__in=gone).delete()
     return [(pk, people[pk], before is None) for pk, _, before in written]
+
+
+def _written_to(pks):
+    """{person: the address one writes to} of those who had a message there: they hear that it ends."""
+    people = Person.objects.filter(pk__in=pks).prefetch_related("emails")
+    addresses = {person: person.preferred_email for person in people}
+    used = set(Message.objects.filter(address__in=addresses.values()).values_list("address", flat=True))
+    return {person: address for person, address in addresses.items() if address in used}
 
 
 def _reopen(written):

@@ -13,9 +13,6 @@ ACTS = {
     "account_email": "changer les adresses de ce compte",
     "socialaccount_connections": "retirer Pro Santé Connect de ce compte",
     "usersessions_list": "fermer des sessions de ce compte",
-    "staff_grant": "confier un rôle à un compte",
-    "staff_reopen": "rouvrir un compte",
-    "staff_remove_factors": "retirer le second facteur d’un compte",
 }
 
 
@@ -28,9 +25,7 @@ def awaited_act(context):
     if "callback" in state:
         return "relier à ce compte une carte ou une application Pro Santé Connect"
     asked = json.loads(state["request"])
-    address, name = QueryDict(asked["POST"]).get("email", ""), resolve(asked["path_info"]).url_name
-    if name == "staff_invite":  # whoever shares this session may have put another in its place
-        return f"inviter {address} dans l’équipe"
+    address = QueryDict(asked["POST"]).get("email", "")
     if "action_add=" in asked["POST"]:
         return f"ajouter à ce compte l’adresse {address}"
-    return ACTS.get(name, "terminer ce qui a été commencé ici")
+    return ACTS.get(resolve(asked["path_info"]).url_name, "terminer ce qui a été commencé ici")

@@ -9,6 +9,7 @@ from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 from wagtail.admin.widgets.button import HeaderButton
 
+from association.people.accounts.middleware import AsksWhoIsThere
 from association.people.backoffice.fields import PersonField
 from association.privacy.models import ErasureRequest
 from association.privacy.rules.deadlines import is_pressing, left_in_words
@@ -158,7 +159,7 @@ class EraseForm(forms.Form):
         return WORD
 
 
-class EraseView(Deciding):
+class EraseView(AsksWhoIsThere, Deciding):
     slug, label, icon, main = "effacer", "Effacer la personne", "bin", True
     form_class = EraseForm
     done_message = "l’effacement est fait."

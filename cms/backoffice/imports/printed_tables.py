@@ -8,6 +8,8 @@ TOTAL = re.compile(r"(?:sous[ -]?)?tota(?:l|ux)\b", re.IGNORECASE)
 #: « 62 adhérents »: a number and what it counts.
 COUNT = re.compile(r"\d[\d\s.,]*[^\W\d]+\.?")
 WORD = re.compile(r"[^\W\d_]{3}")
+#: Of a column: what follows is not looked at.
+LONGEST_NAME = 200
 
 
 def is_title_or_total(cells):
@@ -22,7 +24,7 @@ def is_title_or_total(cells):
 
 def names_columns(cells, names):
     """Whether a line names several columns. names: what ours are called, folded."""
-    said = list(filter(None, cells))
+    said = [cell[:LONGEST_NAME] for cell in cells if cell]
     return any(folded(cell) in names for cell in said[:2]) and sum(folded(cell) in names for cell in said) > 1
 
 

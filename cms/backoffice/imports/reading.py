@@ -39,15 +39,17 @@ class Table:
     notes: list
 
 
-def read_table(kind, content, names=frozenset()):
+def read_table(kind, content, names=frozenset(), *, most_lines=MAX_ROWS + 1, most_text=MAX_TEXT):
     """Read a checked file, whose headings are its first line of several cells, or the first that has several
     of these names (columns.names_of). Returns a Table.
+
+    most_lines, most_text: lines that are not empty, and characters, beyond which nothing more is read.
 
     Raises Refusal (French) for a file no table can be read from, naming the line where there is one.
     """
     notes = []
     rows = with_repeated(csv_rows(content)) if kind == "csv" else workbook_rows(content, notes)
-    lines = list(_lines_that_say_something(rows))
+    lines = list(_lines_that_say_something(rows, most_lines, most_text))
     if not lines:
         raise Refusal(" ".join(["Ce fichier est vide.", *notes]))
     first = _place_of_headings(lines, names)
@@ -67,15 +69,16 @@ def read_table(kind, content, names=frozenset()):
     return Table(headings, below, notes)
 
 
-def _lines_that_say_something(rows):
+def _lines_that_say_something(rows, most_lines, most_text):
     """(number, texts) of each line that is not empty. Counts the texts as they come: a few kilobytes may hold
     one long text in thousands of merged cells.
     """
-    length = 0
+    length = full = 0
     for number, row in enumerate(rows, start=1):
         cells = _texts(row, number)
         length += sum(map(len, cells))
-        if length > MAX_TEXT:
+        full += any(cells)
+        if length > most_text or full > most_lines:
             raise too_much_text()
         if any(cells):
             yield number, cells

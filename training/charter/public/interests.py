@@ -39,11 +39,9 @@ class InterestsView(InterestsPage):
 
     def initial_links(self):
         """What they last declared to be shown with a programme; the rest is between them and the network."""
-        person = self.interest.person
-        made = person.declarations.open_to([person.preferred_email]).filter(
-            source=InterestDeclaration.Source.PROGRAMME
-        )
-        last = self.interest.declaration or made.first()
+        theirs = self.interest.person.declarations.open_to([self.interest.address])
+        given = theirs.filter(pk=self.interest.declaration_id).first()
+        last = given or theirs.filter(source=InterestDeclaration.Source.PROGRAMME).first()
         rows = list(last.links.values(*LINK_FIELDS)) if last else []
         limit = today() - FIVE_YEARS
         return links_from([row for row in rows if row["end_on"] is None or row["end_on"] >= limit])

@@ -8,6 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.people.models import InterestDeclaration
+from association.people.models.interests import address_print
 from association.people.services.declarations import current_declaration, declare_interests, read_declaration
 from association.records.dated import today
 from cms.backoffice import audit, merged_records
@@ -115,6 +116,7 @@ def answer_by_link(*, interest, nothing_to_declare, links=()):
         nothing_to_declare=nothing_to_declare,
         links=links,
         source=InterestDeclaration.Source.PROGRAMME,
+        known_at=address_print(interest.address),
     )
     return _keep(charter, interest, declaration, user=None)
 

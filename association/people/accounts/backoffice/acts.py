@@ -1,14 +1,13 @@
 """Actions on the staff: invite, give or end a role, close an account, remove second factors."""
 
-from allauth.account.decorators import reauthentication_required
 from django import forms
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from django.utils.decorators import method_decorator
 from django.utils.functional import cached_property
 from wagtail.admin.widgets.button import Button
 
 from association.people.accounts.backoffice.pages import staff_accounts
+from association.people.accounts.middleware import AsksWhoIsThere
 from association.people.accounts.second_factors import second_factors
 from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
@@ -66,15 +65,7 @@ class StaffAct(ActView):
         return [*self.breadcrumbs_items, staff_page, {"url": "", "label": self.label}]
 
 
-class LettingIn:
-    """An act that opens the back office to somebody: not by a session that was stolen, or left unattended."""
-
-    @method_decorator(reauthentication_required)
-    def post(self, request, *args, **kwargs):
-        return super().post(request, *args, **kwargs)
-
-
-class InviteView(LettingIn, StaffAct):
+class InviteView(AsksWhoIsThere, StaffAct):
     label, icon = "Inviter un collègue", "plus"
     form_class = InvitationForm
     done_message = "L’invitation est faite."
@@ -102,7 +93,7 @@ class OnAccount(StaffAct):
         return reverse("staff_account", args=[self.kwargs["pk"]])
 
 
-class GrantRoleView(LettingIn, OnAccount):
+class GrantRoleView(AsksWhoIsThere, OnAccount):
     label, icon = "Confier un rôle", "plus"
     form_class = GrantForm
     done_message = "Le rôle est confié."
@@ -127,7 +118,7 @@ class CloseAccountView(OnAccount):
         staff.close_account(user=self.subject, by=self.request.user)
 
 
-class ReopenAccountView(LettingIn, OnAccount):
+class ReopenAccountView(AsksWhoIsThere, OnAccount):
     label, icon = "Rouvrir le compte", "check"
     done_message = "Le compte est rouvert."
 
@@ -145,7 +136,7 @@ class RecognisedForm(forms.Form):
     )
 
 
-class RemoveSecondFactorsView(LettingIn, OnAccount):
+class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
     label, icon, serious = "Retirer le second facteur", "cross", True
     form_class = RecognisedForm
     done_message = "Le second facteur est retiré."

@@ -61,11 +61,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             if _has_the_name(person.user, sociallogin):
                 messages.info(request, ALREADY_THERE)
             return
-        # The staff may change the name of their own account, and so may whoever stole their session.
-        by_hand = person.user.has_perm("wagtailadmin.access_admin") or account_linking.card_was_removed(
-            person
-        )
-        if by_hand or not _has_the_name(person.user, sociallogin):
+        if not _has_the_name(person.user, sociallogin) or account_linking.card_was_removed(person):
             # One of the staff who typed their own number on a member's record would enter their account.
             messages.error(
                 request,

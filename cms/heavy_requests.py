@@ -1,0 +1,76 @@
+"""What keeps a request from costing much as it is read, before any view or limit has seen it."""
+
+from django.conf import settings
+from django.core.exceptions import RequestDataTooBig, TooManyFieldsSent
+from django.core.signals import request_started
+from django.dispatch import receiver
+from django.http import multipartparser
+
+#: Of what is not plain ASCII in a form, such as « %E9 »: Python 3.11 takes up to 190 bytes to read each.
+MOST_ESCAPES = 100_000
+PLAIN = bytes(range(128)).replace(b"%", b"")
+#: The forms of accounts are short; a passkey with its certificates, the longest, has 10 kB.
+ACCOUNTS, MOST_BYTES_FOR_ACCOUNTS = "/compte/", 32_000
+#: In the head of one part of a form with files. A browser writes two lines and two parameters.
+MOST_LINES, MOST_PARAMETERS = 4, 10
+
+
+@receiver(request_started)
+def forget_charsets(environ, **kwargs):
+    """Have every request read in UTF-8, as our pages are written, whatever its headers say.
+
+    Django takes any charset, for the address too: some take hours (punycode), others would put in the cache
+    the page of another address, and Python remembers for ever the names it does not know.
+    """
+    kind, *parameters = environ.get("CONTENT_TYPE", "").split(";")
+    if parameters:
+        boundary = [one for one in parameters if one.strip().lower().startswith("boundary=")]
+        environ["CONTENT_TYPE"] = ";".join([kind, *boundary[:1]])
+    if "'" in environ.get("HTTP_ACCEPT", ""):  # how a parameter names its charset (RFC 2231)
+        del environ["HTTP_ACCEPT"]
+
+
+class HeavyFormMiddleware:
+    """Refuses a form that would fill the memory as it is read."""
+
+    def __init__(self, get_response):
+        self.get_response = get_response
+
+    def __call__(self, request):
+        return self.get_response(request)
+
+    def process_view(self, request, *view):
+        """Before the check against CSRF, which reads the form."""
+        if request.path.startswith(ACCOUNTS) and len(request.body) > MOST_BYTES_FOR_ACCOUNTS:
+            raise RequestDataTooBig("A form of accounts that is too long.")
+        is_form = request.content_type == "application/x-www-form-urlencoded"
+        is_heavy = is_form and len(request.body.translate(None, PLAIN)) > MOST_ESCAPES
+        if is_heavy and not request.user.has_perm("wagtailadmin.access_admin"):
+            raise RequestDataTooBig("A form with too many escaped characters.")
+
+
+class BoundedParser(multipartparser.Parser):
+    """Reads the parts of a form with files as browsers write them.
+
+    Django counts only the parts that have a name, and reads any number of lines in the head of each.
+    """
+
+    def __iter__(self):
+        most = settings.DATA_UPLOAD_MAX_NUMBER_FIELDS + settings.DATA_UPLOAD_MAX_NUMBER_FILES + 1
+        for number, part in enumerate(multipartparser.InterBoundaryIter(self._stream, self._separator)):
+            if number > most:
+                raise TooManyFieldsSent("A form with too many parts.")
+            beginning = part.read(multipartparser.MAX_TOTAL_HEADER_SIZE)
+            part.unget(beginning)
+            head, has_head, _ = beginning.partition(b"\r\n\r\n")
+            if has_head and not _is_usual(head.lower()):
+                raise multipartparser.MultiPartParserError("A part that no browser writes.")
+            yield multipartparser.parse_boundary_stream(part, multipartparser.MAX_TOTAL_HEADER_SIZE)
+
+
+def _is_usual(head):
+    encoded = b"*=" in b"".join(head.split()) or b"transfer-encoding:" in head
+    return not encoded and head.count(b"\r\n") <= MOST_LINES and head.count(b";") <= MOST_PARAMETERS
+
+
+multipartparser.Parser = BoundedParser
