@@ -14,8 +14,11 @@ from django.core.cache.backends.locmem import LocMemCache
 from cms.pages.rate_limits import HOUR, too_many_requests
 
 DAY = 24 * HOUR
-#: They have limits of their own. Whoever stole a session must not keep its owner from closing it, or voting.
-NEVER_REFUSED = ("/compte/", "/mesure/", "/espace/instances/voter/")
+#: Whoever stole a session must not keep its owner from closing it, or from voting; a visit is only counted.
+NEVER_REFUSED = (
+    "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",
+    "/compte/second-facteur/reauthenticate/", "/espace/instances/voter/", "/mesure/",
+)  # fmt: skip
 
 
 class FormCountMiddleware:

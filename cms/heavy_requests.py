@@ -1,5 +1,7 @@
 """What keeps a request from costing much as it is read, before any view or limit has seen it."""
 
+import re
+
 from django.conf import settings
 from django.core.exceptions import RequestDataTooBig, TooManyFieldsSent
 from django.core.signals import request_started
@@ -11,8 +13,16 @@ MOST_ESCAPES = 100_000
 PLAIN = bytes(range(128)).replace(b"%", b"")
 #: The forms of accounts are short; a passkey with its certificates, the longest, has 10 kB.
 ACCOUNTS, MOST_BYTES_FOR_ACCOUNTS = "/compte/", 32_000
-#: In the head of one part of a form with files. A browser writes two lines and two parameters.
-MOST_LINES, MOST_PARAMETERS = 4, 10
+#: A line in the head of one part of a form with files, as browsers write it: no escaped quotation mark.
+QUOTED = rb'"[^"\r\n]*(?<!\\)"'
+LINE = re.compile(
+    rb"content-disposition: ?form-data; ?name=%s(; ?filename=%s)?" % (QUOTED, QUOTED)
+    + rb"|content-(type|length): [\w.+/;=, -]{0,120}|content-transfer-encoding: ([78]bit|binary)",
+    re.IGNORECASE,
+)
+MOST_LINES = 4
+#: Python reads a head again from its beginning at each of them.
+MOST_SEMICOLONS = 12
 
 
 @receiver(request_started)
@@ -26,7 +36,7 @@ def forget_charsets(environ, **kwargs):
     if parameters:
         boundary = [one for one in parameters if one.strip().lower().startswith("boundary=")]
         environ["CONTENT_TYPE"] = ";".join([kind, *boundary[:1]])
-    if "'" in environ.get("HTTP_ACCEPT", ""):  # how a parameter names its charset (RFC 2231)
+    if re.search("['%]", environ.get("HTTP_ACCEPT", "")):  # how a parameter names its charset (RFC 2231)
         del environ["HTTP_ACCEPT"]
 
 
@@ -52,7 +62,7 @@ class HeavyFormMiddleware:
 class BoundedParser(multipartparser.Parser):
     """Reads the parts of a form with files as browsers write them.
 
-    Django counts only the parts that have a name, and reads any number of lines in the head of each.
+    Django counts only the parts that have a name, and reads any lines, in any charset, in the head of each.
     """
 
     def __iter__(self):
@@ -63,14 +73,16 @@ class BoundedParser(multipartparser.Parser):
             beginning = part.read(multipartparser.MAX_TOTAL_HEADER_SIZE)
             part.unget(beginning)
             head, has_head, _ = beginning.partition(b"\r\n\r\n")
-            if has_head and not _is_usual(head.lower()):
+            if has_head and not _is_usual(head):
                 raise multipartparser.MultiPartParserError("A part that no browser writes.")
             yield multipartparser.parse_boundary_stream(part, multipartparser.MAX_TOTAL_HEADER_SIZE)
 
 
 def _is_usual(head):
-    encoded = b"*=" in b"".join(head.split()) or b"transfer-encoding:" in head
-    return not encoded and head.count(b"\r\n") <= MOST_LINES and head.count(b";") <= MOST_PARAMETERS
+    lines = head.removeprefix(b"\r\n").split(b"\r\n")
+    return (
+        len(lines) <= MOST_LINES and head.count(b";") <= MOST_SEMICOLONS and all(map(LINE.fullmatch, lines))
+    )
 
 
 multipartparser.Parser = BoundedParser

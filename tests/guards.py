@@ -58,6 +58,7 @@ PASSED_THROUGH = (
     "/middleware",
     "/cms/form_counts",
     "/cms/heavy_requests",
+    "/cms/overload",
     "/accounts/adapter",
     "/cms/backoffice/csp",
     "/cms/page_cache/database_writes",

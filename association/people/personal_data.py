@@ -157,6 +157,7 @@ declare_retention(
     "people.interest_declarations",
     "Déclarations d’intérêts",
     months=120,
+    least=60,
     basis="Dix ans après la fin de validité : prescription et contrôle de l’indépendance",
     due=lambda cutoff: InterestDeclaration.objects.filter(valid_until__lt=cutoff.date()),
 )

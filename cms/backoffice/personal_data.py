@@ -193,6 +193,7 @@ declare_retention(
     "backoffice.audit_values",
     "Valeurs du journal des actes",
     months=12,
+    least=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
     due=old_values,
     purge=lambda rows: rows.erase_values(),

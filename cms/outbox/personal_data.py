@@ -28,6 +28,12 @@ def messages_to(subject):
     return Message.objects.filter(to | by_record)
 
 
+def waiting_warnings(subject):
+    """The warnings about a person's record that have yet to leave to an address which is not theirs."""
+    waiting = messages_to(subject).filter(kind__in=kinds.warnings(), state__in=(State.QUEUED, State.CLAIMED))
+    return waiting.exclude(address__in=subject.emails)
+
+
 def anonymise(rows, subject):
     """Empty the messages to a person: that one was sent, when and with what outcome stays. Those written to
     others about them, or answered to them, lose what names them."""

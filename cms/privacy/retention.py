@@ -23,10 +23,10 @@ from django.core.exceptions import ImproperlyConfigured
 class Retention:
     """One rule: rows for which due(cutoff) holds have been kept long enough.
 
-    The default period is in months, or in days where a month would be too long; the network may
-    change the number, not the unit. cutoff is the aware datetime that long before now. purge(rows)
-    removes or anonymises them and returns their number; by default they are deleted. Once purged,
-    a row is due no more: the purge may run twice.
+    The default period is in months, or in days where a month would be too long; the network may change the
+    number, not the unit, and not below least. cutoff is the aware datetime that long before now. purge(rows)
+    removes or anonymises them and returns their number; by default they are deleted. Once purged, a row is
+    due no more: the purge may run twice.
     """
 
     code: str
@@ -35,6 +35,7 @@ class Retention:
     due: Callable
     months: int = 0
     days: int = 0
+    least: int = 1
     purge: Callable | None = None
 
     @property

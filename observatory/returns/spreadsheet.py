@@ -4,6 +4,7 @@ for.
 
 from association.records.names import folded
 from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.cell_texts import forget_texts
 from cms.backoffice.imports.checking import WHILE_ONE_WAITS, check_file
 from cms.backoffice.imports.reading import read_table
 from observatory.deposits.upload import MOST_BYTES
@@ -49,6 +50,8 @@ def with_file(data, lines, file):
         rows = {row.cells.get("Code"): row.cells for row in table.lines}
     except Refusal:  # it may quote the file
         rows = {}
+    finally:
+        forget_texts()
     data, reasons = data.copy(), {folded(label): code for code, label in REASONS}
     found = [(line, row) for line in lines if set(TYPED) <= set(row := rows.get(line.indicator.code, ()))]
     if not found:

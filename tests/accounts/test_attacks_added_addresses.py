@@ -34,3 +34,14 @@ def test_the_main_address_hears_of_another_that_opens_the_account(client, accoun
 def test_an_address_that_becomes_another_once_it_is_read_is_refused(client, site):
     assert sign_up(client, "autre@chu\uff08a\uff09.invalid").status_code == 200
     assert not mailed(OTHER)
+
+
+@pytest.mark.parametrize("by_a_thief", [False, True])
+def test_a_password_confirms_what_its_own_browser_sent(client, site, by_a_thief):
+    client.force_login(UserFactory())
+    sender = (
+        Client(headers={"cookie": f"sessionid={client.cookies['sessionid'].value}"}) if by_a_thief else client
+    )
+    assert "reauthenticate" in sender.post("/compte/email/", {"email": OTHER, "action_add": ""}).url
+    reauthenticate(client, then="/compte/email/")
+    assert bool(mailed(OTHER)) is not by_a_thief

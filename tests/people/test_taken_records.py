@@ -13,7 +13,7 @@ from association.people.services.gone import note_gone
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
-from cms.outbox.models import State
+from cms.outbox.models import Message, State
 from cms.outbox.services import NotPossible, cancel
 from tests import factories
 from tests.accounts.doing import reauthenticate
@@ -140,3 +140,12 @@ def test_no_warning_is_silenced_by_erasing_a_record_made_up_with_her_address(eva
     erase_person(person=factories.person(email=HERS))
     (warning,) = mailed(HERS)
     assert (warning.state, eva.last_name in warning.text) == (State.QUEUED, True)
+
+
+def test_nor_by_erasing_the_record_she_was_merged_into_for_a_moment(eva):
+    his = with_account(HIS)
+    undo(merge=merged(his, eva), user=None)
+    with pytest.raises(Refusal, match="attend de partir"):
+        erase_person(person=his)
+    Message.objects.update(state=State.ACCEPTED)
+    erase_person(person=his)

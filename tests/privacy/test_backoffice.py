@@ -160,6 +160,12 @@ def test_the_register_is_corrected_and_exported(administrator):
     assert administrator.get("/admin/processingactivity/?export=xlsx").status_code == 200
 
 
+@pytest.mark.parametrize("page", ["purger", "durees/outbox.messages"])
+def test_a_session_left_open_purges_nothing(staff_client, page):
+    answer = staff_client(Role.NETWORK_ADMINISTRATOR).post(f"/admin/donnees/{page}/", {"length": 1})
+    assert answer.url.startswith("/compte/reauthenticate/")
+
+
 def test_a_session_left_open_erases_nobody(staff_client, request_):
     answer = staff_client(Role.NETWORK_ADMINISTRATOR).post(
         act(request_, "effacer"), {"confirmation": "EFFACER"}

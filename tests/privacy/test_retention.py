@@ -17,11 +17,12 @@ from association.membership.representatives.models import Representative
 from association.people.models import InterestDeclaration, Invitation, Person, RppsEntry, User
 from association.people.services.declarations import declare_interests
 from association.privacy.models import InactivityWarning, Purge
-from association.privacy.services import inactivity, requests
+from association.privacy.services import inactivity, periods, requests
 from association.privacy.services.periods import decide_period
 from association.privacy.services.purge import due_now, purge
 from association.privacy.tasks import nightly_purge
 from cms.backoffice import audit
+from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportRow
 from cms.backoffice.roles import Role
 from cms.outbox import services as outbox
@@ -308,3 +309,9 @@ def test_a_rule_that_fails_holds_back_no_other(monkeypatch):
     with pytest.raises(LookupError):
         purge()
     assert len(Purge.objects.get().counts) == len(others)
+
+
+@pytest.mark.parametrize(("code", "length"), [("backoffice.security_events", 5), ("billing.papers", 119)])
+def test_journals_and_invoices_are_not_purged_early(code, length):
+    with pytest.raises(Refusal, match="La durée va de"):
+        periods.decide_period(code=code, length=length, by=None)

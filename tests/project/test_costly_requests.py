@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from association.privacy.espace.pages import ONE_AT_A_TIME
 from cms.backoffice.file_kinds import MAX_PARTS, kind_of, office_kind
+from cms.backoffice.imports import workbook_size
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
 from newsletter.audiences.models import Wish
@@ -71,7 +72,9 @@ def test_the_forms_of_accounts_are_short(client, site):
     ("head", "times", "status"),
     [
         ('Content-Disposition: form-data; name="a"; filename="a;b.pdf"\r\nContent-Type: text/plain', 3, 403),
-        ("content-disposition:;filename=a", 2000, 400),
+        ('Content-Disposition: form-data; name="a"\r\nContent-Transfer-Encoding: 8bit', 1, 403),
+        ('content-disposition: form-data; name=""; filename=""', 2000, 400),
+        ('content-disposition: form-data; name="a\\"; filename="; b*=inconnu\'\'x; "', 1, 400),
         ("content-disposition:;name=a" + "\r\n;" * 50, 1, 400),
         ("content-disposition:;name=a;b*=inconnu''x", 1, 400),
     ],
@@ -102,6 +105,20 @@ def test_false_pictures_and_archives_are_told_without_being_opened():
     assert peak < 4_000_000
 
 
+@pytest.mark.parametrize(
+    "xml",
+    [
+        "<b>" * 99_999 + "</b>" * 99_999,
+        f"<a b='{'c' * 2_000_000}'/>",
+        f"<a>{''.join(f'<b{n}/>' for n in range(99_999))}</a>",
+    ],
+    ids=["deep", "long tag", "many names"],
+)
+def test_a_part_of_a_workbook_beyond_measure_is_not_parsed_to_its_end(xml):
+    with pytest.raises(ValueError, match="beyond measure"):
+        workbook_size.parse(xml.encode(), lambda name, attributes: None)
+
+
 def test_a_link_is_not_sent_in_a_loop(client, site, settings):
     settings.FORMS_A_DAY = 3
     letter = Letter.objects.create(name="La lettre", slug="la-lettre")
@@ -128,3 +145,13 @@ def test_one_s_own_data_are_looked_for_by_one_thread_at_a_time(client, site):
     with ONE_AT_A_TIME:
         assert client.get("/espace/donnees/").status_code == 429
     assert [client.get("/espace/donnees/").status_code for _ in range(2)] == [200, 200]
+
+
+def test_who_fills_the_queue_is_told_to_come_back_and_the_others_are_served(client, site):
+    def status(address, waited, ask=client.get):
+        headers = {"X-Forwarded-For": address, "X-Request-Start": f"{time.time() - waited:.3f}"}
+        return ask("/robots.txt?a", headers=headers).status_code
+
+    assert {status("192.0.2.1", 0) for _ in range(30)} == {200}
+    assert [status("192.0.2.1", 5), status("192.0.2.2", 5), status("192.0.2.2", 80)] == [503, 200, 503]
+    assert status("192.0.2.1", 5, client.post) != 503

@@ -56,6 +56,7 @@ declare_retention(
     "billing.fees",
     "Qui paie une place en formation",
     months=60,
+    least=36,
     basis=LABOUR_CODE,
     due=lambda cutoff: Fee.objects.filter(registration__session__ends_at__lt=cutoff).exclude(**SAID),
     purge=lambda rows: rows.update(**SAID),
@@ -64,6 +65,7 @@ declare_retention(
     "billing.papers",
     "Devis, conventions et factures de formation",
     months=120,
+    least=120,
     basis="Code de commerce, art. L123-22\u00a0: pièces comptables, dix ans",
     due=lambda cutoff: Paper.objects.filter(issued_on__lt=cutoff).exclude(
         credit_notes__issued_on__gte=cutoff

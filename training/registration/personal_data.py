@@ -104,6 +104,7 @@ declare_retention(
     "registration.registrations",
     "Inscriptions aux formations",
     months=60,
+    least=36,
     basis=LABOUR_CODE,
     due=lambda cutoff: Registration.objects.filter(over_by(cutoff), person__isnull=False),
     purge=lambda rows: rows.update(person=None, organisation=None, **SAID),
@@ -120,6 +121,7 @@ declare_retention(
     "registration.certificates",
     "Certificats de formation",
     months=60,
+    least=36,
     basis=LABOUR_CODE,
     due=lambda cutoff: Certificate.objects.filter(registration__session__ends_at__lt=cutoff),
 )

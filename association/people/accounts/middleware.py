@@ -1,10 +1,11 @@
 """Signs out old sessions, and requires a current role and a second factor for the back office."""
 
+import json
 import time
 from urllib.parse import urlencode
 
 from allauth.account.adapter import get_adapter
-from allauth.account.internal.flows.reauthentication import is_reauthentication_required
+from allauth.account.internal.flows.reauthentication import STATE_SESSION_KEY, is_reauthentication_required
 from allauth.account.signals import authentication_step_completed
 from allauth.core import context
 from allauth.mfa.signals import authenticator_added
@@ -20,6 +21,7 @@ from django.urls import reverse
 
 from association.people.accounts import second_factors
 from association.people.services import staff
+from cms.keys import is_one_of, signatures
 
 #: (idle, whole) in seconds: 12 hours and 7 days for the staff, 14 and 30 days for others (ASVS 7.3).
 STAFF_LIMITS = (12 * 3600, 7 * 86400)
@@ -149,6 +151,33 @@ def before_accounts_change(request):
     """The same, before Wagtail changes accounts for a superuser."""
     changes_accounts = request.method not in ("GET", "HEAD") and request.path.startswith(ACCOUNTS)
     return asked_who_is_there(request) if changes_accounts and request.user.is_superuser else None
+
+
+class WaitingFormMiddleware:
+    """allauth keeps a form until the password is given, then sends it: only in the browser that sent it.
+
+    Whoever stole the session would otherwise leave a form there, for its owner's password to confirm.
+    """
+
+    def __init__(self, get_response):
+        self.get_response = get_response
+        self.cookie = f"{settings.SESSION_COOKIE_NAME}-form"
+
+    def __call__(self, request):
+        before = self.print_of_waiting(request)
+        if before and not is_one_of(request.COOKIES.get(self.cookie, ""), [before]):
+            del request.session[STATE_SESSION_KEY]
+            before = None
+        response = self.get_response(request)
+        if (after := self.print_of_waiting(request)) not in (None, before):
+            secure = settings.SESSION_COOKIE_SECURE
+            response.set_cookie(self.cookie, after, secure=secure, httponly=True, samesite="Lax")
+        return response
+
+    @staticmethod
+    def print_of_waiting(request):
+        waiting = request.user.is_authenticated and request.session.get(STATE_SESSION_KEY)
+        return signatures("accounts.waiting", json.dumps(waiting, sort_keys=True))[0] if waiting else None
 
 
 class StaffDoorMiddleware:

@@ -12,6 +12,7 @@ register = template.Library()
 ACTS = {
     "account_email": "changer les adresses de ce compte",
     "socialaccount_connections": "retirer Pro Santé Connect de ce compte",
+    "mfa_add_webauthn": "ajouter à ce compte une clé qui vient d’être présentée",
     "usersessions_list": "fermer des sessions de ce compte",
 }
 
@@ -25,7 +26,7 @@ def awaited_act(context):
     if "callback" in state:
         return "relier à ce compte une carte ou une application Pro Santé Connect"
     asked = json.loads(state["request"])
-    address = QueryDict(asked["POST"]).get("email", "")
-    if "action_add=" in asked["POST"]:
-        return f"ajouter à ce compte l’adresse {address}"
-    return ACTS.get(resolve(asked["path_info"]).url_name, "terminer ce qui a été commencé ici")
+    name, sent = resolve(asked["path_info"]).url_name, QueryDict(asked["POST"])
+    if name == "account_email" and "action_add" in sent:
+        return f"ajouter à ce compte l’adresse {sent.get('email', '')}"
+    return ACTS.get(name, "terminer ce qui a été commencé ici")

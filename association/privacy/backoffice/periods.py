@@ -8,6 +8,7 @@ from django.views.generic import TemplateView
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
+from association.people.accounts.middleware import AsksWhoIsThere
 from association.privacy.models import Purge, RetentionPeriod
 from association.privacy.services import periods
 from association.privacy.services.purge import due_now, purge
@@ -42,7 +43,7 @@ class LengthForm(forms.Form):
     length = forms.IntegerField(label="Durée", min_value=1, max_value=periods.LONGEST)
 
 
-class ChangePeriodView(ActView):
+class ChangePeriodView(AsksWhoIsThere, ActView):
     model = RetentionPeriod
     permission_required = "change"
     label, icon, header_icon = "Changer la durée", "edit", "time"
@@ -83,7 +84,7 @@ class ChangePeriodView(ActView):
         periods.decide_period(code=self.rule.code, length=data["length"], by=self.request.user)
 
 
-class PurgeNowView(ActView):
+class PurgeNowView(AsksWhoIsThere, ActView):
     model = Purge
     permission_required = "run"
     label, icon, header_icon, serious = "Purger maintenant", "bin", "bin", True

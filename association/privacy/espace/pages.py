@@ -1,6 +1,7 @@
 """« Mes données »: what the product holds of me, to read and to take away, and how to have it erased."""
 
 import threading
+import time
 
 from allauth.account.decorators import reauthentication_required
 from django import forms
@@ -20,12 +21,12 @@ from association.privacy.services.erasure import plan_of
 from association.privacy.services.subjects import signed_in_subject
 from cms.backoffice.errors import Refusal
 from cms.backoffice.exports import attachment
-from cms.pages.rate_limits import MINUTE, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import MINUTE, is_over_limit, is_over_limit_for, too_many_requests
 
-#: Each of these pages looks through every table: a second or two.
-READ_A_MINUTE = 10
+#: Each of these pages looks through every table: a second or two. One that takes more counts for more.
+READ_A_MINUTE, FROM_ONE_ADDRESS = 10, 30
 #: In each process of the site: however long they take, its other threads serve everybody else.
-ONE_AT_A_TIME = threading.Lock()
+ONE_AT_A_TIME, WAITED_SECONDS = threading.Lock(), 2
 
 #: An unattended session does not show, nor give away, everything about somebody.
 confirmed = method_decorator(reauthentication_required, name="dispatch")
@@ -39,18 +40,26 @@ class ErasureForm(forms.Form):
     )
 
 
+def is_read_too_often(request, weight=1):
+    """Count so many pages; whether the account, or its address, is over its limit."""
+    counted = {"seconds": MINUTE, "weight": weight}
+    of_account = is_over_limit_for(str(request.user.pk), "own data", limit=READ_A_MINUTE, **counted)
+    return is_over_limit(request, "own data", limit=FROM_ONE_ADDRESS, **counted) or of_account
+
+
 class DataPage(SpacePage):
     def dispatch(self, request, *args, **kwargs):
-        account = request.user.pk
-        if not account:
+        if not request.user.is_authenticated:
             return super().dispatch(request, *args, **kwargs)
-        too_often = is_over_limit_for(str(account), "own data", limit=READ_A_MINUTE, seconds=MINUTE)
-        if too_often or not ONE_AT_A_TIME.acquire(blocking=False):
+        if is_read_too_often(request) or not ONE_AT_A_TIME.acquire(timeout=WAITED_SECONDS):
             return too_many_requests(request)
+        begun = time.monotonic()
         try:
             return super().dispatch(request, *args, **kwargs)
         finally:
             ONE_AT_A_TIME.release()
+            if (seconds := int(time.monotonic() - begun)) > 1:
+                is_read_too_often(request, weight=seconds - 1)
 
     @property
     def subject(self):
@@ -127,7 +136,7 @@ class ErasureView(DataPage, FormView):
         return redirect("espace_erasure")
 
 
-class WithdrawView(DataPage, View):
+class WithdrawView(SpacePage, View):
     """Taking the waiting request back."""
 
     http_method_names = ["post"]

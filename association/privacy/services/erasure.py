@@ -9,7 +9,9 @@ from association.people.models import User
 from association.people.services.staff import refuse_staff
 from association.privacy.services.export import overview_of
 from association.privacy.services.subjects import subject_of, subjects_of
+from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
+from cms.outbox.personal_data import waiting_warnings
 from cms.privacy.handling import Erasure, handlings
 
 
@@ -50,11 +52,14 @@ def plan_of(subject):
 def erase_person(*, person=None, user=None):
     """Erase a person, and the accounts they have or had. Returns {table: [what was done, rows]}.
 
-    Nothing in the result names them. Raises Refusal for somebody who still works in the back office.
+    Nothing in the result names them. Raises Refusal for somebody who still works in the back office, and
+    while a warning waits that the erasure would cancel.
     """
     subject = subject_of(person=person, user=user)
     if subject.user_id:
         refuse_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))
+    if waiting_warnings(subject).exists():
+        raise Refusal("Un avertissement sur cette fiche attend de partir\u00a0: réessayez dans une minute.")
     outcome = {}
     for one in subjects_of(subject):
         for table, (effect, number) in erase_subject(one).items():

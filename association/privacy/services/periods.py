@@ -28,11 +28,11 @@ def rule_called(code):
 def decide_period(*, code, length, by):
     """Keep what a rule speaks of for that long (in its unit). Returns the RetentionPeriod.
 
-    Raises Refusal below one or above a century.
+    Raises Refusal below the least of the rule, or above a century.
     """
     rule = rule_called(code)
-    if not 1 <= length <= LONGEST:
-        raise Refusal("La durée va de 1 à 1 200.")
+    if not rule.least <= length <= LONGEST:
+        raise Refusal(f"La durée va de {rule.least} à 1\u00a0200.")
     period, _ = RetentionPeriod.objects.select_for_update().get_or_create(
         code=code, defaults={"length": rule.default}
     )

@@ -17,6 +17,7 @@ FAILED_FORMULA = re.compile(r"#(?:N/A|DIV/0!|[A-ZÉ]+[!?])")
 MISREAD = re.compile("(?P<cp1252>[ÂÃÅ]|â€)|(?P<mac_roman>[¬√≈]|‚Ä)")
 #: Letters that are lost, or that cannot be put right: somebody has to look.
 UNREADABLE = re.compile("\ufffd|[ÂÃ][\u0080-\u00bf]")
+LONGEST_REMEMBERED = 200
 
 
 def text_of(value):
@@ -24,7 +25,7 @@ def text_of(value):
     failed says nothing, nor does a dash.
     """
     if isinstance(value, str):
-        return _understood(value)
+        return _remembered(value) if len(value) <= LONGEST_REMEMBERED else _understood(value)
     if isinstance(value, bool):
         return "oui" if value else "non"
     if isinstance(value, float):
@@ -36,17 +37,20 @@ def text_of(value):
     return str(value)
 
 
-@lru_cache(maxsize=1024)
 def _understood(typed):
-    """What somebody typed in a cell; most cells of a table hold what others hold."""
+    """What somebody typed in a cell."""
     text = in_one_form(_reread(typed))
     failed = text.startswith("#") and FAILED_FORMULA.fullmatch(text)
     return "" if failed or text.lower() in NOTHING else text
 
 
+#: Most cells of a table hold what others hold.
+_remembered = lru_cache(maxsize=1024)(_understood)
+
+
 def forget_texts():
     """Drop the cells that are remembered to read faster: those of a refused file must not stay in memory."""
-    _understood.cache_clear()
+    _remembered.cache_clear()
 
 
 def with_repeated(rows):

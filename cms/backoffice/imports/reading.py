@@ -1,6 +1,7 @@
 """Turns a checked file into a table of texts: its headings, and the lines below them."""
 
 from dataclasses import dataclass
+from math import inf
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.cell_texts import text_of, with_repeated
@@ -39,7 +40,7 @@ class Table:
     notes: list
 
 
-def read_table(kind, content, names=frozenset(), *, most_lines=MAX_ROWS + 1, most_text=MAX_TEXT):
+def read_table(kind, content, names=frozenset(), *, most_lines=inf, most_text=MAX_TEXT):
     """Read a checked file, whose headings are its first line of several cells, or the first that has several
     of these names (columns.names_of). Returns a Table.
 
@@ -75,12 +76,11 @@ def _lines_that_say_something(rows, most_lines, most_text):
     """
     length = full = 0
     for number, row in enumerate(rows, start=1):
-        cells = _texts(row, number)
-        length += sum(map(len, cells))
-        full += any(cells)
-        if length > most_text or full > most_lines:
+        length += sum(len(value) for value in row if type(value) is str)  # before anything works on them
+        if length > most_text or full >= most_lines:
             raise too_much_text()
-        if any(cells):
+        if any(cells := _texts(row, number)):
+            full += 1
             yield number, cells
 
 

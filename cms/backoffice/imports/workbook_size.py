@@ -16,6 +16,8 @@ ADDRESS = re.compile(r"([A-Za-z]{1,4})(\d{1,9})")
 #: A cell, and a string that cells share.
 TEXTS = ("c", "si")
 RELATIONS = "xl/_rels/workbook.xml.rels"
+#: A part is parsed so many bytes at a time; after each, its depth, names and unfinished tag are looked at.
+PIECE, DEEPEST, MOST_NAMES, LONGEST_TAG = 65_536, 100, 5_000, 1_000_000
 
 
 @dataclass
@@ -81,17 +83,35 @@ def parse(xml, start, end=None, text=None):
     """Go through a part of a workbook, calling start(name, attributes), end(name) and text(some of it).
 
     Names are as written, with their prefix (see local_name): a namespace, which may be very long, would be
-    copied for each element. Raises ValueError for what is not well-formed or declares a document type:
-    entities may unfold beyond measure.
+    copied for each element. Raises ValueError for what is not well-formed, or would fill the memory of the
+    parser: a document type, whose entities unfold; a tag, a depth or a vocabulary that no workbook has.
     """
+    depth, names = 0, set()
+
+    def opens(name, attributes):
+        nonlocal depth
+        depth += 1
+        names.add(name)
+        names.update(attributes)
+        start(name, attributes)
+
+    def closes(name):
+        nonlocal depth
+        depth -= 1
+        if end:
+            end(name)
+
     parser = expat.ParserCreate(intern=None)
     parser.buffer_text = True
-    parser.StartElementHandler = start
-    parser.EndElementHandler = end
+    parser.StartElementHandler, parser.EndElementHandler = opens, closes
     parser.CharacterDataHandler = text
     parser.StartDoctypeDeclHandler = _refuse_doctype
     try:
-        parser.Parse(xml, True)
+        for place in range(0, len(xml), PIECE):
+            parser.Parse(xml[place : place + PIECE], False)
+            if depth > DEEPEST or len(names) > MOST_NAMES or place - parser.CurrentByteIndex > LONGEST_TAG:
+                raise ValueError("beyond measure")
+        parser.Parse(b"", True)
     except expat.ExpatError as error:
         raise ValueError("not well-formed") from error
 

@@ -35,6 +35,7 @@ declare_retention(
     "backoffice.security_events",
     "Journal de sécurité, adresses IP comprises",
     months=12,
+    least=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
     due=lambda cutoff: SecurityEvent.objects.filter(at__lt=cutoff),
 )

@@ -26,7 +26,7 @@ class InterestsView(InterestsPage):
         return self.interest is not None
 
     def get_context_data(self, **kwargs):
-        answered = self.interest.declaration is not None and "change" not in self.request.GET
+        answered = self.given() is not None and "change" not in self.request.GET
         return {
             "links": None if answered else self.initial_links(),
             "nothing": False,
@@ -37,11 +37,16 @@ class InterestsView(InterestsPage):
             **kwargs,
         }
 
+    def theirs(self):
+        """The declarations made under the address that the link went to."""
+        return self.interest.person.declarations.open_to([self.interest.address])
+
+    def given(self):
+        return self.theirs().filter(pk=self.interest.declaration_id or 0).first()
+
     def initial_links(self):
         """What they last declared to be shown with a programme; the rest is between them and the network."""
-        theirs = self.interest.person.declarations.open_to([self.interest.address])
-        given = theirs.filter(pk=self.interest.declaration_id).first()
-        last = given or theirs.filter(source=InterestDeclaration.Source.PROGRAMME).first()
+        last = self.given() or self.theirs().filter(source=InterestDeclaration.Source.PROGRAMME).first()
         rows = list(last.links.values(*LINK_FIELDS)) if last else []
         limit = today() - FIVE_YEARS
         return links_from([row for row in rows if row["end_on"] is None or row["end_on"] >= limit])
