@@ -29,6 +29,8 @@ MAY_WRITE = re.compile(r"/compte/oidc/[^/]+/login/callback/$")
 
 # Six times the same statement in one page is a query per row.
 REPEATS = 6
+# But for the limits, and for allauth, which asks for each kind of second factor each time it wonders.
+ASKED_AGAIN = re.compile('"django_cache"|^SELECT %s AS "a" FROM "mfa_authenticator"')
 # The sheet of an indicator reads seven years one after the other, however many rows they have.
 BY_YEAR = "/admin/indicator/inspect/"
 
@@ -43,7 +45,7 @@ class QueryGuard:
     def __call__(self, execute, sql, params, many, context):
         if WRITE.match(sql) and not MAY_BE_WRITTEN.search(sql) and not from_the_alerts():
             raise AssertionError(f"GET {self.request.path} writes: {sql[:200]}")
-        if sql.lstrip().upper().startswith("SELECT") and '"django_cache"' not in sql:
+        if sql.lstrip().upper().startswith("SELECT") and not ASKED_AGAIN.search(sql):
             self.seen[sql] += 1
             if self.seen[sql] == REPEATS and not (from_wagtail() or self.request.path.startswith(BY_YEAR)):
                 raise AssertionError(f"GET {self.request.path} repeats a query per row: {sql[:300]}")

@@ -27,6 +27,7 @@ from association.people.models import (
     Specialty,
 )
 from cms.backoffice.errors import Refusal
+from cms.outbox import kinds
 from cms.outbox.models import Message
 from cms.outbox.services import store
 from tests import factories
@@ -149,7 +150,7 @@ def test_two_people_merged_then_separated_are_as_before(told, swapped, chosen):
     assert not Person.objects.filter(pk=absorbed.pk).exists()
     days_held_once(kept)
     undo(merge=made, user=None)
-    Message.objects.filter(kind="people.address_changed").delete()  # what was told is told
+    Message.objects.filter(kind__in=kinds.warnings()).delete()  # what was told is told
     assert difference(before, snapshot()) == []
     assert between != before
 

@@ -102,6 +102,7 @@ def test_an_erased_record_is_nobody_s_again(staff_client, eva):
     administrator = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     administrator.post(f"/admin/person/ajouter-adresse/{eva.pk}/", {"address": HIS})
     assert not eva.emails.exists()
+    assert "/person/edit/" not in administrator.get(f"/admin/person/inspect/{eva.pk}/").text
     assert "ne se modifie plus" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
     with pytest.raises(Refusal, match="effacée"):
         merged(with_account(HIS), eva)

@@ -136,7 +136,9 @@ def sent_by_each(visitors, url, label, table):
     answers = {}
     for group in alike.values():
         tables = set().union(*(unwritten_by(visitor.name) for visitor in group))
-        answers |= dict.fromkeys(group, writing(group[-1], url, tables))
+        # The page that says what is wrong in the form is drawn once, for the last of them.
+        with nullcontext() if group[-1] is visitors[-1] else without_page():
+            answers |= dict.fromkeys(group, writing(group[-1], url, tables))
     return answers
 
 

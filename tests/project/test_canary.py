@@ -6,7 +6,7 @@ from association.membership.models import Signature
 from association.organisations.models import Organisation
 from cms.backoffice.roles import Role
 from tests.project import governance_world
-from tests.project.crawl import TRIES, Line, crawl, lines, reading, writing
+from tests.project.crawl import TRIES, Line, crawl, lines, reading, without_page, writing
 from tests.project.governance_world import IN_CAMERA
 from tests.project.knowledge_world import DRAFT
 from tests.project.private import unwritten_by
@@ -39,23 +39,22 @@ def test_nothing_is_to_be_had_by_guessing(visitors, method):
 # The negative controls: taken for a stranger, who may read or write is found out.
 
 
-@pytest.mark.parametrize(
-    ("role", "secret", "where"),
-    [
+def test_a_secret_is_there_to_be_read(built_world, staff):
+    for role, secret, where in (
         (Role.MEMBERSHIP_ADMINISTRATOR, CANARY, "/admin/membership/"),
         (Role.GOVERNANCE_SECRETARY, IN_CAMERA, "/admin/meeting/"),
         (Role.TRAINING_MANAGER, SIGNING_UP, "/admin/registration/"),
         (Role.EDITOR_IN_CHIEF, DRAFT, "/admin/referentiels/"),
-    ],
-)
-def test_a_secret_is_there_to_be_read(built_world, staff, role, secret, where):
-    insider = Visitor("anonymous", staff(role))
-    assert any(
-        secret in reading(insider, line.url, [secret])[1] for line in lines() if line.label.startswith(where)
-    )
+    ):
+        insider, tried = (
+            Visitor("anonymous", staff(role)),
+            [one for one in lines() if one.label.startswith(where)],
+        )
+        assert any(reading(insider, line.url, [secret])[1] for line in tried), role
 
 
-@pytest.mark.parametrize("role", [Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY])
-def test_a_change_is_there_to_be_seen(built_world, staff, role):
-    insider = Visitor("anonymous", staff(role))
-    assert any(writing(insider, line.url, unwritten_by(insider.name))[1] for line in lines())
+def test_a_change_is_there_to_be_seen(built_world, staff):
+    for role in (Role.MEMBERSHIP_ADMINISTRATOR, Role.GOVERNANCE_SECRETARY):
+        insider = Visitor("anonymous", staff(role))
+        with without_page():
+            assert any(writing(insider, line.url, unwritten_by(insider.name))[1] for line in lines()), role

@@ -4,10 +4,12 @@ Run by `make test-manifest`, after collectstatic.
 """
 
 import os
+import re
 
 import pytest
 from django.conf import settings
 from django.test import Client
+from django.urls import resolve
 
 from cms.backoffice.roles import Role
 from tests.project import world
@@ -24,6 +26,13 @@ pytestmark = [
 ]
 
 
+def kind_of(route):
+    """What tells the screen of a route from those that need other files."""
+    view = resolve(address(route).partition("?")[0]).func
+    is_common = re.search("/(history|history-results|usage|results)/", route.pattern)
+    return getattr(view, "view_class", view) if is_common else route.pattern
+
+
 def test_every_screen_finds_its_files(client, staff):
     world.build()
     assert not settings.DEBUG
@@ -34,7 +43,10 @@ def test_every_screen_finds_its_files(client, staff):
     client.force_login(user)
     # Signing out would end the visit, the fail whale fails on purpose, and no worker beats here.
     aside = ("logout", "failwhale", "health")
-    urls = [address(route) for route in routes() if not any(word in route.pattern for word in aside)]
+    tried = [route for route in routes() if not any(word in route.pattern for word in aside)]
+    # Every kind of record has these screens, drawn by one template: one of each view is enough.
+    alike = {kind_of(route): route for route in tried}
+    urls = [address(route) for route in alike.values()]
     urls += [page.url for _, _, page in page_routes()]
     visitor = Client()
     seen = 0

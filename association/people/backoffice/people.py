@@ -103,7 +103,12 @@ class PersonInspectView(RecordInspectView):
     def get_summary(self):
         return " · ".join(part for part in (professions(self.object), post(self.object)) if part)
 
+    def get_edit_url(self):
+        return None if self.object.is_erased else super().get_edit_url()
+
     def get_notices(self):
+        if self.object.is_erased:
+            return [Notice("Fiche effacée\u00a0: il n’en reste que ce qui doit être conservé.", tone="info")]
         if self.object.is_gone():
             said = f"{self.object.get_gone_because_display()}\u00a0: {self.object.gone_in_words}"
             return [Notice(f"{said} Rien ne lui est plus écrit.", tone="info")]
