@@ -144,13 +144,15 @@ def test_two_people_merged_then_separated_are_as_before(told, swapped, chosen):
     for fact in told:
         world.add(*fact)
     kept, absorbed = world.sides[::-1] if swapped else world.sides
-    before = snapshot()
+    before, messages = snapshot(), list(Message.objects.values_list("pk", flat=True))
     made = merge(model=Person, kept_id=kept.pk, absorbed_id=absorbed.pk, user=None, chosen=chosen)
     between = snapshot()
     assert not Person.objects.filter(pk=absorbed.pk).exists()
     days_held_once(kept)
     undo(merge=made, user=None)
-    Message.objects.filter(kind__in=kinds.warnings()).delete()  # what was told is told
+    Message.objects.exclude(pk__in=messages).filter(
+        kind__in=kinds.warnings()
+    ).delete()  # what was told is told
     assert difference(before, snapshot()) == []
     assert between != before
 
