@@ -7,7 +7,7 @@ from association.merging.services.undoing import undo
 from association.people.models import Person
 from association.people.services import address_proofs, declaration_requests
 from association.people.services.account_linking import link_by_verified_address
-from association.people.services.declarations import declare_interests
+from association.people.services.declarations import declare_interests, own_declarations
 from association.people.services.emails import add_email, prefer_email, remove_email
 from association.people.services.gone import note_gone
 from association.privacy.services.erasure import erase_person
@@ -150,3 +150,10 @@ def test_nor_by_erasing_the_record_she_was_merged_into_for_a_moment(eva):
         erase_person(person=his)
     Message.objects.update(state=State.ACCEPTED)
     erase_person(person=his)
+
+
+def test_whose_letters_go_to_a_secretariat_reads_what_they_declared_on_paper():
+    hers = with_account(HERS)
+    prefer_email(email=add_email(person=hers, address="secretariat@chu.invalid"))
+    made = declare_interests(person=hers, nothing_to_declare=True, source="paper")
+    assert list(own_declarations(hers.user)) == [made]

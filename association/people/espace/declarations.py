@@ -11,7 +11,6 @@ from association.people.espace.pages import SpacePage
 from association.people.espace.registry import Card, register_card
 from association.people.interest_link_forms import kept, links_from, links_sent, with_one_more
 from association.people.models import InterestDeclaration
-from association.people.models.interests import address_print
 from association.people.rules.declarations import declaration_status
 from association.people.services.declarations import (
     LINK_FIELDS,
@@ -122,7 +121,6 @@ class DeclareView(SpacePage, TemplateView):
                 links=rows,
                 source=InterestDeclaration.Source.SPACE,
                 user=self.request.user,
-                known_at=address_print(self.request.user.email),
             )
         except Refusal as refusal:
             return self.again(links, nothing, str(refusal))

@@ -20,8 +20,8 @@ def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, 
     """Record a declaration, valid for a year from its day. Returns the InterestDeclaration.
 
     links: dictionaries with company, nature, subject, start_on, end_on, amount_band. known_at: the
-    address_print() of who declares, by default that of the address one writes to. Raises Refusal
-    when it says both that there is nothing and something, or neither; for a day to come; for a
+    address_print() of who declares, by default of their account, or else of where one writes to.
+    Raises Refusal when it says both that there is nothing and something, or neither; for a day to come; for a
     link that ends before it starts.
     """
     on = on or today()
@@ -35,6 +35,7 @@ def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, 
         raise Refusal("Une déclaration ne se date pas dans le futur.")
     if any(link.get("end_on") and link["end_on"] < link["start_on"] for link in links):
         raise Refusal("La fin d’un lien vient après son début.")
+    theirs = person.user.email if person.user_id else person.preferred_email
     declaration = InterestDeclaration.objects.create(
         person=person,
         nothing_to_declare=nothing_to_declare,
@@ -42,7 +43,7 @@ def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, 
         valid_until=valid_until(on),
         source=source,
         recorded_by=user,
-        known_at=address_print(person.preferred_email) if known_at is None else known_at,
+        known_at=address_print(theirs) if known_at is None else known_at,
     )
     InterestLink.objects.bulk_create(_link(declaration, link) for link in links)
     audit.record(person, "people.declare_interests", user=user, data={"declaration": declaration.pk})

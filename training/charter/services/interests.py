@@ -116,7 +116,7 @@ def answer_by_link(*, interest, nothing_to_declare, links=()):
         nothing_to_declare=nothing_to_declare,
         links=links,
         source=InterestDeclaration.Source.PROGRAMME,
-        known_at=address_print(interest.address),
+        known_at=address_print(interest.address) or None,
     )
     return _keep(charter, interest, declaration, user=None)
 
