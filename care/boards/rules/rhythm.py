@@ -5,7 +5,6 @@ import unicodedata
 from dataclasses import dataclass, replace
 from datetime import date, time, timedelta
 
-from cms.cleaners import normalized
 from cms.french import enumeration
 
 WEEKDAYS = ("lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche")
@@ -214,7 +213,7 @@ def _words(text):
 
 def _plain(text):
     """Lower case without accents; « 1ᵉʳ » is « 1er », noon is « 12 h »."""
-    letters = normalized("NFKD", text).lower()
+    letters = unicodedata.normalize("NFKD", text).lower()
     return re.sub(r"\bmidi\b", "12 h", "".join(one for one in letters if not unicodedata.combining(one)))
 
 
