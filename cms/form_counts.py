@@ -11,9 +11,8 @@ from django.conf import settings
 from django.contrib.auth import SESSION_KEY
 from django.core.cache.backends.locmem import LocMemCache
 
-from cms.pages.rate_limits import HOUR, too_many_requests
+from cms.pages.rate_limits import DAY, too_many_requests
 
-DAY = 24 * HOUR
 #: Whoever stole a session must not keep its owner from closing it, or from voting; a visit is only counted.
 NEVER_REFUSED = (
     "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",

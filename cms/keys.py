@@ -32,8 +32,8 @@ def hash_key():
 
 
 def lasting_print(salt, value):
-    """The keyed hash of a text, in hexadecimal: it stays the same when keys are changed."""
-    return salted_hmac(salt, value, secret=hash_key(), algorithm="sha256").hexdigest()
+    """The keyed hash of a text, in 24 hexadecimal figures: it stays the same when keys are changed."""
+    return salted_hmac(salt, value, secret=hash_key(), algorithm="sha256").hexdigest()[:24]
 
 
 def carried_by(token, salt, max_age=None):

@@ -29,10 +29,8 @@ class OverloadMiddleware:
         since = request.headers.get("X-Request-Start", "").replace(".", "", 1)  # by nginx, to the millisecond
         if not (since.isascii() and since.isdecimal() and len(since) < 20) or request.method == "POST":
             return self.get_response(request)
-        visitor, waited = (
-            network_of(request.headers.get("X-Forwarded-For", "")),
-            time.time() - int(since) / 1000,
-        )
+        visitor = network_of(request.headers.get("X-Forwarded-For", ""))
+        waited = time.time() - int(since) / 1000
         self.visitors.append(visitor)
         fills = self.visitors.copy().count(visitor) > REMEMBERED / 3
         if waited > (BUSY_AFTER if fills else GIVEN_UP_AFTER):

@@ -9,7 +9,7 @@ from django.forms import PasswordInput
 
 from cms.cleaners import in_one_form
 
-#: Characters that cleaning may take away from what is pasted, beside half of it.
+#: A text is refused uncleaned beyond twice its greatest length, and so many characters more.
 SPARE = 2000
 LONGEST_PASSWORD = 128
 
@@ -26,7 +26,7 @@ def read_in_one_form(form_field):
     def read(self, value):
         longest = self.max_length or (LONGEST_PASSWORD if isinstance(self.widget, PasswordInput) else None)
         if longest and isinstance(value, str) and len(value) > 2 * longest + SPARE:
-            MaxLengthValidator(longest)(value)  # before anything works on it: every validator would
+            MaxLengthValidator(longest)(value)  # raises; Django would run the other validators too
         return to_python(self, in_one_form(value) if self.strip and isinstance(value, str) else value)
 
     form_field.to_python = read

@@ -9,6 +9,7 @@ from django.shortcuts import render
 from django.utils.crypto import salted_hmac
 
 HOUR = 3600
+DAY = 24 * HOUR
 MINUTE = 60
 
 #: What one subscriber is given of IPv6: whoever has one address of it has them all (RFC 6177).

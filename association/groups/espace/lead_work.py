@@ -6,7 +6,7 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadAct, LeadFormView
 from association.groups.models import GroupDocument
 from association.groups.services import actions, deliverables, documents
-from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 
 DOCUMENTS_A_DAY = 40
 
@@ -21,7 +21,7 @@ class AddDocumentView(LeadAct):
 
     def form_valid(self, form):
         who = str(self.request.user.pk)
-        if is_over_limit_for(who, "lead_documents", limit=DOCUMENTS_A_DAY, seconds=24 * HOUR):
+        if is_over_limit_for(who, "lead_documents", limit=DOCUMENTS_A_DAY, seconds=DAY):
             return too_many_requests(self.request)
         return super().form_valid(form)
 

@@ -11,7 +11,7 @@ from cms.keys import lasting_print
 
 def address_print(address):
     """What a declaration keeps of an address, or "" for None."""
-    return lasting_print("people.declaration", address.lower())[:24] if address else ""
+    return lasting_print("people.declaration", address.lower()) if address else ""
 
 
 class DeclarationQuerySet(models.QuerySet):

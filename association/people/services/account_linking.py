@@ -6,7 +6,6 @@ taken over by another.
 
 import logging
 
-from allauth.account.models import EmailAddress
 from allauth.socialaccount.models import SocialAccount
 from django.db import transaction
 from django.utils import timezone
@@ -15,6 +14,7 @@ from association.people.accounts.psc.claims import identity
 from association.people.models import Person, PersonEmail, User
 from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
+from association.people.services.address_proofs import confirmed_addresses
 from association.people.services.emails import tell_former_address
 from cms.backoffice import audit, merged_records
 from cms.backoffice.models import AuditEntry
@@ -37,10 +37,7 @@ def link_by_verified_address(*, user):
     among those without a person.
     """
     user = User.objects.select_for_update().get(pk=user.pk)
-    addresses = [
-        address.lower()
-        for address in EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
-    ]
+    addresses = [address.lower() for address in confirmed_addresses(user)]
     if not user.is_active:
         return None
     number = vouched_rpps(user)
@@ -63,8 +60,7 @@ def tell_of_account(person):
 
     Staff may join the two by mistake, or on purpose: the person is the one who can tell.
     """
-    theirs = EmailAddress.objects.filter(user=person.user_id, verified=True).values("email")
-    for email in person.emails.sure().exclude(address__in=theirs):
+    for email in person.emails.sure().exclude(address__in=confirmed_addresses(person.user_id)):
         write(
             kind="people.account_notice",
             to=email.address,

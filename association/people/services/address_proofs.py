@@ -88,15 +88,19 @@ def prove_email(*, person, token, user):
     return email
 
 
+def confirmed_addresses(user):
+    """The addresses that an account confirmed from their mailbox, to sign in with, as a query."""
+    return EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
+
+
 def proved_addresses(user):
     """The addresses that an account itself proved: to sign in with, or on its record. Returns a set."""
-    signing_in = EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
     proofs = AuditEntry.objects.filter(action=PROVED, user=user).values_list("data", flat=True)
     prints = {one.get("print") for one in proofs}
     noted = PersonEmail.objects.filter(person__user=user).values_list("address", flat=True) if prints else ()
-    return {*signing_in, *(address for address in noted if _proof(user, address) in prints)}
+    return {*confirmed_addresses(user), *(address for address in noted if _proof(user, address) in prints)}
 
 
 def _proof(user, address):
     """What the audit log keeps of an address that an account proved: staff may write another in its row."""
-    return lasting_print(SALT, f"{user.pk} {address}")[:24]
+    return lasting_print(SALT, f"{user.pk} {address}")

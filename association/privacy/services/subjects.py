@@ -8,7 +8,7 @@ from django.db.models import Q
 from association.merging.personal_data import former_accounts
 from association.people.models import Invitation, Person, PersonEmail, User
 from association.people.services.account_linking import rpps_is_trusted
-from association.people.services.address_proofs import proved_addresses
+from association.people.services.address_proofs import confirmed_addresses, proved_addresses
 from cms.privacy.subjects import Subject
 
 
@@ -30,7 +30,7 @@ def subject_of(*, person=None, user=None):
             names.add((person.first_name, person.last_name))
     if user is not None:
         # An address typed for an account and never confirmed from its mailbox may be anybody's.
-        addresses |= set(_confirmed_by(user))
+        addresses |= set(confirmed_addresses(user))
         names |= set(Invitation.objects.filter(accepted_by=user).values_list("first_name", "last_name"))
     lowered = {address.lower() for address in addresses}
     return Subject(
@@ -69,17 +69,12 @@ def subjects_of(subject):
     return [subject, *(subject_of(user=account) for account in closed)]
 
 
-def _confirmed_by(user):
-    """The addresses that an account confirmed from their mailbox, as a query."""
-    return EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
-
-
 def _shared(addresses, person, user):
     """Those of the addresses that somebody else has too (a secretariat): they name nobody."""
     others = PersonEmail.objects.vouched().filter(address__in=addresses)
     # What a member or an applicant typed of somebody else takes no address from whoever proved it.
     others = others.filter(
-        ~Q(address__in=_confirmed_by(user)) | Q(pk__in=PersonEmail.objects.sure().values("pk"))
+        ~Q(address__in=confirmed_addresses(user)) | Q(pk__in=PersonEmail.objects.sure().values("pk"))
     )
     # Whoever has no account may well own one not linked yet: it is not somebody else's.
     accounts = EmailAddress.objects.filter(email__in=addresses if user else (), verified=True)
