@@ -169,6 +169,7 @@ declare_table(
     kept="Un an après la réponse\u00a0; l’adresse e-mail, jusqu’à la réponse",
     erasure=Erasure.ANONYMISE,
     account=("answered_by",),
+    handled=True,
     address=("email",),
     texts=("message", "answer"),
     cleared={"email": ""},

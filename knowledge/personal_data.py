@@ -92,6 +92,7 @@ declare_table(
     kept="Vingt-quatre mois, la durée d’une révision",
     erasure=Erasure.ANONYMISE,
     account=("handled_by",),
+    handled=True,
     texts=("name", "email", "message", "outcome"),
     describe={
         "Référentiel": "page__title",

@@ -142,6 +142,7 @@ declare_table(
     "Données rendues par une structure\u00a0: envoyées à la personne, relues par elle, ou qui la citent",
     **ARCHIVED,
     account=("decided_by",),
+    handled=True,
     address=("address",),
     texts=("cells", "comment", "objection"),
     hidden=("link_key",),
@@ -160,6 +161,7 @@ declare_table(
     "Chapitres du rapport d’activité confiés à la personne, écrits par elle, ou qui la citent",
     **ARCHIVED,
     account=("owner", "written_by"),
+    handled=True,
     texts=("text",),
     describe={"Année": "report__year", "Chapitre": "topic", "Texte": "text"},
 )

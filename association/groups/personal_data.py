@@ -69,6 +69,7 @@ declare_table(
     "Réunions de groupe préparées par la personne, ou dont le compte rendu la cite",
     **MINUTES,
     account=("created_by",),
+    handled=True,
     texts=("title", "place", "agenda", "summary", "cancelled_because"),
     describe={"Réunion": str, "Le": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
     related=("group",),

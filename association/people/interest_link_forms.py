@@ -4,6 +4,7 @@ from django import forms
 
 from association.people.models import InterestLink
 from cms.backoffice.days import DateField
+from cms.backoffice.record_numbers import record_number
 
 MAX_LINKS = 40
 
@@ -50,8 +51,8 @@ def links_sent(data):
 def with_one_more(data):
     """What was typed, and one more link to fill: « Ajouter un lien »."""
     data = data.copy()
-    total = data.get(f"{PREFIX}-TOTAL_FORMS", "")
-    data[f"{PREFIX}-TOTAL_FORMS"] = min((int(total) if total.isdecimal() else 0) + 1, MAX_LINKS)
+    total = record_number(data.get(f"{PREFIX}-TOTAL_FORMS")) or 0
+    data[f"{PREFIX}-TOTAL_FORMS"] = min(total + 1, MAX_LINKS)
     links = links_sent(data)
     for form in links.forms:
         form.empty_permitted = True

@@ -16,6 +16,7 @@ from cms.privacy.subjects import Subject
 Status = ImportBatch.Status
 IN_PREPARATION = (Status.UPLOADED, Status.ANALYSING, Status.UNDOING)
 IMPORT_KEPT = "Douze mois après le dépôt du fichier"
+GIVEN_UP = "Ce fichier a été effacé avant d’être importé\u00a0: déposez-le de nouveau."
 FINISHED = (TaskResultStatus.SUCCESSFUL, TaskResultStatus.FAILED)
 
 
@@ -78,12 +79,17 @@ def batches_of(subject):
 
 
 def forget_files(rows, subject=None):
-    """Remove the uploaded files, and what the batch quotes of them. Returns the number of batches."""
+    """Remove the uploaded files, and what the batch quotes of them. Returns the number of batches.
+
+    An import that still waited cannot be read any more: it is given up.
+    """
     for batch in rows:
         if batch.file:
             batch.file.delete(save=False)
         batch.file_name = f"Fichier effacé (import n° {batch.pk})"
         batch.notes, batch.headings, batch.options, batch.error = [], [], {}, ""
+        if batch.status in (Status.PAIRING, Status.READY):
+            batch.status, batch.error = Status.ABANDONED, GIVEN_UP
         batch.save()
     return len(rows)
 

@@ -52,6 +52,8 @@ class Handling:
 
     tie(moment) is a condition on the rows: whoever has one that meets it is no former contact yet.
 
+    handled: whoever is found by account only handled the row, which others write: their copy has its dates.
+
     confidential: read by few, one record at a time: « Tout exporter » leaves the table out.
     """
 
@@ -74,6 +76,7 @@ class Handling:
     first: bool = False
     last: bool = False
     tie: Callable | None = None
+    handled: bool = False
     confidential: bool = False
 
     @property

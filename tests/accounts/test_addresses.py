@@ -203,3 +203,19 @@ def test_saving_one_s_preferences_signs_nobody_out(client, staff):
     typed = {"name_email-first_name": "Anne", "name_email-last_name": "Martin"} | looks
     assert client.post("/admin/account/", typed).status_code == 302
     assert is_signed_in(client)
+
+
+def test_a_session_left_open_changes_the_colours_and_not_the_name(client, staff):
+    user = staff(Role.EDITOR_IN_CHIEF, first_name="Anne", last_name="Martin")
+    sign_in(client, user)
+    looks = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
+    with time_machine.travel(timezone.now() + timedelta(hours=1)):
+        answers = [
+            client.post(
+                "/admin/account/", looks | {"name_email-first_name": "Anne", "name_email-last_name": name}
+            )
+            for name in ("Martin", "Delmas")
+        ]
+    assert ["reauthenticate" in answer.url for answer in answers] == [False, True]
+    user.refresh_from_db()
+    assert user.last_name == "Martin"

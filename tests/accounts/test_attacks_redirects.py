@@ -117,3 +117,8 @@ def test_managing_the_account(client, site, path):
     for address in ELSEWHERE:
         assert stays_here(client.get(f"/compte/{path}", {"next": address}))
         assert stays_here(client.post(f"/compte/{path}", {"next": address, "action_add": ""}))
+
+
+def test_an_account_without_a_role_is_led_from_the_back_office_to_its_own_pages(client, site):
+    client.force_login(UserFactory())
+    assert client.get("/admin/", follow=True).redirect_chain[-1][0] == "/espace/"

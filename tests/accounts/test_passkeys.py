@@ -112,3 +112,9 @@ def test_so_is_half_of_it(passkey, field, value):
     credential["response"][field] = value
     assert send(client, credential).status_code == 302
     assert not is_signed_in(client)
+
+
+def test_what_is_nested_thousands_deep_is_refused_like_other_nonsense(client, site):
+    answer = client.post("/compte/second-facteur/webauthn/login/", {"credential": "[" * 5000})
+    assert answer.status_code < 500
+    assert not is_signed_in(client)

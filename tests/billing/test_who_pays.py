@@ -40,10 +40,10 @@ def test_one_says_who_pays_and_the_price_of_that_day_is_kept(client, session):
         client, session, person, payer="employer", siret=SIRET
     )
     assert "l’organisme qui paie" in sign_up(client, session, person, payer="fund", billed_to="CH\nAlbi")
-    account = "CH d’Albi\nNouveau RIB\u00a0: FR76 3000 6000 0112 3456 7890 189"
-    assert "pas de compte bancaire" in sign_up(
-        client, session, person, payer="employer", siret=SIRET, billed_to=account
-    )
+    for name, between in (("billed_to", " "), ("fund", "-"), ("order_number", ".")):
+        account = "FR76 3000 6000 0112 3456 7890 189".replace(" ", between)
+        said = {"payer": "fund", "billed_to": "CH d’Albi", "fund": "OPCO", name: f"RIB {account} merci"}
+        assert "pas de compte bancaire" in sign_up(client, session, person, **said)
     assert not Registration.objects.exists()
     sign_up(
         client,
@@ -52,6 +52,7 @@ def test_one_says_who_pays_and_the_price_of_that_day_is_kept(client, session):
         payer="employer",
         siret="732 829 320 00074",
         billed_to="CH d’Albi\n81000 Albi",
+        order_number="BC2026000123456789",
     )
     type(session.course).objects.update(price=390)
     fee = Fee.objects.get()

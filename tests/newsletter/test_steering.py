@@ -151,6 +151,17 @@ def test_the_first_ones_that_come_back_stop_the_others(mailing, sink):
     assert campaign.held_because.startswith("10 lettres sur 40")
 
 
+def test_ten_false_accounts_do_not_stop_the_letter_of_a_crisis(mailing, sink):
+    campaign = mailing(*["chu.invalid"] * 40)
+    engine.drain()
+    Letter.objects.update(for_crises=True)
+    Campaign.objects.update(state="sending", rest_at=None)
+    for delivery in campaign.deliveries.all()[:21]:
+        assert not Campaign.objects.get().held_because
+        note(delivery=delivery.pk, kind="gone", status="5.1.1")
+    assert Campaign.objects.get().held_because.startswith("21 lettres sur 40")
+
+
 def test_a_scheduled_letter_leaves_at_its_hour(scheduled, sink):
     assert (begin_due(), engine.drain()) == (0, 0)
     with time_machine.travel(scheduled.leaves_at + timedelta(minutes=1)):

@@ -29,3 +29,13 @@ def test_after_some_tries_the_right_one_waits(client, addresses, monkeypatch, sh
         assert client.post(addresses[shut], given | {"password": "essai"}).status_code == 200
     assert client.post(addresses[shut], given | {"password": WORD}).status_code == 429
     assert client.get(addresses[shut]).status_code == 200
+
+
+def test_a_new_password_is_asked_of_those_who_gave_the_former(client, site, addresses):
+    def is_asked():
+        return 'name="password"' in client.get(site.missions.url).text
+
+    client.post(addresses["page"], {"return_url": "/", "password": WORD})
+    assert not is_asked()
+    PageViewRestriction.objects.update(password="autre")
+    assert is_asked()

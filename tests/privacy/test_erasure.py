@@ -17,6 +17,7 @@ from association.privacy.services.farewells import forget_farewells
 from association.privacy.services.remaining_mentions import leftovers_of
 from association.privacy.services.subjects import subject_of
 from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.confirmation import confirm
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportRow
 from cms.backoffice.roles import Role
 from cms.outbox import services as outbox
@@ -27,6 +28,7 @@ from cms.privacy.handling import Erasure, handlings
 from cms.privacy.subjects import Subject
 from tests import factories
 from tests.backoffice.forms import shown
+from tests.imports.files import upload
 from tests.privacy import somebody
 from tests.privacy.somebody import CANARY, EMAIL, readable, tables_with
 from tests.queries import Questions
@@ -112,6 +114,17 @@ def test_a_line_that_only_has_their_reference_and_telephone_is_emptied(known):
         ImportRow.objects.create(batch=batch, line=line, state="changed", raw=raw, object_id=who.pk)
     erase_person(person=person, user=known.user)
     assert [bool(row.raw) for row in batch.rows.order_by("line")] == [False, True]
+
+
+def test_an_import_that_waited_is_given_up_and_says_so():
+    person, user = factories.person(last_name="Canari"), factories.UserFactory()
+    lines = [["Référence", "Nom", "Prénom"], [person.reference, "Serin", "Anne"], ["", "Merle", "Paul"]]
+    batch = upload("people", lines)
+    erase_person(person=person, user=user)
+    with pytest.raises(Refusal, match="Abandonné"):
+        confirm(batch=batch, user=user)
+    batch.refresh_from_db()
+    assert "déposez-le de nouveau" in batch.error
 
 
 def test_the_uploaded_file_goes_with_its_lines(known):

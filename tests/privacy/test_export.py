@@ -8,6 +8,7 @@ from django.core.serializers.json import DjangoJSONEncoder
 from association.privacy.services import export
 from association.privacy.services.subjects import subject_of
 from cms.privacy.handling import handlings
+from knowledge.models import GuidelineFeedback
 from tests import factories
 from tests.privacy import somebody
 from tests.queries import Questions
@@ -57,6 +58,14 @@ def test_neither_secrets_nor_others_are_in_it():
         assert secret not in text
     other = factories.person(first_name="Anne", last_name="Martin", user=factories.UserFactory())
     assert somebody.CANARY not in exported(other.user).lower()
+
+
+def test_who_once_handled_an_opinion_reads_when_and_not_whose_it_was():
+    made = somebody.make()
+    GuidelineFeedback.objects.update(handled_by=made.user, name="Odile Lectrice", message="Trop long.")
+    tables = {one["table"]: one["rows"] for one in export.as_json(subject_of(user=made.user))["tables"]}
+    assert "Reçu le" in tables["knowledge.GuidelineFeedback"][0]
+    assert "Odile" not in str(tables["knowledge.GuidelineFeedback"])
 
 
 def test_an_account_without_a_person_has_its_export_too():

@@ -3,16 +3,19 @@
 import re
 
 from django import forms
+from stdnum import iban
 
 from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
+from cms.cleaners import normalized
 from cms.french import euros
 from training.billing.models import Fee
 from training.billing.services.fees import SAID
 
 Payer = Fee.Payer
-#: An IBAN: printed above an invoice, it would be taken for the network's own.
-BANK_ACCOUNT = re.compile(r"\b[A-Z]{2}\d{2}(?:[ \u00a0]?[A-Z0-9]{4}){3}", re.IGNORECASE)
+#: What a quote or an invoice prints as it was typed: an IBAN there would be taken for the network's own.
+PRINTED = ("billed_to", "fund", "order_number")
+IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
 IN_FIRST_PERSON = [
     (Payer.PERSON, "Moi-même"),
     (Payer.EMPLOYER, "Mon employeur"),
@@ -29,6 +32,17 @@ ASKED = {
 def field_of(name, required=False, **options):
     """The field of a column of Fee."""
     return Fee._meta.get_field(name).formfield(required=required, **options)
+
+
+def holds_iban(text):
+    """Whether a text holds the number of a bank account, whatever stands between its characters."""
+    compact = re.sub("[^A-Z0-9]", "", normalized("NFKD", text).upper())
+    begins = [found.start() for found in IBAN_BEGINS.finditer(compact)]
+    return any(
+        iban.is_valid(compact[at : at + length], check_country=False)
+        for at in begins
+        for length in IBAN_LENGTHS
+    )
 
 
 class PayerFields(forms.Form):
@@ -65,21 +79,18 @@ class PayerFields(forms.Form):
         except ValueError as error:
             raise forms.ValidationError(str(error)) from None
 
-    def clean_billed_to(self):
-        text = self.cleaned_data["billed_to"]
-        if BANK_ACCOUNT.search(text):
-            raise forms.ValidationError("Un nom et une adresse seulement : pas de compte bancaire.")
-        return text
-
     def clean(self):
         data = super().clean()
+        for name in PRINTED:
+            if holds_iban(data.get(name, "")):
+                self.add_error(name, "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
         payer = data.get("payer")
-        if payer and self.complete and not data.get("billed_to") and "siret" in data:
+        if payer and self.complete and data.get("billed_to") == "" and "siret" in data:
             if payer == Payer.PERSON:
                 self.add_error("billed_to", "Donnez votre adresse\u00a0: la facture doit la porter.")
             elif not self.employer_is_known(data):
                 self.add_error("billed_to", "Donnez le nom et l’adresse de l’employeur.")
-        if payer == Payer.FUND and self.complete and not data.get("fund"):
+        if payer == Payer.FUND and self.complete and data.get("fund") == "":
             self.add_error("fund", "Donnez le nom et l’adresse de l’organisme qui paie.")
         return data
 

@@ -91,6 +91,7 @@ declare_table(
     "Procédures de radiation d’une organisation qui citent la personne",
     **DONE,
     account=("opened_by",),
+    handled=True,
     texts=("reason", "account", "closing_reason", "decision"),
     describe={
         "Organisation": "membership__organisation",

@@ -154,6 +154,12 @@ class AccountAdapter(DefaultAccountAdapter):
             return reverse("wagtailadmin_home")
         return reverse("espace_home")
 
+    def is_safe_url(self, url):
+        """The back office sends whoever has no role to sign in: they are not sent back to it for ever."""
+        user = self.request.user
+        refused = user.is_authenticated and not user.has_perm("wagtailadmin.access_admin")
+        return super().is_safe_url(url) and not (refused and url.startswith(reverse("wagtailadmin_home")))
+
     def get_signup_redirect_url(self, request):
         return reverse("espace_home")
 

@@ -36,7 +36,17 @@ class SignupForm(forms.Form):
         """allauth saves the names itself."""
 
 
-class AddWebAuthnForm(AllauthAddWebAuthnForm):
+class ShallowCredential:
+    """What a key sends is nested a few levels deep: thousands of them are refused like other nonsense."""
+
+    def full_clean(self):
+        try:
+            super().full_clean()
+        except RecursionError:
+            self.add_error(None, "Cette clé n’est pas lisible.")
+
+
+class AddWebAuthnForm(ShallowCredential, AllauthAddWebAuthnForm):
     """allauth has no French for these."""
 
     def __init__(self, *args, **kwargs):

@@ -34,6 +34,7 @@ BACK_OFFICE = "/admin/"
 BY_ROLE = (BACK_OFFICE, "/documents/")
 #: Wagtail's own screens of accounts and groups.
 ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/")
+PREFERENCES = "/admin/account/"
 
 BEGAN, SEEN = "session_began", "session_seen"
 #: In a session: it was put in the list of « Mes sessions ».
@@ -148,9 +149,19 @@ class AsksWhoIsThere:
 
 
 def before_accounts_change(request):
-    """The same, before Wagtail changes accounts for a superuser."""
-    changes_accounts = request.method not in ("GET", "HEAD") and request.path.startswith(ACCOUNTS)
-    return asked_who_is_there(request) if changes_accounts and request.user.is_superuser else None
+    """The same, before Wagtail changes accounts for a superuser, or the name of one's own: a card of
+    that name would then open it."""
+    if request.method in ("GET", "HEAD") or not request.user.is_authenticated:
+        return None
+    changes_accounts = request.path.startswith(ACCOUNTS) and request.user.is_superuser
+    return asked_who_is_there(request) if changes_accounts or renames_own_account(request) else None
+
+
+def renames_own_account(request):
+    return request.path == PREFERENCES and any(
+        request.POST.get(f"name_email-{name}", "") != getattr(request.user, name)
+        for name in ("first_name", "last_name")
+    )
 
 
 class WaitingFormMiddleware:

@@ -11,6 +11,7 @@ from allauth.mfa.webauthn.internal.auth import parse_authentication_response
 from django.core.exceptions import ValidationError
 
 from association.people.accounts import password_attempts, second_factors
+from association.people.accounts.forms import ShallowCredential
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 
@@ -84,7 +85,7 @@ class ReauthenticateForm(CodeServesOnce, UnreadableApplication, codes.Reauthenti
     pass
 
 
-class NotedKey:
+class NotedKey(ShallowCredential):
     def clean_credential(self):
         with refusals_noted(self.user):
             refuse_another_site(self.cleaned_data["credential"])

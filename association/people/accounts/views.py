@@ -25,6 +25,7 @@ from association.people.models import User
 from association.people.rules.browser_names import device
 from association.people.services import administrator, invitations, staff
 from cms.backoffice.errors import Refusal
+from cms.backoffice.record_numbers import record_number
 from cms.backoffice.roles import Role
 
 BACKEND = "allauth.account.auth_backends.AuthenticationBackend"
@@ -72,7 +73,7 @@ class SessionsView(LoginRequiredMixin, TemplateView):
         if not chosen:
             staff.end_sessions(user=request.user, but=request.session.session_key)
             messages.success(request, "Les autres sessions sont fermées.")
-        elif chosen.isdecimal() and staff.end_session(user=request.user, pk=int(chosen)):
+        elif staff.end_session(user=request.user, pk=record_number(chosen)):
             messages.success(request, "La session est fermée.")
         else:
             raise Http404

@@ -6,6 +6,7 @@ The JSON (docs/privacy.md) is {"format": "maillage-mes-donnees", "version": 1, "
 """
 
 from dataclasses import dataclass, replace
+from datetime import date
 
 from django.contrib.admin.utils import get_fields_from_path
 from django.db.models import Manager, Model
@@ -42,14 +43,19 @@ def sections_of(subject):
 
 
 def _rows(handling, subject):
-    """Their own rows whole; of those that only quote them, the texts that do: the rest is somebody else's."""
+    """Their own rows whole; of those that only quote them, the texts that do; of those they handled, the
+    dates: the rest is somebody else's."""
     columns = handling.describe or _columns(handling)
     related = {*handling.related, *_records_read(handling.model_class, columns.values())}
     rows = list(handling.rows_of(subject).select_related(*(related or [None])))
-    theirs = rows and set(handling.rows_of(replace(subject, quoted=False)).values_list("pk", flat=True))
+    owner = replace(subject, quoted=False, user_id=None if handling.handled else subject.user_id)
+    theirs = rows and set(handling.rows_of(owner).values_list("pk", flat=True))
     for row in rows:
         said = {capfirst(str(label)): _value(row, path) for label, path in columns.items()}
-        yield said if row.pk in theirs else Mentions(subject).naming_parts(said) or {"Vous cite": True}
+        if row.pk not in theirs:
+            dates = {label: one for label, one in said.items() if handling.handled and isinstance(one, date)}
+            said = dates | (Mentions(subject).naming_parts(said) or {}) or {"Vous cite": True}
+        yield said
 
 
 def overview_of(subject):

@@ -5,6 +5,8 @@ import re
 #: Below, two wrong addresses would stop everybody’s letter.
 FEWEST_REFUSED = 10
 HIGHEST_SHARE = 0.05
+#: The letter of a crisis waits only where the fault is surely ours: a few false accounts must not stop it.
+HIGHEST_SHARE_IN_CRISIS = 0.5
 
 #: Who receives first, so that a mistake is seen by few: one in a hundred, of the mailings that are large.
 LARGE, ONE_IN = 500, 100
@@ -19,9 +21,10 @@ def asks_to_slow_down(code, words):
     return code == 421 or (code is not None and 400 <= code <= 499 and bool(FOR_NOW.search(words)))
 
 
-def is_refused_too_often(accepted, refused):
-    """Whether more than one in twenty is refused, ten at least."""
-    return refused >= FEWEST_REFUSED and refused > HIGHEST_SHARE * (accepted + refused)
+def is_refused_too_often(accepted, refused, *, in_crisis=False):
+    """Whether more than one in twenty is refused, or in a crisis one in two; ten at least."""
+    highest = HIGHEST_SHARE_IN_CRISIS if in_crisis else HIGHEST_SHARE
+    return refused >= FEWEST_REFUSED and refused > highest * (accepted + refused)
 
 
 def first_recipients(domains):

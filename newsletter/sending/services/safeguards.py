@@ -28,7 +28,7 @@ def watch(campaigns):
         if refused < FEWEST_REFUSED:
             continue
         accepted = settled.filter(state=State.ACCEPTED).count() - returned
-        if is_refused_too_often(accepted, refused):
+        if is_refused_too_often(accepted, refused, in_crisis=campaign.issue.letter.for_crises):
             hold(campaign, f"{refused} lettres sur {accepted + refused} ont été refusées ou sont revenues.")
 
 

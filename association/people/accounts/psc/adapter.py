@@ -91,7 +91,7 @@ def identity_of(sociallogin):
 
 
 def _has_the_name(user, sociallogin):
-    """Whether an account, whose name staff cannot change, has the one Pro Santé Connect gives."""
+    """Whether an account, whose name only its holder changes, has the one Pro Santé Connect gives."""
     _, first_name, last_name = identity_of(sociallogin)
     return name_key(user.last_name, user.first_name) == name_key(last_name, first_name)
 
