@@ -1,8 +1,9 @@
 """The gate: a file is judged whole, in memory. No database, no disk, no log is touched here."""
 
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.cell_texts import forget_texts, text_of
-from cms.backoffice.imports.checking import WHILE_ONE_WAITS, check_file
+from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS, read_within
+from cms.backoffice.imports.cell_texts import text_of
+from cms.backoffice.imports.checking import check_file
 from cms.backoffice.imports.csv_files import csv_rows
 from cms.typed_dates import day_in_figures
 from observatory.deposits import workbooks
@@ -21,22 +22,18 @@ def judge(file_name, content, vocabulary, today):
     if len(content) > MOST_BYTES:
         raise Refused(Rule.UNREADABLE, TOO_HEAVY)
     try:
-        return _read(file_name, content, vocabulary, today)
+        is_workbook = check_file(file_name, content, WHILE_ONE_WAITS).kind == "xlsx"
+        return read_within(WHILE_ONE_WAITS, lambda: _read(is_workbook, content, vocabulary, today))
     except Refused as refused:
         found = Refused(refused.rule, refused.where)
     except Refusal as refusal:
         found = Refused(Rule.UNREADABLE, str(refusal).rstrip("."))
-    except (KeyboardInterrupt, SystemExit):
-        raise
-    except BaseException:  # noqa: BLE001 - an error of a reader may quote a cell, and would be logged
+    except Exception:  # noqa: BLE001 - an error of a reader may quote a cell, and would be logged
         found = Refused(Rule.UNREADABLE, "enregistrez-le à nouveau, en CSV")
-    finally:
-        forget_texts()
     raise found
 
 
-def _read(file_name, content, vocabulary, today):
-    is_workbook = check_file(file_name, content, WHILE_ONE_WAITS).kind == "xlsx"
+def _read(is_workbook, content, vocabulary, today):
     sheets = workbooks.sheets_of(content) if is_workbook else [("", csv_rows(content, MOST_TITLES))]
     tables, in_cells, letters = [], set(), 0
     for rank, (name, values) in enumerate(sheets, start=1):

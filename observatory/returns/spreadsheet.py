@@ -4,8 +4,8 @@ for.
 
 from association.records.names import folded
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.cell_texts import forget_texts
-from cms.backoffice.imports.checking import WHILE_ONE_WAITS, check_file
+from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS
+from cms.backoffice.imports.checking import check_file
 from cms.backoffice.imports.reading import read_table
 from observatory.deposits.upload import MOST_BYTES
 from observatory.indicators import entry
@@ -46,12 +46,10 @@ def with_file(data, lines, file):
     content = file.read()
     kind = check_file(file.name, content, WHILE_ONE_WAITS).kind
     try:
-        table = read_table(kind, content, most_lines=MOST_LINES, most_text=MOST_TEXT)
+        table = read_table(kind, content, room=WHILE_ONE_WAITS, most_lines=MOST_LINES, most_text=MOST_TEXT)
         rows = {row.cells.get("Code"): row.cells for row in table.lines}
     except Refusal:  # it may quote the file
         rows = {}
-    finally:
-        forget_texts()
     data, reasons = data.copy(), {folded(label): code for code, label in REASONS}
     found = [(line, row) for line in lines if set(TYPED) <= set(row := rows.get(line.indicator.code, ()))]
     if not found:

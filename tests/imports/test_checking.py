@@ -1,14 +1,12 @@
 """Files that must not be parsed are refused first, in a sentence that says what to do."""
 
-import tracemalloc
 import zipfile
 
 import pytest
 
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports import checking
+from cms.backoffice.imports.bounded_reading import MEGABYTE, TOO_COSTLY, Room
 from cms.backoffice.imports.checking import check_file
-from cms.backoffice.imports.workbook_size import Extent
 from cms.backoffice.imports.workbooks import workbook_rows
 from tests import files
 from tests.imports.corpus import rezipped
@@ -19,6 +17,7 @@ SHEET = b"<worksheet><sheetData>%s</sheetData></worksheet>"
 LAST, FAR, VAST = (b'<c r="%s"><v>1</v></c>' % place for place in (b"XFD1", b"ALL100000", b"GR60000"))
 REPEATED = SHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 100 + b"</row>") * 110)
 RUN = b"<r><t>" + b"x" * 20_000 + b"</t></r>"
+LITTLE = Room(unzipped=50 * MEGABYTE, memory=30 * MEGABYTE, seconds=5)
 
 
 def workbook_with(parts):
@@ -28,7 +27,8 @@ def workbook_with(parts):
 
 def refusal(name, content):
     with pytest.raises(Refusal) as refused:
-        check_file(name, content)
+        check_file(name, content, LITTLE)
+    assert str(refused.value) != TOO_COSTLY, "it is refused for a reason, before it costs"
     return str(refused.value)
 
 
@@ -82,33 +82,10 @@ def test_refused_for_what_they_hold(parts, said):
     assert said in refusal("a.xlsx", workbook_with(parts))
 
 
-@pytest.mark.parametrize(("last", "said"), [(b"B70000", "70000 lignes"), (b"CA1000000", "abîmé")])
-def test_cells_that_the_measure_misses_are_found_by_a_process_that_cannot_take_the_memory(
-    monkeypatch, last, said
-):
-    monkeypatch.setattr(checking, "extent_of", lambda archive: Extent())
-    cells = b'<row><c r="A1"><v>1</v></c><c r="%s"><v>1</v></c></row>' % last
-    assert said in refusal("a.xlsx", workbook_with({FIRST: SHEET % cells}))
-
-
-def test_a_text_repeated_in_many_cells_is_weighed_as_it_will_be_held():
-    """One character beyond the common ones makes each of the others take four bytes."""
-    text = f"<sst><si><t>{'a' * 32_000}😀</t></si></sst>".encode()
-    cells = SHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 10 + b"</row>") * 100)
-    content = workbook_with({TEXTS: text, FIRST: cells})
-    assert check_file("a.xlsx", content)
-    with pytest.raises(Refusal):
-        check_file("a.xlsx", content, checking.WHILE_ONE_WAITS)
-
-
 def test_a_long_namespace_is_not_copied_for_each_element():
     elements = b"".join(b"<e%d/>" % number for number in range(300))
     content = workbook_with({"xl/other.xml": b'<a xmlns="%s">%s</a>' % (b"n" * 1_000_000, elements)})
-    tracemalloc.start()
-    check_file("a.xlsx", content)
-    _, peak = tracemalloc.get_traced_memory()
-    tracemalloc.stop()
-    assert peak < 30_000_000
+    assert check_file("a.xlsx", content, LITTLE)
 
 
 def test_an_encrypted_archive_is_refused():
@@ -124,19 +101,13 @@ def test_a_zip_that_is_no_workbook_is_refused():
 def test_a_bomb_is_refused_by_what_it_announces_without_unfolding():
     content = workbook_with({"xl/bomb.xml": b" " * (60 * 1024 * 1024)})
     assert len(content) < 200_000
-    tracemalloc.start()
     assert "Une fois décompressé" in refusal("a.xlsx", content)
-    assert tracemalloc.get_traced_memory()[1] < 5_000_000
-    tracemalloc.stop()
 
 
 @pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
 def test_a_bomb_that_announces_little_is_not_unfolded(method):
     content = files.bomb("xl/styles.xml", method, "[Content_Types].xml", "xl/workbook.xml")
-    tracemalloc.start()
     assert "abîmé" in refusal("a.xlsx", content)
-    assert tracemalloc.get_traced_memory()[1] < 5_000_000
-    tracemalloc.stop()
 
 
 @pytest.mark.parametrize(
@@ -164,10 +135,7 @@ def test_a_bomb_that_announces_little_is_not_unfolded(method):
 )
 def test_a_grid_hidden_from_the_eye_is_refused_at_once(parts):
     content = workbook_with(parts)
-    tracemalloc.start()
     assert refusal("a.xlsx", content)
-    assert tracemalloc.get_traced_memory()[1] < 5_000_000
-    tracemalloc.stop()
 
 
 def test_a_workbook_that_hides_one_of_another_format_is_not_read_as_that_one():

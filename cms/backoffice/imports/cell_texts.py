@@ -17,7 +17,6 @@ FAILED_FORMULA = re.compile(r"#(?:N/A|DIV/0!|[A-ZÉ]+[!?])")
 MISREAD = re.compile("(?P<cp1252>[ÂÃÅ]|â€)|(?P<mac_roman>[¬√≈]|‚Ä)")
 #: Letters that are lost, or that cannot be put right: somebody has to look.
 UNREADABLE = re.compile("\ufffd|[ÂÃ][\u0080-\u00bf]")
-LONGEST_REMEMBERED = 200
 
 
 def text_of(value):
@@ -25,7 +24,7 @@ def text_of(value):
     failed says nothing, nor does a dash.
     """
     if isinstance(value, str):
-        return _remembered(value) if len(value) <= LONGEST_REMEMBERED else _understood(value)
+        return _understood(value)
     if isinstance(value, bool):
         return "oui" if value else "non"
     if isinstance(value, float):
@@ -37,20 +36,12 @@ def text_of(value):
     return str(value)
 
 
+@lru_cache(maxsize=1024)  # most cells of a table hold what others hold
 def _understood(typed):
     """What somebody typed in a cell."""
     text = in_one_form(_reread(typed))
     failed = text.startswith("#") and FAILED_FORMULA.fullmatch(text)
     return "" if failed or text.lower() in NOTHING else text
-
-
-#: Most cells of a table hold what others hold.
-_remembered = lru_cache(maxsize=1024)(_understood)
-
-
-def forget_texts():
-    """Drop the cells that are remembered to read faster: those of a refused file must not stay in memory."""
-    _remembered.cache_clear()
 
 
 def with_repeated(rows):

@@ -7,8 +7,8 @@ from io import BytesIO
 from pathlib import PurePath
 
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.trial_reading import farthest_cell
-from cms.backoffice.imports.workbook_size import Extent, extent_of, measured_parts
+from cms.backoffice.imports.bounded_reading import FOR_AN_IMPORT, read_within
+from cms.backoffice.imports.workbook_size import extent_of
 
 MAX_BYTES = 5 * 1024 * 1024
 MAX_ENTRIES = 200
@@ -36,20 +36,6 @@ EMPTY_ZIP = b"PK\x05\x06"
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 WEB_PAGE = re.compile(rb"\s*<(?:!doctype|html|table|\?xml|meta|style)", re.IGNORECASE)
 EXTENSIONS = {".csv": "csv", ".txt": "csv", ".tsv": "csv", ".xlsx": "xlsx"}
-
-
-@dataclass(frozen=True)
-class Room:
-    """What a workbook may take: bytes unzipped; bytes of memory, and seconds of processor, to be read."""
-
-    unzipped: int
-    memory: int
-    seconds: int
-
-
-FOR_AN_IMPORT = Room(unzipped=50 * 1024 * 1024, memory=600 * 1024 * 1024, seconds=30)
-#: Eight of them may be read at once, while their senders wait.
-WHILE_ONE_WAITS = Room(unzipped=10 * 1024 * 1024, memory=120 * 1024 * 1024, seconds=4)
 
 
 @dataclass(frozen=True)
@@ -92,7 +78,7 @@ def check_file(file_name, content, room=FOR_AN_IMPORT):
         if content.startswith((ZIP, EMPTY_ZIP)):
             raise Refusal("Ce fichier se nomme .csv mais n’en est pas un : est-ce un classeur .xlsx ?")
         return Checked("csv", len(content) <= SMALL_BYTES["csv"])
-    return Checked("xlsx", _check_workbook(content, room))
+    return Checked("xlsx", read_within(room, lambda: _check_workbook(content, room)))
 
 
 def _check_workbook(content, room):
@@ -102,11 +88,9 @@ def _check_workbook(content, room):
         raise Refusal("Ce fichier se nomme .xlsx mais n’est pas un classeur Excel.")
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
-            is_small = _check_archive(archive, room)
-        _check_extent(Extent(*farthest_cell(measured_parts(content).getvalue(), room.memory, room.seconds)))
+            return _check_archive(archive, room)
     except (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zipfile.zlib.error):
         raise damaged from None
-    return is_small
 
 
 def _check_archive(archive, room):

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from math import inf
 
 from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.bounded_reading import FOR_AN_IMPORT, read_within
 from cms.backoffice.imports.cell_texts import text_of, with_repeated
 from cms.backoffice.imports.checking import (
     MAX_CELL,
@@ -40,14 +41,19 @@ class Table:
     notes: list
 
 
-def read_table(kind, content, names=frozenset(), *, most_lines=inf, most_text=MAX_TEXT):
+def read_table(kind, content, names=frozenset(), *, room=FOR_AN_IMPORT, most_lines=inf, most_text=MAX_TEXT):
     """Read a checked file, whose headings are its first line of several cells, or the first that has several
     of these names (columns.names_of). Returns a Table.
 
-    most_lines, most_text: lines that are not empty, and characters, beyond which nothing more is read.
+    room: what reading it may take. most_lines, most_text: lines that are not empty, and characters, beyond
+    which nothing more is read.
 
     Raises Refusal (French) for a file no table can be read from, naming the line where there is one.
     """
+    return read_within(room, lambda: _table(kind, content, names, most_lines, most_text))
+
+
+def _table(kind, content, names, most_lines, most_text):
     notes = []
     rows = with_repeated(csv_rows(content)) if kind == "csv" else workbook_rows(content, notes)
     lines = list(_lines_that_say_something(rows, most_lines, most_text))

@@ -28,12 +28,7 @@ def workbook_rows(content, notes):
             raise too_many_columns(sheet.total_width)
         yield from _as_seen(sheet, *hidden_in(content, rank), notes)
     except (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOFError):
-        raise _damaged() from None
-    except BaseException as error:
-        # A panic of the Rust reader on a twisted file is no Exception, and has no class to import.
-        if type(error).__name__ != "PanicException":
-            raise
-        raise _damaged() from None
+        raise Refusal("Ce classeur .xlsx est abîmé ou incomplet\u00a0: enregistrez-le à nouveau.") from None
 
 
 def _first_table(workbook, notes):
@@ -93,7 +88,3 @@ def _with_merged_cells(sheet):
             if column < len(row):
                 held[column] = bottom, row[column]
         yield row
-
-
-def _damaged():
-    return Refusal("Ce classeur .xlsx est abîmé ou incomplet : enregistrez-le à nouveau.")

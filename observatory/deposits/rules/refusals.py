@@ -44,6 +44,10 @@ class Refused(Exception):
         place = f" ({where})" if where else ""
         super().__init__(f"{rule.label}{place}. {REMEDIES.get(rule, COUNT)}".strip())
 
+    def __reduce__(self):
+        """How it comes back from the process that read the file."""
+        return Refused, (self.rule, self.where)
+
 
 def cell_name(line, column):
     """« ligne 12, colonne AB ». Both count from 1."""
