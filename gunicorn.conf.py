@@ -39,3 +39,16 @@ logconfig_dict = {
 
 # Nobody steers it while it runs, and two sites on one machine would share the socket.
 control_socket_disable = True
+
+
+def post_worker_init(worker):
+    from cms.memory_watch import MemoryWatch
+
+    worker.memory = MemoryWatch()
+
+
+def post_request(worker, request):
+    """A process that holds too much ends its requests, and is replaced."""
+    if worker.memory.is_too_full():
+        worker.log.warning("a process that holds too much memory is replaced")
+        worker.alive = False

@@ -7,17 +7,20 @@ from django.core.exceptions import RequestDataTooBig, TooManyFieldsSent
 from django.core.signals import request_started
 from django.dispatch import receiver
 from django.http import multipartparser
+from django.utils.deprecation import MiddlewareMixin
 
 #: Of what is not plain ASCII in a form, such as « %E9 »: Python 3.11 takes up to 190 bytes to read each.
 MOST_ESCAPES = 100_000
 PLAIN = bytes(range(128)).replace(b"%", b"")
+#: In all the texts of a form; the minutes of a group, the longest outside the back office, have 50,000.
+MOST_LETTERS = 150_000
 #: The forms of accounts are short; a passkey with its certificates, the longest, has 10 kB.
 ACCOUNTS, MOST_BYTES_FOR_ACCOUNTS = "/compte/", 32_000
 #: A line in the head of one part of a form with files, as browsers write it: no escaped quotation mark.
-QUOTED = rb'"[^"\r\n]*(?<!\\)"'
+QUOTED = rb'(?:"[^"\r\n]*(?<!\\)"|[\w.-]+)'
 LINE = re.compile(
     rb"content-disposition: ?form-data; ?name=%s(; ?filename=%s)?" % (QUOTED, QUOTED)
-    + rb"|content-(type|length): [\w.+/;=, -]{0,120}|content-transfer-encoding: ([78]bit|binary)",
+    + rb"|content-(type|length): [\w.+/;=,\x22 -]{0,120}|content-transfer-encoding: ([78]bit|binary)",
     re.IGNORECASE,
 )
 MOST_LINES = 4
@@ -40,23 +43,22 @@ def forget_charsets(environ, **kwargs):
         del environ["HTTP_ACCEPT"]
 
 
-class HeavyFormMiddleware:
-    """Refuses a form that would fill the memory as it is read."""
-
-    def __init__(self, get_response):
-        self.get_response = get_response
-
-    def __call__(self, request):
-        return self.get_response(request)
+class HeavyFormMiddleware(MiddlewareMixin):
+    """Refuses a form that would fill the memory as it is read, or take long to check."""
 
     def process_view(self, request, *view):
         """Before the check against CSRF, which reads the form."""
         if request.path.startswith(ACCOUNTS) and len(request.body) > MOST_BYTES_FOR_ACCOUNTS:
             raise RequestDataTooBig("A form of accounts that is too long.")
-        is_form = request.content_type == "application/x-www-form-urlencoded"
-        is_heavy = is_form and len(request.body.translate(None, PLAIN)) > MOST_ESCAPES
-        if is_heavy and not request.user.has_perm("wagtailadmin.access_admin"):
-            raise RequestDataTooBig("A form with too many escaped characters.")
+        if _is_heavy(request) and not request.user.has_perm("wagtailadmin.access_admin"):
+            raise RequestDataTooBig("A form with too much text.")
+
+
+def _is_heavy(request):
+    is_escaped = request.content_type == "application/x-www-form-urlencoded"
+    if is_escaped and len(request.body.translate(None, PLAIN)) > MOST_ESCAPES:
+        return True
+    return sum(len(name) + sum(map(len, texts)) for name, texts in request.POST.lists()) > MOST_LETTERS
 
 
 class BoundedParser(multipartparser.Parser):

@@ -4,6 +4,7 @@ import secrets
 
 from django.conf import settings
 from django.shortcuts import render
+from django.utils.deprecation import MiddlewareMixin
 
 from cms.documents.typesetter import TooHeavyError
 from cms.logs import reference
@@ -28,14 +29,8 @@ class RequestReferenceMiddleware:
         return response
 
 
-class HeavyDocumentMiddleware:
+class HeavyDocumentMiddleware(MiddlewareMixin):
     """Says so where a page fails because its PDF was too heavy, or waited too long for its turn."""
-
-    def __init__(self, get_response):
-        self.get_response = get_response
-
-    def __call__(self, request):
-        return self.get_response(request)
 
     def process_exception(self, request, error):
         return (

@@ -1,4 +1,4 @@
-"""When requests queue, those of the address that fills the queue are answered at once that the site is busy.
+"""When requests queue, those of the address that keeps the site at work are answered at once that it is busy.
 
 nginx bounds the requests that a visitor waits for, not what they cost: some pages take a fifth of a second,
 and gunicorn makes them even for a visitor who has hung up.
@@ -13,26 +13,43 @@ from cms.pages.rate_limits import network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
 BUSY_AFTER, GIVEN_UP_AFTER = 2, 70
-#: An address fills the queue where it sent more than a third of so many requests, the last ones.
-REMEMBERED = 60
+#: An address keeps a process at work where it took so many seconds of its threads, in the last twenty.
+SHARE, LATELY = 5, 20
+#: More requests than nginx lets an address send in that time.
+REMEMBERED = 5_000
+#: Of IPv6, what a firm or some homes are given.
+WIDEST_PREFIX = 48
+#: A whole assembly votes from one address, and the staff work from one.
+FORMS_SERVED = ("/espace/instances/voter/", "/vote/", "/admin/")
+#: What nginx asks before it takes a form of the back office.
+ASKED_BY_NGINX = "/peut-envoyer/"
 BUSY = "Le site est très demandé. Rechargez la page dans un instant."
 
 
 class OverloadMiddleware:
-    """Forms are never turned away: a whole assembly may vote from one address."""
-
     def __init__(self, get_response):
         self.get_response = get_response
-        self.visitors = deque(maxlen=REMEMBERED)
+        self.work = deque(maxlen=REMEMBERED)  # (visitor, when it ended, seconds it took)
 
     def __call__(self, request):
         since = request.headers.get("X-Request-Start", "").replace(".", "", 1)  # by nginx, to the millisecond
-        if not (since.isascii() and since.isdecimal() and len(since) < 20) or request.method == "POST":
+        if not (since.isascii() and since.isdecimal() and len(since) < 20) or is_always_served(request):
             return self.get_response(request)
-        visitor = network_of(request.headers.get("X-Forwarded-For", ""))
-        waited = time.time() - int(since) / 1000
-        self.visitors.append(visitor)
-        fills = self.visitors.copy().count(visitor) > REMEMBERED / 3
-        if waited > (BUSY_AFTER if fills else GIVEN_UP_AFTER):
+        visitor = network_of(request.headers.get("X-Forwarded-For", ""), WIDEST_PREFIX)
+        begun = time.time()
+        waited = begun - int(since) / 1000
+        if waited > GIVEN_UP_AFTER or (waited > BUSY_AFTER and self.seconds_taken(visitor) > SHARE):
             return HttpResponse(BUSY, "text/plain; charset=utf-8", status=503, headers={"Retry-After": "5"})
-        return self.get_response(request)
+        response = self.get_response(request)
+        self.work.append((visitor, time.time(), time.time() - begun))
+        return response
+
+    def seconds_taken(self, visitor):
+        since = time.time() - LATELY
+        return sum(took for who, ended, took in self.work.copy() if who == visitor and ended > since)
+
+
+def is_always_served(request):
+    return request.path == ASKED_BY_NGINX or (
+        request.method == "POST" and request.path.startswith(FORMS_SERVED)
+    )

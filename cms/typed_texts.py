@@ -11,7 +11,14 @@ from cms.cleaners import in_one_form
 
 #: A text is refused uncleaned beyond twice its greatest length, and so many characters more.
 SPARE = 2000
+#: Long enough for a sentence, short enough not to keep the hash busy.
 LONGEST_PASSWORD = 128
+
+
+def refuse_far_too_long(value, longest):
+    """Raise ValidationError for a text that no cleaning would bring back to so many characters."""
+    if longest and isinstance(value, str) and len(value) > 2 * longest + SPARE:
+        MaxLengthValidator(longest)(value)
 
 
 def read_in_one_form(form_field):
@@ -25,8 +32,7 @@ def read_in_one_form(form_field):
     @wraps(to_python)
     def read(self, value):
         longest = self.max_length or (LONGEST_PASSWORD if isinstance(self.widget, PasswordInput) else None)
-        if longest and isinstance(value, str) and len(value) > 2 * longest + SPARE:
-            MaxLengthValidator(longest)(value)  # raises; Django would run the other validators too
+        refuse_far_too_long(value, longest)  # at once: Django would run the other validators too
         return to_python(self, in_one_form(value) if self.strip and isinstance(value, str) else value)
 
     form_field.to_python = read
@@ -52,6 +58,7 @@ class CleanedField(models.CharField):
         return super().formfield(**{"max_length": None} | options)
 
     def clean(self, value, instance):
+        refuse_far_too_long(value, self.max_length)
         try:
             cleaned = self.cleaner(value) if value else value
         except ValueError as error:

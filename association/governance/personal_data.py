@@ -130,6 +130,7 @@ declare_retention(
     "governance.answers",
     "Réponses aux convocations",
     months=60,
+    least=60,
     basis="Code civil, art. 2224\u00a0: cinq ans pour contester une délibération",
     due=lambda cutoff: Answer.objects.filter(participant__meeting__ends_at__lt=cutoff),
 )

@@ -3,6 +3,7 @@
 from django.urls import reverse
 
 from association.membership import merged_memberships
+from association.membership.joining.services.applications import TYPED_BY_APPLICANT
 from association.membership.models import Membership
 from association.membership.representatives.merged_representatives import representatives
 from association.membership.rules.lifecycle import Status
@@ -239,6 +240,7 @@ registry.register(
         derived=("slug", "search_text"),
         prepare=Organisation.prepare_for_save,
         obstacles=obstacles,
+        credit=lambda organisation: organisation.source != TYPED_BY_APPLICANT,
         select_related=("type", "parent", "department"),
     )
 )

@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
 
+from association.merging.rules.values import fuller
 from association.merging.steps import follow
 
 
@@ -34,7 +35,8 @@ class Choice:
 
     shown(record) says the value in words; by default the columns as a sheet shows them. both: the
     two texts may be kept, one after the other. read(record): the values compared where they are no columns
-    of the record; the plan of a relation then does what was chosen (Sides.compared).
+    of the record; the plan of a relation then does what was chosen (Sides.compared). fuller(ours,
+    theirs): whether, in a conflict, theirs are proposed.
     """
 
     code: str
@@ -43,6 +45,7 @@ class Choice:
     read: Callable | None = None
     shown: Callable | None = None
     both: bool = False
+    fuller: Callable = fuller
 
 
 @dataclass(frozen=True)
@@ -93,7 +96,8 @@ class Mergeable:
     summary(keys): {key: [lines]} in short. reasons: {code: French label}. deeds(kept, absorbed,
     chosen): steps that belong to no relation, as Obstacle or Change. afterwards(kept, remembered): what
     else is done once they are one; remembered: what remember(kept, absorbed) read before. separated(kept,
-    remembered): the same once they are two again.
+    remembered): the same once they are two again. credit(record): how far what it says was checked, a
+    number; in a conflict, the values of the record that has more are proposed.
     """
 
     label: str
@@ -111,6 +115,7 @@ class Mergeable:
     remember: Callable = lambda kept, absorbed: None
     afterwards: Callable = lambda kept, remembered: None
     separated: Callable = lambda kept, remembered: None
+    credit: Callable = lambda record: 0
     select_related: tuple[str, ...] = ()
 
     @property

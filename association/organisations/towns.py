@@ -11,6 +11,8 @@ from association.organisations.rules.places import department_of
 from association.records.names import folded
 
 FILE = Path(__file__).parent / "reference/towns.csv"
+#: What is read of a name, and remembered; the longest in France has 45 letters.
+LONGEST_NAME = 120
 
 
 class Town(NamedTuple):
@@ -24,7 +26,6 @@ class Town(NamedTuple):
     population: int
 
 
-@lru_cache(maxsize=4096)
 def known_town(postcode, town, department=""):
     """The Town an address names, in the department of its postcode, else in the one given; None if unknown.
 
@@ -32,7 +33,11 @@ def known_town(postcode, town, department=""):
     kept for those who receive much mail (CEDEX) are in no list: the town of that name in the department is
     meant.
     """
-    name = plain(town)
+    return _known_town(postcode, plain(town[:LONGEST_NAME]), department)
+
+
+@lru_cache(maxsize=4096)
+def _known_town(postcode, name, department):
     department = department_of(postcode) if postcode else department
     if not (department and name):
         return None

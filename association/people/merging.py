@@ -1,5 +1,7 @@
 """Merging people: what is compared, and how what is known of them follows."""
 
+import operator
+
 from django.db.models import Q
 from django.urls import reverse
 
@@ -12,6 +14,7 @@ from association.merging.steps import (
     Move,
     Obstacle,
     drop_duplicates,
+    follow,
     merge_periods,
     steps_for,
 )
@@ -41,7 +44,7 @@ CHOICES = (
     Choice("title", "Civilité", ("title",)),
     Choice("gender", "Genre", ("gender",)),
     Choice("rpps", "N° RPPS", ("rpps",)),
-    Choice("user", "Compte", ("user",), shown=account),
+    Choice("user", "Compte", ("user",), shown=account, fuller=operator.gt),  # the older one
     Choice("phone", "Téléphone", ("phone",)),
     Choice("palliative_care", "Soins palliatifs", ("palliative_care",)),
     Choice("source", "Source", ("source",)),
@@ -260,8 +263,31 @@ def posts_in_words(settled, main, claims):
         yield f"L’affiliation principale reste «\u00a0{settled[main].row}\u00a0»."
 
 
-def profiles(row):
-    return "Chacune a une fiche publique\u00a0: celle de la fiche gardée reste, l’autre disparaît du site."
+def said_by_them(what):
+    """The plan of rows that people write themselves. what: in French, to warn of those of a stranger."""
+
+    def plan(sides):
+        stranger = closed_stranger(sides)
+        if not any(row.person_id == stranger for row in (*sides.kept_rows, *sides.absorbed_rows)):
+            return follow(sides)
+        warning = (
+            f"Le compte qui est fermé, que personne n’a reconnu, a donné {what}\u00a0: cela comptera pour "
+            "la fiche gardée. Si ce n’est pas la même personne, ne fusionnez pas."
+        )
+        return [*follow(sides), Collision(warning)]
+
+    return plan
+
+
+def profiles(sides):
+    """One stays. That of a stranger leaves the site, until the person publishes it."""
+    said = "Chacune a une fiche publique\u00a0: celle de la fiche gardée reste, l’autre disparaît du site."
+    steps = drop_duplicates(lambda row: "one", lambda row: said)(sides)
+    stays = next(iter(sides.kept_rows or sides.absorbed_rows), None)
+    if stays is None or stays.person_id != closed_stranger(sides) or not stays.published:
+        return steps
+    hidden = {"published": False}
+    return [*steps, Change(stays, hidden)] if sides.kept_rows else [Move([stays], hidden)]
 
 
 RELATIONS = (
@@ -271,15 +297,15 @@ RELATIONS = (
         singular="affiliation", plural="affiliations",
     ),
     Relation(
-        "people.Consent", "person",
+        "people.Consent", "person", said_by_them("des consentements"),
         singular="réponse à une demande de consentement", plural="réponses à des demandes de consentement",
     ),
     Relation(
-        "people.InterestDeclaration", "person",
+        "people.InterestDeclaration", "person", said_by_them("une déclaration d’intérêts"),
         singular="déclaration d’intérêts", plural="déclarations d’intérêts",
     ),
     Relation(
-        "people.PublicProfile", "person", drop_duplicates(lambda row: "one", profiles),
+        "people.PublicProfile", "person", profiles,
         singular="fiche publique", plural="fiches publiques",
     ),
     Relation(
@@ -337,6 +363,7 @@ registry.register(
         remember=where_written,
         afterwards=tell_of_merge,
         separated=tell_of_separation,
+        credit=lambda person: -(person.awaits_recognition + person.is_unrecognised),
         select_related=("user",),
     )
 )

@@ -60,6 +60,7 @@ declare_retention(
     "privacy.erasure_requests",
     "Demandes d’effacement traitées",
     months=36,
+    least=12,
     basis="Preuve de la réponse : prescription de l’action de la CNIL",
     due=lambda cutoff: ErasureRequest.objects.filter(state__in=OVER, decided_at__lt=cutoff),
 )

@@ -12,7 +12,7 @@ DEPARTMENT = re.compile(r"\d\d|2[AB]|97\d")
 
 def clean_area(text):
     """The text as the site writes it: departments, postcodes, towns. Raises ValueError, in French."""
-    parts = [part.strip() for part in re.split(r"[,;\n]", text) if part.strip()]
+    parts = dict.fromkeys(part.strip() for part in re.split(r"[,;\n]", text) if part.strip())
     return ", ".join(dict.fromkeys(map(_part, parts)))
 
 

@@ -29,9 +29,9 @@ def messages_to(subject):
 
 
 def waiting_warnings(subject):
-    """The warnings about a person's record that have yet to leave to an address which is not theirs."""
-    waiting = messages_to(subject).filter(kind__in=kinds.warnings(), state__in=(State.QUEUED, State.CLAIMED))
-    return waiting.exclude(address__in=subject.emails)
+    """The warnings about a person's record that have yet to leave, to any address: staff may have just made
+    somebody else's theirs."""
+    return messages_to(subject).filter(kind__in=kinds.warnings(), state__in=(State.QUEUED, State.CLAIMED))
 
 
 def anonymise(rows, subject):
@@ -100,6 +100,7 @@ declare_retention(
     "outbox.messages",
     "Messages envoyés",
     months=12,
+    least=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
     due=lambda cutoff: Message.objects.filter(settled_at__lt=cutoff),
 )

@@ -16,14 +16,14 @@ MINUTE = 60
 IPV6_PREFIX = 64
 
 
-def network_of(address):
-    """What is counted together: an IPv4 address, or a whole IPv6 network."""
+def network_of(address, prefix=IPV6_PREFIX):
+    """What is counted together: an IPv4 address, or a whole IPv6 network, of so many bits."""
     try:
         found = ip_address(address)
     except ValueError:  # a socket of the machine has no address
         return address
     if found.version == 6 and found.ipv4_mapped is None:
-        return str(IPv6Network((int(found), IPV6_PREFIX), strict=False))
+        return str(IPv6Network((int(found), prefix), strict=False))
     return str(getattr(found, "ipv4_mapped", found))
 
 

@@ -6,6 +6,7 @@ ACCOUNT_SIGNUP_FIELDS = ["email*", "password1*"]
 ACCOUNT_USER_MODEL_USERNAME_FIELD = None
 ACCOUNT_SIGNUP_FORM_CLASS = "association.people.accounts.forms.SignupForm"
 ACCOUNT_FORMS = {
+    "change_password": "association.people.accounts.signup.ChangePasswordForm",
     "login": "association.people.accounts.signup.LoginForm",
     "signup": "association.people.accounts.signup.QuietSignupForm",
 }
@@ -30,8 +31,9 @@ ACCOUNT_RATE_LIMITS = {
     "login_failed": "5/5m/key",
     "login_failed_from_address": "10/m/ip",
     "login_failed_anywhere": "50/h/key",
-    "signup": "20/m/ip",
-    "reset_password": "20/m/ip,5/m/key",
+    # Each writes to whoever is named: by the day too, or the network's relay would write to thousands.
+    "signup": "20/m/ip,150/d/ip",
+    "reset_password": "20/m/ip,150/d/ip,5/m/key",
     # Counted by address, a stranger would keep its owner's message from leaving. The outbox bounds them.
     "confirm_email": None,
 }

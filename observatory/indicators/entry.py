@@ -21,6 +21,11 @@ class NumberField(forms.DecimalField):
     def to_python(self, value):
         return super().to_python("".join(str("" if value is None else value).split()).replace(",", "."))
 
+    def clean(self, value):
+        """« 0e999999 » is a zero that no database takes."""
+        number = super().clean(value)
+        return Decimal(0) if number == 0 else number
+
     def prepare_value(self, value):
         return plain(value) if isinstance(value, Decimal) else value
 

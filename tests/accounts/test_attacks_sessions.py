@@ -11,7 +11,10 @@ from django.contrib.sessions.models import Session
 from django.test import Client
 from django.utils import timezone
 
+from association.people.accounts import adapter
+from association.people.accounts.middleware import MOST_TRIES
 from association.people.services import staff as team
+from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from tests.accounts.doing import PASSWORD, is_signed_in, reauthenticate, sign_in
 from tests.factories import UserFactory
@@ -253,3 +256,35 @@ class TestForgottenPassword:
         client = Client()
         sign_in(client, user, NEW)
         assert not is_signed_in(client)
+
+
+@pytest.mark.parametrize("path", ["reauthenticate", "password/change", "second-facteur/reauthenticate"])
+def test_a_thief_who_uses_up_the_tries_of_the_account_loses_the_session(site, path):
+    user = UserFactory()
+    thief, owner = on(user), on(user, IPHONE)
+    for _ in range(MOST_TRIES + 1):
+        assert is_signed_in(thief)
+        thief.post(f"/compte/{path}/")
+    assert (is_signed_in(thief), is_signed_in(owner)) == (False, True)
+
+
+def test_a_long_form_does_not_wait_in_the_session_for_the_password(site):
+    client = on(UserFactory())
+    client.post("/espace/donnees/effacement/", {"a": "b" * 100_000})
+    assert len(str(dict(client.session))) < 5_000
+
+
+def test_an_account_keeps_its_last_sessions_and_signs_in_so_often_a_day(site, monkeypatch):
+    monkeypatch.setattr(team, "MOST_SESSIONS", 2)
+    monkeypatch.setattr(adapter, "SIGN_INS_A_DAY", 4)
+    user = UserFactory()
+    assert [is_signed_in(one) for one in [on(user) for _ in range(4)]] == [False, False, True, True]
+    assert sign_in(Client(), user).status_code == 429
+
+
+def test_a_wrong_password_is_noted_where_it_is_changed_too(site):
+    user = UserFactory()
+    on(user).post(
+        "/compte/password/change/", {"oldpassword": "au hasard", "password1": NEW, "password2": NEW}
+    )
+    assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.REFUSED).count() == 1

@@ -246,12 +246,12 @@ class TestAnAccountJoinsIt:
         assert "déjà relié à un autre compte" in page.text
         assert SocialAccount.objects.get().user == owner
 
-    def test_it_asks_for_the_password_once_more(self, client, service):
-        user = factories.UserFactory()
-        sign_in(client, user)
-        page = enter(client, process="connect")
+    def test_it_asks_for_the_password_before_leaving_for_the_service(self, client, service):
+        """A thief would keep the answer of the service, for the owner's password to open it."""
+        sign_in(client, factories.UserFactory())
+        page = client.post(LOGIN, {"process": "connect"}, follow=True)
         assert "Confirmez que c’est vous" in page.text
-        assert not SocialAccount.objects.exists()
+        assert "socialaccount_states" not in client.session
 
     def test_it_is_taken_away_only_while_a_password_remains(self, client, service):
         enter(client)

@@ -13,6 +13,7 @@ from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.backoffice.security import alerts, journal
 from cms.logs import JSONFormatter
+from cms.outbox.models import Message, State
 from tests.accounts.doing import (
     another_code,
     code,
@@ -187,6 +188,7 @@ def test_the_log_has_a_line_an_event_without_name_or_address(
 def test_an_account_that_is_erased_still_answers_for_the_lists_it_took_away(db):
     user = UserFactory()
     journal.record(Kind.EXPORTED, user=user, people=500, path="/admin/person/")
+    Message.objects.update(state=State.ACCEPTED)  # the alert has left
     number = user.pk
     erase_person(user=user)
     event = SecurityEvent.objects.get(kind=Kind.EXPORTED)

@@ -202,6 +202,16 @@ def test_who_voted_was_there_whatever_is_said_later():
         attendance.undo_arrival(participant=line(meeting, "Hôpitaux 1"))
 
 
+def test_nor_is_the_arrival_of_who_came_during_the_vote_and_changed_it_taken_back():
+    meeting = sitting()
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    attendance.leave(participant=line(meeting, "Hôpitaux 1"))
+    attendance.arrive(participant=line(meeting, "Hôpitaux 1"))
+    votes(ballot, meeting, "Hôpitaux 1", "for")
+    with pytest.raises(Refusal, match="a pris part à un vote"):
+        attendance.undo_arrival(participant=line(meeting, "Hôpitaux 1"))
+
+
 def test_several_votes_are_cast_together_or_not_at_all():
     meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
     proxies.give(giver=line(meeting, "Hôpitaux 3"), holder=line(meeting, "Hôpitaux 1"), via="staff")

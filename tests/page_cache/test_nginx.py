@@ -236,11 +236,13 @@ def test_no_other_writing_of_an_address_brings_its_key_into_the_log(visit, doors
     visit(f"/%73eances/{secret}/")
     with ThreadPoolExecutor(80) as together:  # beyond what one address may ask
         list(together.map(visit, [f"/compte/login/?next=%2Fseances%2F{secret}%2F"] * 80))
+    visit(f"/{'a' * 3000}/")
     visit("/adherents/?page=3")
     log = doors[0] / "maillage.access.log"
     while "/adherents/?*** HTTP" not in log.read_text():
         time.sleep(0.05)
     assert '?next=%2Fseances%2F*** HTTP/1.1" 429' in log.read_text()
+    assert max(map(len, log.read_text().splitlines())) < 500
     for each in doors[0].glob("*.log"):
         assert secret not in each.read_text()
 

@@ -2,15 +2,18 @@
 
 import pytest
 
+from association.merging.registry import mergeable
 from association.merging.services.merging import merge
+from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import undo
-from association.people.models import Person
+from association.people.models import Person, PublicProfile
 from association.people.services import address_proofs, declaration_requests
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declarations import declare_interests, own_declarations
 from association.people.services.emails import add_email, prefer_email, remove_email
 from association.people.services.gone import note_gone
 from association.privacy.services.erasure import erase_person
+from association.privacy.services.requests import ask_erasure
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message, State
@@ -87,7 +90,7 @@ def test_a_namesake_whose_account_is_closed_keeps_no_way_in(course):
 
 
 def test_a_merge_gives_no_copy_of_what_the_closed_account_did(client, site):
-    hers, his = with_account(HERS), with_account(HIS)
+    his, hers = with_account(HIS), with_account(HERS)
     merged(his, hers)
     client.force_login(his.user)
     reauthenticate(client)
@@ -143,9 +146,12 @@ def test_no_warning_is_silenced_by_erasing_a_record_made_up_with_her_address(eva
     assert (warning.state, eva.last_name in warning.text) == (State.QUEUED, True)
 
 
-def test_nor_by_erasing_the_record_she_was_merged_into_for_a_moment(eva):
+@pytest.mark.parametrize("undone", [True, False])
+def test_nor_by_erasing_the_record_she_was_merged_into(eva, undone):
     his = with_account(HIS)
-    undo(merge=merged(his, eva), user=None)
+    merge = merged(his, eva)
+    if undone:
+        undo(merge=merge, user=None)
     with pytest.raises(Refusal, match="attend de partir"):
         erase_person(person=his)
     Message.objects.update(state=State.ACCEPTED)
@@ -157,3 +163,38 @@ def test_whose_letters_go_to_a_secretariat_reads_what_they_declared_on_paper():
     prefer_email(email=add_email(person=hers, address="secretariat@chu.invalid"))
     made = declare_interests(person=hers, nothing_to_declare=True, source="paper")
     assert list(own_declarations(hers.user)) == [made]
+
+
+@pytest.fixture
+def stranger():
+    """He signed up under her name, long after her."""
+    return lambda: with_account(HIS, first_name="Éva-Marie", to_confirm=Person.ToConfirm.IDENTITY)
+
+
+@pytest.mark.parametrize("his_first", [True, False])
+def test_a_merge_proposes_the_account_and_the_name_that_the_network_knows(stranger, his_first):
+    his, hers = stranger(), with_account(HERS, first_name="Eva")
+    plan = plan_merge(mergeable(Person), *((his, hers) if his_first else (hers, his)))
+    assert (plan.values["user_id"], plan.values["first_name"]) == (hers.user_id, "Eva")
+
+
+def test_of_two_accounts_that_it_knows_the_older_whatever_their_numbers():
+    hers, his = (factories.person(user=factories.UserFactory(pk=number)) for number in (999_999, 1_000_000))
+    assert plan_merge(mergeable(Person), hers, his).values["user_id"] == 999_999
+    assert plan_merge(mergeable(Person), his, hers).values["user_id"] == 999_999
+
+
+def test_his_request_to_be_erased_does_not_become_hers(eva, stranger):
+    his = stranger()
+    ask_erasure(user=his.user)
+    with pytest.raises(Refusal, match="Une demande d’effacement attend"):
+        merged(eva, his)
+
+
+def test_what_he_said_of_himself_is_pointed_out_and_not_published_as_hers(stranger):
+    hers, his = with_account(HERS), stranger()
+    declare_interests(person=his, nothing_to_declare=True, source="online")
+    PublicProfile.objects.create(person=his, slug="eva-durand", published=True)
+    assert "a donné une déclaration d’intérêts" in str(plan_merge(mergeable(Person), hers, his).collisions)
+    merged(hers, his)
+    assert not PublicProfile.objects.get(person=hers).published

@@ -139,6 +139,7 @@ def test_an_account_that_a_merge_closed_goes_with_its_person():
     people = [factories.person(email=user.email, user=user) for user in (kept, absorbed)]
     outbox.store(kind="outbox.other", to=absorbed.email, subject="Bonjour", text="…")
     merge(model="people.Person", kept_id=people[0].pk, absorbed_id=people[1].pk, user=None)
+    Message.objects.update(state=State.ACCEPTED)  # the warnings of the merge have left
     colleague = factories.UserFactory(is_active=False)
     PersonEmail.objects.create(person=people[0], address=colleague.email)  # a mailbox they shared
     foreseen = {line.handling.model: line.number for line in plan_of(subject_of(person=people[0])).lines}

@@ -50,6 +50,7 @@ def journeys(client, administrator):
     made = ErasureRequest.objects.get()
     client.force_login(administrator)
     reauthenticate(client)
+    Sender().turn()
     client.post(f"/admin/erasurerequest/effacer/{made.pk}/", {"confirmation": "EFFACER"})
     Sender().turn()
     forget_farewells()

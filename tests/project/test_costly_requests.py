@@ -7,16 +7,24 @@ from io import BytesIO
 from zipfile import ZipFile
 
 import pytest
+import time_machine
 from django import forms
+from django.http import HttpResponse
 from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
 from association.privacy.espace.pages import ONE_AT_A_TIME
+from association.privacy.services import export
+from association.privacy.services.subjects import signed_in_subject
+from care.models import CareService
+from cms import memory_watch
 from cms.backoffice.file_kinds import MAX_PARTS, kind_of, office_kind
 from cms.backoffice.imports import workbook_size
+from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
+from cms.overload import OverloadMiddleware
 from newsletter.audiences.models import Wish
 from newsletter.audiences.services import links
 from newsletter.letters.models import Letter
@@ -73,6 +81,7 @@ def test_the_forms_of_accounts_are_short(client, site):
     [
         ('Content-Disposition: form-data; name="a"; filename="a;b.pdf"\r\nContent-Type: text/plain', 3, 403),
         ('Content-Disposition: form-data; name="a"\r\nContent-Transfer-Encoding: 8bit', 1, 403),
+        ('Content-Disposition: form-data; name=a\r\nContent-Type: text/plain; charset="utf-8"', 1, 403),
         ('content-disposition: form-data; name=""; filename=""', 2000, 400),
         ('content-disposition: form-data; name="a\\"; filename="; b*=inconnu\'\'x; "', 1, 400),
         ("content-disposition:;name=a" + "\r\n;" * 50, 1, 400),
@@ -147,11 +156,52 @@ def test_one_s_own_data_are_looked_for_by_one_thread_at_a_time(client, site):
     assert [client.get("/espace/donnees/").status_code for _ in range(2)] == [200, 200]
 
 
-def test_who_fills_the_queue_is_told_to_come_back_and_the_others_are_served(client, site):
-    def status(address, waited, ask=client.get):
+def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_served(rf):
+    def status(address, waited, method="GET", path="/aide/"):
         headers = {"X-Forwarded-For": address, "X-Request-Start": f"{time.time() - waited:.3f}"}
-        return ask("/robots.txt?a", headers=headers).status_code
+        return site(rf.generic(method, path, headers=headers)).status_code
 
-    assert {status("192.0.2.1", 0) for _ in range(30)} == {200}
-    assert [status("192.0.2.1", 5), status("192.0.2.2", 5), status("192.0.2.2", 80)] == [503, 200, 503]
-    assert status("192.0.2.1", 5, client.post) != 503
+    with time_machine.travel(0, tick=False) as clock:
+        clock.shift(1000)
+        site = OverloadMiddleware(lambda request: clock.shift(1) or HttpResponse())
+        assert {status(f"2001:db8:1:{home}::1", 0) for home in range(6)} == {200}
+        heavy = "2001:db8:1::2"
+        assert [status(heavy, 5), status(heavy, 5, "POST"), status("192.0.2.2", 80)] == [503] * 3
+        assert [status("192.0.2.2", 5), status(heavy, 0)] == [200] * 2
+        assert [status(heavy, 5, "POST", "/vote/"), status(heavy, 5, path="/peut-envoyer/")] == [200] * 2
+        clock.shift(30)
+        assert status(heavy, 5) == 200
+
+
+def test_a_form_has_so_much_text_in_all_unless_staff_send_it(site, staff):
+    client, long = Client(enforce_csrf_checks=True), {f"a{n}": "b" * 50_000 for n in range(4)}
+    assert client.post("/adherer/signer/x/", long).status_code == 400
+    client.force_login(staff(Role.EDITOR_IN_CHIEF))
+    assert client.post("/admin/", long).status_code == 403
+
+
+def test_what_is_far_too_long_for_its_column_is_not_cleaned():
+    with pytest.raises(forms.ValidationError) as refused:
+        CareService._meta.get_field("towns_served").clean("51300," * 16_000, None)
+    assert refused.value.code == "max_length"
+
+
+def test_what_finished_requests_leave_is_freed_and_a_process_that_keeps_it_is_replaced(monkeypatch):
+    watch = memory_watch.MemoryWatch()
+    monkeypatch.setattr(memory_watch, "MOST", watch.lowest + memory_watch.GROWTH)
+    request = [b"a" * 3 * memory_watch.GROWTH]
+    request.append(request)
+    del request
+    assert not watch.is_too_full()
+    kept = b"a" * 3 * memory_watch.GROWTH
+    assert watch.is_too_full()
+    assert kept
+
+
+def test_one_reads_so_many_of_one_s_own_rows_and_is_told_of_the_others(client, site, monkeypatch):
+    monkeypatch.setattr(export, "MOST_ROWS", 2)
+    user = factories.UserFactory()
+    SecurityEvent.objects.bulk_create(SecurityEvent(user=user, kind="signed_in") for _ in range(5))
+    tables = {one["table"]: one["rows"] for one in export.as_json(signed_in_subject(user))["tables"]}
+    warning, *rows = tables["backoffice.SecurityEvent"]
+    assert ("sur demande" in str(warning), len(rows)) == (True, 2)

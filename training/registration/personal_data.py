@@ -113,6 +113,7 @@ declare_retention(
     "registration.papers",
     "Documents signés des sessions de formation",
     months=60,
+    least=60,
     basis=LABOUR_CODE,
     due=lambda cutoff: SessionPaper.objects.filter(session__ends_at__lt=cutoff),
 )

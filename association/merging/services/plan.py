@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from django.utils import timezone
 
 from association.merging.registry import Relation, relations
-from association.merging.rules.values import fuller, is_empty
+from association.merging.rules.values import is_empty
 from association.merging.services.columns import columns
 from association.merging.steps import Collision, Move, Obstacle, Sides, follow
 from cms.backoffice.display import display_value
@@ -73,11 +73,12 @@ def plan_merge(mergeable, kept, absorbed, chosen=None):
     """The Plan of merging one record into another.
 
     chosen: {code of a choice: kept, absorbed or both}, for conflicts; what is not said there is as proposed:
-    the value that says more. Reads a number of queries that depends on the number of tables, never on the
-    number of rows.
+    the value that was checked, else the one that says more. Reads a number of queries that depends on the
+    number of tables, never on the number of rows.
     """
     chosen = chosen or {}
-    compared = [compare(choice, kept, absorbed, chosen.get(choice.code)) for choice in mergeable.choices]
+    lead = mergeable.credit(absorbed) - mergeable.credit(kept)
+    compared = [compare(one, kept, absorbed, chosen.get(one.code), lead) for one in mergeable.choices]
     by_code = {one.choice.code: one for one in compared}
     values = {}
     for one in compared:
@@ -106,8 +107,11 @@ def _add(plan, relation, steps):
             plan.steps.append((relation, step))
 
 
-def compare(choice, kept, absorbed, taken=None):
-    """One choice between two records. An answer that is none of the possible ones counts as none."""
+def compare(choice, kept, absorbed, taken=None, lead=0):
+    """One choice between two records. An answer that is none of the possible ones counts as none.
+
+    lead: the credit of the absorbed record, less that of the kept one.
+    """
     ours, theirs = values_of(choice, kept), values_of(choice, absorbed)
     conflict = ours != theirs and not is_empty(ours) and not is_empty(theirs)
     if not conflict:
@@ -115,7 +119,7 @@ def compare(choice, kept, absorbed, taken=None):
     elif choice.both:
         proposed = BOTH
     else:
-        proposed = ABSORBED if fuller(ours, theirs) else KEPT
+        proposed = ABSORBED if lead > 0 or (lead == 0 and choice.fuller(ours, theirs)) else KEPT
     possible = (KEPT, ABSORBED, BOTH) if choice.both else (KEPT, ABSORBED)
     return Compared(
         choice,

@@ -19,7 +19,7 @@ from cms.backoffice.security import journal
 from cms.cleaners import plain_address
 from cms.outbox.backend import KIND
 from cms.outbox.rendering import render
-from cms.pages.rate_limits import network_of
+from cms.pages.rate_limits import DAY, is_over_limit_for, network_of, too_many_requests
 
 Kind = SecurityEvent.Kind
 #: In a session: the account whose password, or card, was given there.
@@ -27,6 +27,9 @@ PROVED = "proved_account"
 #: In a session: the address somebody said is theirs, by the link sent to it, and when. It is confirmed if
 #: they give the password of its account soon.
 CLAIMED, CLAIMED_FOR = "claimed_address", 30 * 60
+
+#: Of one account, from one address; and of one kind. Each leaves rows, or a message.
+SIGN_INS_A_DAY, NOTICES_A_DAY = 200, 30
 
 #: Kind of message by allauth's template; what is not here only tells that something changed.
 KINDS = {
@@ -122,6 +125,10 @@ class AccountAdapter(DefaultAccountAdapter):
         }
         return super().send_mail(template_prefix, email, context | links)
 
+    def send_notification_mail(self, template_prefix, user, *args, **kwargs):
+        if not is_over_limit_for(f"{user.pk}:{template_prefix}", "notices", limit=NOTICES_A_DAY, seconds=DAY):
+            super().send_notification_mail(template_prefix, user, *args, **kwargs)
+
     def get_reauthentication_methods(self, user):
         """Offer a code by e-mail only to those with no other method: the mailbox is often open nearby."""
         if not hasattr(user, "reauthentication_methods"):  # asked several times for one page
@@ -167,6 +174,9 @@ class AccountAdapter(DefaultAccountAdapter):
         return reverse("espace_security")
 
     def pre_login(self, request, user, **kwargs):
+        visitor = f"{user.pk}:{network_of(self.get_client_ip(request))}"
+        if is_over_limit_for(visitor, "sign-ins", limit=SIGN_INS_A_DAY, seconds=DAY):
+            return too_many_requests(request)
         request.session[PROVED] = user.pk
         address, said_at = request.session.pop(CLAIMED, (None, 0))
         if time.time() - said_at < CLAIMED_FOR:
@@ -198,7 +208,8 @@ class AccountAdapter(DefaultAccountAdapter):
         return confirmed
 
     def post_login(self, request, user, **kwargs):
-        """Link the account to a person recorded since it was opened."""
+        """Link the account to a person recorded since it was opened; end its oldest sessions."""
         response = super().post_login(request, user, **kwargs)
+        staff.end_oldest_sessions(user=user)
         account_linking.link_by_verified_address(user=user)
         return response

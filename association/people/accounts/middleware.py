@@ -1,10 +1,12 @@
 """Signs out old sessions, and requires a current role and a second factor for the back office."""
 
 import json
+import re
 import time
 from urllib.parse import urlencode
 
 from allauth.account.adapter import get_adapter
+from allauth.account.internal.flows.login import get_authentication_records
 from allauth.account.internal.flows.reauthentication import STATE_SESSION_KEY, is_reauthentication_required
 from allauth.account.signals import authentication_step_completed
 from allauth.core import context
@@ -21,7 +23,10 @@ from django.urls import reverse
 
 from association.people.accounts import second_factors
 from association.people.services import staff
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
 from cms.keys import is_one_of, signatures
+from cms.pages.rate_limits import DAY, is_over_limit_for
 
 #: (idle, whole) in seconds: 12 hours and 7 days for the staff, 14 and 30 days for others (ASVS 7.3).
 STAFF_LIMITS = (12 * 3600, 7 * 86400)
@@ -35,6 +40,11 @@ BY_ROLE = (BACK_OFFICE, "/documents/")
 #: Wagtail's own screens of accounts and groups.
 ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/")
 PREFERENCES = "/admin/account/"
+
+#: Where a session gives the password or a code again, and how often it may before one is right.
+PROOFS, MOST_TRIES = re.compile(r"/compte/(.*reauthenticat|password/(change|set)/)"), 20
+#: Characters of a form that waits in the session for the password, with the headers it came with.
+LONGEST_WAITING = 30_000
 
 BEGAN, SEEN = "session_began", "session_seen"
 #: In a session: it was put in the list of « Mes sessions ».
@@ -61,6 +71,20 @@ class SessionAgeMiddleware:
         response = self.get_response(request)
         follow_new_key(request, former)
         return response
+
+    def process_view(self, request, *view):
+        """Sign out a session that keeps trying the password: it would use up the tries of the account, whose
+        owner could then neither confirm who they are nor close it."""
+        if request.method == "GET" or not request.user.is_authenticated or not PROOFS.match(request.path):
+            return None
+        proofs = get_authentication_records(request, request.user)
+        since = f"{request.user.pk}:{proofs[-1]['at'] if proofs else request.session[BEGAN]}"
+        if not is_over_limit_for(since, "proofs of a session", limit=MOST_TRIES, seconds=DAY):
+            return None
+        journal.record(SecurityEvent.Kind.SESSIONS_ENDED, user=request.user, sessions=1)
+        logout(request)
+        messages.warning(request, "Après tant d’essais, cette session est fermée\u00a0: reconnectez-vous.")
+        return redirect("account_login")
 
     @staticmethod
     def limits(user):
@@ -122,11 +146,11 @@ def role_opens(request):
     return not second_factors.must_have_one(user) or second_factors.proved_in(request)
 
 
-def asked_who_is_there(request):
+def asked_who_is_there(request, then=None):
     """The response that asks for the password, or None where it was just given.
 
     What was sent is not kept meanwhile: it may hold a password, and whoever shares the session could put
-    another form in its place.
+    another form in its place. then: the page shown afterwards; by default, this one.
     """
     if not is_reauthentication_required(request, app=""):
         return None
@@ -135,7 +159,7 @@ def asked_who_is_there(request):
             request, "Rien n’est enregistré\u00a0: confirmez que c’est bien vous, puis recommencez."
         )
     way = get_adapter().get_reauthentication_methods(request.user)[0]["url"]
-    return redirect(f"{way}?{urlencode({'next': request.get_full_path()})}")
+    return redirect(f"{way}?{urlencode({'next': then or request.get_full_path()})}")
 
 
 class AsksWhoIsThere:
@@ -180,6 +204,8 @@ class WaitingFormMiddleware:
             del request.session[STATE_SESSION_KEY]
             before = None
         response = self.get_response(request)
+        if request.method == "POST" and len(str(request.session.get(STATE_SESSION_KEY))) > LONGEST_WAITING:
+            del request.session[STATE_SESSION_KEY]
         if (after := self.print_of_waiting(request)) not in (None, before):
             secure = settings.SESSION_COOKIE_SECURE
             response.set_cookie(self.cookie, after, secure=secure, httponly=True, samesite="Lax")

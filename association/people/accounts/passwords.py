@@ -4,9 +4,8 @@ from django.core.exceptions import ValidationError
 
 from association.organisations.models import Department
 from association.records.names import folded
+from cms.typed_texts import LONGEST_PASSWORD
 
-#: Long enough for a sentence, short enough not to keep the hash busy.
-MAXIMUM = 128
 STAFF_MINIMUM = 15
 
 #: What somebody would try first, besides the names of places: the words of the network and of the trade, and
@@ -26,11 +25,11 @@ DISTINCT = 6
 
 class MaximumLengthValidator:
     def validate(self, password, user=None):
-        if len(password) > MAXIMUM:
-            raise ValidationError(f"Ce mot de passe est trop long : {MAXIMUM} caractères au plus.")
+        if len(password) > LONGEST_PASSWORD:
+            raise ValidationError(f"Ce mot de passe est trop long : {LONGEST_PASSWORD} caractères au plus.")
 
     def get_help_text(self):
-        return f"Votre mot de passe a {MAXIMUM} caractères au plus."
+        return f"Votre mot de passe a {LONGEST_PASSWORD} caractères au plus."
 
 
 class StaffLengthValidator:

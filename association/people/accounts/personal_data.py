@@ -25,9 +25,8 @@ def sessions_of(subject):
 def end_sessions(rows, subject):
     """End the sessions of the account, and those begun without being signed in under its address."""
     signs = (f"'_auth_user_id': '{subject.user_id}'", *subject.emails)
-    begun = [
-        one.pk for one in Session.objects.iterator() if any(sign in str(one.get_decoded()) for sign in signs)
-    ]
+    every = ((one.pk, str(one.get_decoded())) for one in Session.objects.iterator(chunk_size=200))
+    begun = [key for key, held in every if any(sign in held for sign in signs)]
     Session.objects.filter(Q(pk__in=rows.values("pk")) | Q(pk__in=begun)).delete()
 
 

@@ -17,9 +17,9 @@ from association.people.rules.browser_names import device
 from association.people.services import account_linking
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.pages.rate_limits import HOUR, network_of
 
 Kind = SecurityEvent.Kind
-HOUR = 3600
 RECOVERY = Authenticator.Type.RECOVERY_CODES
 
 
@@ -30,7 +30,7 @@ def signed_in(request, response, user, **kwargs):
     event = journal.record(Kind.SIGNED_IN, user=user, new_browser=new)
     known_browsers.remember(request, response, user)
     # Once an hour from one address: a browser that forgets its cookies does not fill a mailbox.
-    if new and came_before and cache.add(f"new-browser:{user.pk}:{event.ip}", True, HOUR):
+    if new and came_before and cache.add(f"new-browser:{user.pk}:{network_of(event.ip)}", True, HOUR):
         words = device(request.headers.get("user-agent", ""))
         get_adapter(request).send_notification_mail("account/email/new_device", user, {"device": words})
 

@@ -1,6 +1,7 @@
-"""The forms by which one signs in, or opens an account: four fields, the password typed once."""
+"""The forms by which one signs in, opens an account (four fields, one password), or changes its password."""
 
 from allauth.account import forms
+from allauth.account.adapter import get_adapter
 from allauth.account.utils import passthrough_next_redirect_url
 from django.contrib.auth import get_user_model
 from django.urls import reverse
@@ -16,6 +17,16 @@ class LoginForm(forms.LoginForm):
         self.fields["password"].help_text = format_html(
             '<a href="{}">Mot de passe oublié\u00a0?</a>', address
         )
+
+
+class ChangePasswordForm(forms.ChangePasswordForm):
+    """allauth's form; a wrong password is counted and noted, as when one signs in."""
+
+    def clean_oldpassword(self):
+        typed = self.cleaned_data["oldpassword"]
+        if not get_adapter().reauthenticate(self.user, typed):
+            raise get_adapter().validation_error("enter_current_password")
+        return typed
 
 
 class QuietSignupForm(forms.SignupForm):

@@ -21,6 +21,7 @@ from cms.backoffice.security import journal
 from cms.outbox.services import write
 
 ROLE_BY_GROUP = {role.label: role.value for role in Role}
+MOST_SESSIONS = 30
 
 
 def roles_of(user, on=None):
@@ -170,6 +171,11 @@ def end_sessions(*, user, but=None):
 def end_session(*, user, pk):
     """Sign the account out of one of its sessions. Returns whether there was such a session."""
     return _end(user, UserSession.objects.filter(user=user, pk=pk)) > 0
+
+
+def end_oldest_sessions(*, user):
+    """Sign the account out of all but its last MOST_SESSIONS sessions."""
+    _end(user, UserSession.objects.filter(user=user).order_by("-created_at")[MOST_SESSIONS:])
 
 
 def _end(user, sessions):

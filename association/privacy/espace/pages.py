@@ -44,7 +44,7 @@ def is_read_too_often(request, weight=1):
     """Count so many pages; whether the account, or its address, is over its limit."""
     counted = {"seconds": MINUTE, "weight": weight}
     of_account = is_over_limit_for(str(request.user.pk), "own data", limit=READ_A_MINUTE, **counted)
-    return is_over_limit(request, "own data", limit=FROM_ONE_ADDRESS, **counted) or of_account
+    return of_account or is_over_limit(request, "own data", limit=FROM_ONE_ADDRESS, **counted)
 
 
 class DataPage(SpacePage):

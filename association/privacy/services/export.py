@@ -19,6 +19,8 @@ from cms.privacy.handling import Erasure, handlings
 from cms.privacy.mentions import Mentions
 
 FORMAT, VERSION = "maillage-mes-donnees", 1
+#: Of one table, for who reads them by themselves: they may have made them in a loop.
+MOST_ROWS = 3000
 #: Derived from other columns, for searches.
 DERIVED = ("search_text", "name_key")
 
@@ -47,7 +49,11 @@ def _rows(handling, subject):
     dates: the rest is somebody else's."""
     columns = handling.describe or _columns(handling)
     related = {*handling.related, *_records_read(handling.model_class, columns.values())}
-    rows = list(handling.rows_of(subject).select_related(*(related or [None])))
+    rows = handling.rows_of(subject).select_related(*(related or [None]))
+    rows = list(rows[: MOST_ROWS + 1] if subject.signed_in else rows)
+    if subject.signed_in and len(rows) > MOST_ROWS:
+        rows.pop()
+        yield {"Trop de lignes": f"En voici {MOST_ROWS}\u00a0: le réseau vous envoie les autres sur demande."}
     owner = replace(subject, quoted=False, user_id=None if handling.handled else subject.user_id)
     theirs = rows and set(handling.rows_of(owner).values_list("pk", flat=True))
     for row in rows:

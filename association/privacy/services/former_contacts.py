@@ -2,6 +2,7 @@
 
 from association.people.models import Person
 from association.privacy.services.erasure import erase_person
+from cms.backoffice.errors import act_on_each
 from cms.privacy.handling import handlings
 
 
@@ -16,8 +17,8 @@ def former_contacts(cutoff):
 
 
 def erase_all(rows):
-    """Erase them one after the other. Returns their number."""
-    people = list(rows)
-    for person in people:
-        erase_person(person=person)
-    return len(people)
+    """Erase them one after the other. Returns their number: who cannot be erased yet waits for the next
+    time.
+    """
+    done, _ = act_on_each(list(rows), lambda person: erase_person(person=person))
+    return len(done)

@@ -9,6 +9,7 @@ from django.db.models.functions import TruncDate
 
 from cms.backoffice.models import SecurityEvent
 from cms.outbox import services as outbox
+from cms.pages.rate_limits import network_of
 
 Kind = SecurityEvent.Kind
 
@@ -37,7 +38,7 @@ def alert_if_many_refusals(event):
     if confirmed and (number := recent.filter(user=event.user).count()) >= OF_ONE_ACCOUNT:
         send_alert("refusals", event, f"account:{event.user_id}", {"number": number})
     if event.ip and (number := recent.filter(ip=event.ip).count()) >= FROM_ONE_ADDRESS:
-        send_alert("attack", event, f"ip:{event.ip}", {"number": number}, the_person=False)
+        send_alert("attack", event, f"ip:{network_of(event.ip)}", {"number": number}, the_person=False)
 
 
 def alert_if_many_exports(event):

@@ -1,6 +1,7 @@
 """Who is present at a meeting: arrivals and departures. Two secretaries may record the same one."""
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import OPENS_BEFORE, Act
@@ -64,7 +65,7 @@ def undo_arrival(*, participant, user=None):
     """Take back an arrival noted by mistake: the member never came, and the proxy it gave holds again.
 
     Returns whether there was one. Raises Refusal once the quorum was stamped with this member in the
-    room: the stamp stays, and so does what it counted.
+    room: the stamp stays, and so does what it counted; and once they voted.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
     here = participant.presences.filter(left_at=None).first()
@@ -74,6 +75,9 @@ def undo_arrival(*, participant, user=None):
         raise Refusal(
             f"Le quorum a été constaté avec {participant} dans la salle\u00a0: notez plutôt son départ."
         )
+    voted = participant.votes_to_cast.filter(voted=True)
+    if voted.filter(Q(ballot__closed_at=None) | Q(ballot__closed_at__gte=here.arrived_at)).exists():
+        raise Refusal(f"{participant} a pris part à un vote\u00a0: notez plutôt son départ.")
     proxies.reinstate(participant, ended_since=here.arrived_at)
     # One printed before waits for whoever will come.
     participant.voting_codes.filter(issued_at__gte=here.arrived_at).delete()

@@ -23,6 +23,8 @@ from cms.outbox.services import same_mailbox, write
 SALT = "membership.application"
 #: Links one mailbox may be sent in a day, whoever types it: the form is no way to fill a mailbox.
 LINKS_A_DAY = 3
+#: The source of an organisation that nobody knew before.
+TYPED_BY_APPLICANT = "Candidature en ligne"
 TYPED = (
     "name", "type", "finess", "siret", "street", "address_extra", "postcode", "city", "college", "joining",
     "network", "contact_first_name", "contact_last_name", "contact_function", "contact_email",
@@ -233,7 +235,7 @@ def _new_organisation(application):
         postcode=application.postcode,
         city=application.city,
         department=Department.objects.filter(code=code).first(),
-        source="Candidature en ligne",
+        source=TYPED_BY_APPLICANT,
         source_date=timezone.localdate(application.created_at),
     )
     organisation.prepare_for_save()

@@ -5,14 +5,17 @@ import secrets
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.helpers import render_authentication_error
 from allauth.socialaccount.providers.base import ProviderException
+from allauth.socialaccount.providers.base.constants import AuthProcess
 from allauth.socialaccount.providers.oauth2.client import OAuth2Error
 from allauth.socialaccount.providers.openid_connect.provider import OpenIDConnectProvider
 from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOAuth2Adapter
 from django.contrib import messages
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from requests import RequestException
 
+from association.people.accounts.middleware import asked_who_is_there
 from association.people.accounts.psc.claims import NotAProfessional, identity, kept
 
 
@@ -40,7 +43,11 @@ class ProSanteConnect(OpenIDConnectProvider):
         """Send to the service with a nonce of this visit; say so kindly where the service is down.
 
         The state remembers whose account is open: on a shared computer another may be when the answer comes.
+        Who joins a card is asked who they are first: the answer may be opened by somebody else.
         """
+        joins = process == AuthProcess.CONNECT and request.user.is_authenticated
+        if joins and (asked := asked_who_is_there(request, then=reverse("socialaccount_connections"))):
+            return asked
         nonce = secrets.token_urlsafe(24)
         # The address asked for may carry parameters of its own: none of them is passed on.
         kwargs |= {"auth_params": self.get_auth_params() | {"nonce": nonce}, "scope": self.get_scope()}
