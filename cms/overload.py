@@ -9,7 +9,7 @@ from collections import deque
 
 from django.http import HttpResponse
 
-from cms.pages.rate_limits import network_of
+from cms.visitor_networks import network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
 BUSY_AFTER, GIVEN_UP_AFTER = 2, 70

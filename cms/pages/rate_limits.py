@@ -1,30 +1,17 @@
 """Limits how often one visitor may do something, counted in the cache."""
 
 import time
-from ipaddress import IPv6Network, ip_address
 
 from allauth.account.adapter import get_adapter
 from django.core.cache import cache
 from django.shortcuts import render
 from django.utils.crypto import salted_hmac
 
+from cms.visitor_networks import network_of
+
 HOUR = 3600
 DAY = 24 * HOUR
 MINUTE = 60
-
-#: What one subscriber is given of IPv6: whoever has one address of it has them all (RFC 6177).
-IPV6_PREFIX = 64
-
-
-def network_of(address, prefix=IPV6_PREFIX):
-    """What is counted together: an IPv4 address, or a whole IPv6 network, of so many bits."""
-    try:
-        found = ip_address(address)
-    except ValueError:  # a socket of the machine has no address
-        return address
-    if found.version == 6 and found.ipv4_mapped is None:
-        return str(IPv6Network((int(found), prefix), strict=False))
-    return str(getattr(found, "ipv4_mapped", found))
 
 
 def is_over_limit(request, what, *, limit, seconds, weight=1):

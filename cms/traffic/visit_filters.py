@@ -6,7 +6,7 @@ import time
 from allauth.account.adapter import get_adapter
 from django.core.exceptions import ImproperlyConfigured, PermissionDenied
 
-from cms.pages.rate_limits import network_of
+from cms.visitor_networks import network_of
 
 #: Visits of one address in a minute and a process; a hospital may have hundreds of people behind one.
 PER_MINUTE = 120

@@ -12,7 +12,7 @@ from association.membership.representatives.services.recipients import recipient
 from association.membership.services import memberships
 from cms.cleaners import holds_link, untagged
 from cms.outbox.models import Message
-from cms.pages.rate_limits import network_of
+from cms.visitor_networks import network_of
 from tests import factories
 from tests.backoffice.forms import shown
 from tests.membership.joining import confirmed, typed

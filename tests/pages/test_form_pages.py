@@ -16,8 +16,8 @@ from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from cms.pages.form_antispam import DAY, GuardForm, Verdict
 from cms.pages.models import FormField, FormPage
-from cms.pages.rate_limits import network_of
 from cms.privacy import retention
+from cms.visitor_networks import network_of
 from tests.public_site import add
 
 FIELDS = [

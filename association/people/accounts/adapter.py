@@ -19,7 +19,8 @@ from cms.backoffice.security import journal
 from cms.cleaners import plain_address
 from cms.outbox.backend import KIND
 from cms.outbox.rendering import render
-from cms.pages.rate_limits import DAY, is_over_limit_for, network_of, too_many_requests
+from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
 #: In a session: the account whose password, or card, was given there.

@@ -17,7 +17,8 @@ from association.people.rules.browser_names import device
 from association.people.services import account_linking
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
-from cms.pages.rate_limits import HOUR, network_of
+from cms.pages.rate_limits import HOUR
+from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
 RECOVERY = Authenticator.Type.RECOVERY_CODES

@@ -9,7 +9,7 @@ from django.db.models.functions import TruncDate
 
 from cms.backoffice.models import SecurityEvent
 from cms.outbox import services as outbox
-from cms.pages.rate_limits import network_of
+from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
 
