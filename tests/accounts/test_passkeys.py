@@ -118,3 +118,13 @@ def test_what_is_nested_thousands_deep_is_refused_like_other_nonsense(client, si
     answer = client.post("/compte/second-facteur/webauthn/login/", {"credential": "[" * 5000})
     assert answer.status_code < 500
     assert not is_signed_in(client)
+
+
+def test_an_account_has_so_many_keys(user, passkey, monkeypatch):
+    monkeypatch.setattr("association.people.accounts.forms.MOST_KEYS", 2)
+    client = Client()
+    send(client, passkey.signed(challenge_to_sign_in(client)))
+    reauthenticate(client)
+    for _ in range(2):
+        add(client, Passkey(user))
+    assert Authenticator.objects.filter(user=user, type="webauthn").count() == 2

@@ -170,3 +170,8 @@ def test_staff_read_every_group_s_files_with_their_second_factor_alone(
     yesterday = timezone.localdate() - timedelta(days=1)
     user.role_holdings.update(start_on=yesterday - timedelta(days=1), end_on=yesterday)
     assert client.get(address(document)).status_code == 404
+
+
+def test_a_lead_adds_so_many_a_day(lead, room, monkeypatch):
+    monkeypatch.setattr("association.groups.espace.lead_work.DOCUMENTS_A_DAY", 1)
+    assert [upload(lead, PDF).status_code for _ in range(2)] == [200, 429]

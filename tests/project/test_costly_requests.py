@@ -3,12 +3,14 @@
 import time
 import tracemalloc
 import unicodedata
+from contextlib import closing
 from io import BytesIO
 from zipfile import ZipFile
 
 import pytest
 import time_machine
 from django import forms
+from django.db import OperationalError, connection, connections
 from django.http import HttpResponse
 from django.test import Client
 from hypothesis import given
@@ -25,6 +27,7 @@ from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
 from cms.overload import OverloadMiddleware
+from cms.settings.databases import database_from
 from newsletter.audiences.models import Wish
 from newsletter.audiences.services import links
 from newsletter.letters.models import Letter
@@ -205,3 +208,18 @@ def test_one_reads_so_many_of_one_s_own_rows_and_is_told_of_the_others(client, s
     tables = {one["table"]: one["rows"] for one in export.as_json(signed_in_subject(user))["tables"]}
     warning, *rows = tables["backoffice.SecurityEvent"]
     assert ("sur demande" in str(warning), len(rows)) == (True, 2)
+
+
+def test_one_expresses_so_many_needs_a_day(client, site, monkeypatch):
+    monkeypatch.setattr("training.catalogue.espace.needs.NEEDS_A_DAY", 1)
+    client.force_login(factories.person(user=factories.UserFactory()).user)
+    said = [client.post("/espace/formation/besoins/", {"subject": one, "people": 1}) for one in "AB"]
+    assert [one.status_code for one in said] == [302, 429]
+
+
+@pytest.mark.postgresql
+def test_postgresql_gives_up_a_query_that_nobody_waits_for(db, tmp_path):
+    options = database_from("postgres:///maillage", tmp_path, query_seconds=1)["OPTIONS"]
+    web = type(connections["default"])(connection.settings_dict | {"OPTIONS": options})
+    with closing(web), web.cursor() as cursor, pytest.raises(OperationalError, match="statement timeout"):
+        cursor.execute("SELECT pg_sleep(5)")
