@@ -55,6 +55,12 @@ CHOICES = (
 )
 
 
+def is_checked(organisation):
+    """Whether it is more than what an applicant typed: from a register or the staff, or once a member."""
+    once_member = Membership.objects.filter(organisation=organisation).exclude(active_from=None)
+    return organisation.source != TYPED_BY_APPLICANT or once_member.exists()
+
+
 def obstacles(kept, absorbed, values):
     """What makes of two organisations two, whatever they look like; and what the kept one cannot become."""
     found = []
@@ -240,7 +246,7 @@ registry.register(
         derived=("slug", "search_text"),
         prepare=Organisation.prepare_for_save,
         obstacles=obstacles,
-        credit=lambda organisation: organisation.source != TYPED_BY_APPLICANT,
+        credit=is_checked,
         select_related=("type", "parent", "department"),
     )
 )

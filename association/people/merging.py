@@ -21,6 +21,7 @@ from association.merging.steps import (
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.duplicates import REASONS
 from association.people.services.account_linking import tell_of_account
+from association.people.services.address_proofs import proved_by
 from association.people.services.duplicates import find_duplicates
 from association.people.services.emails import tell_former_address
 from association.people.services.gone import last_address
@@ -128,8 +129,15 @@ def tell_of_merge(kept, before):
 
 
 def tell_of_separation(kept, before):
-    """What came since stays with the kept record: whoever read it, and does no more, is told."""
+    """What came since stays with the kept record: whoever read it, and does no more, is told.
+
+    An address that the account which left had added waits to be proved again: it would open the record.
+    """
     written, signing_in = before
+    if left := signing_in - {kept.user_id and kept.user.email}:
+        added = kept.emails.filter(source=PersonEmail.FROM_SPACE, pk__in=proved_by(left))
+        added.update(verified_at=None, preferred=False)
+        kept = Person.objects.get(pk=kept.pk)
     still = {kept.preferred_email, kept.user_id and kept.user.email}
     for address in (written | signing_in) - still:
         _warn(kept, address, "people/records_separated")
@@ -143,11 +151,20 @@ def _warn(person, address, template, **more):
 def new_powers(owner, other):
     """An account gets all that the other record may do: said, unless they share an address it has proved.
 
-    Anybody may open an account under a colleague's name, and their record then looks like a duplicate.
+    Anybody may open an account under a colleague's name, and their record then looks like a duplicate:
+    that of somebody nobody recognised gets nothing.
     """
     proved = owner.emails.exclude(verified_at=None).values("address")
     if owner.user_id is None or other.emails.trusted().filter(address__in=proved).exists():
         return []
+    if owner.is_unrecognised:
+        return [
+            Obstacle(
+                f"Personne n’a reconnu qui a ouvert le compte {owner.user.email}, et aucune adresse commune "
+                "ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le réseau connaît, "
+                "confirmez son identité sur sa fiche, puis fusionnez."
+            )
+        ]
     return [
         Collision(
             f"Le compte {owner.user.email} pourra tout lire et tout faire au nom des deux fiches. Aucune "

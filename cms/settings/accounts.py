@@ -32,8 +32,8 @@ ACCOUNT_RATE_LIMITS = {
     "login_failed_from_address": "10/m/ip",
     "login_failed_anywhere": "50/h/key",
     # Each writes to whoever is named: by the day too, or the network's relay would write to thousands.
-    "signup": "20/m/ip,150/d/ip",
-    "reset_password": "20/m/ip,150/d/ip,5/m/key",
+    "signup": "20/m/ip,300/d/ip",
+    "reset_password": "20/m/ip,300/d/ip,5/m/key",
     # Counted by address, a stranger would keep its owner's message from leaving. The outbox bounds them.
     "confirm_email": None,
 }

@@ -3,17 +3,18 @@
 import pytest
 
 from association.merging.registry import mergeable
+from association.merging.services.lookups import fuller_first
 from association.merging.services.merging import merge
 from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import undo
-from association.people.models import Person, PublicProfile
+from association.people.models import Person, PersonEmail, PublicProfile
 from association.people.services import address_proofs, declaration_requests
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declarations import declare_interests, own_declarations
 from association.people.services.emails import add_email, prefer_email, remove_email
 from association.people.services.gone import note_gone
 from association.privacy.services.erasure import erase_person
-from association.privacy.services.requests import ask_erasure
+from association.privacy.services.requests import ask_erasure, grant_request
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message, State
@@ -198,3 +199,23 @@ def test_what_he_said_of_himself_is_pointed_out_and_not_published_as_hers(strang
     assert "a donné une déclaration d’intérêts" in str(plan_merge(mergeable(Person), hers, his).collisions)
     merged(hers, his)
     assert not PublicProfile.objects.get(person=hers).published
+
+
+def test_an_account_that_nobody_recognised_is_given_no_record_by_a_merge(eva, stranger):
+    his = stranger()
+    assert fuller_first(mergeable(Person), his, eva) == (eva, his)
+    for pair in ((eva, his), (his, eva)):
+        with pytest.raises(Refusal, match="Personne n’a reconnu"):
+            merged(*pair)
+
+
+def test_a_wrong_merge_that_is_undone_leaves_him_no_way_back_and_no_request_on_her(eva):
+    his = with_account(HIS)
+    merge, account = merged(eva, his), his.user
+    added = add_email(person=eva, address="retour@exemple.invalid", source=PersonEmail.FROM_SPACE)
+    address_proofs.prove_email(person=eva, token=address_proofs.token_of(added), user=account)
+    request = ask_erasure(user=account)
+    undo(merge=merge, user=None)
+    assert eva.emails.get(pk=added.pk).awaits_proof
+    with pytest.raises(Refusal, match="effacerait quelqu’un d’autre"):
+        grant_request(request=request, by=None)

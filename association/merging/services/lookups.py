@@ -86,15 +86,14 @@ def former_keys(record):
 def fuller_first(mergeable, first, second):
     """The two records, the one that says more first: it is the one proposed to be kept.
 
-    An account counts above all, since somebody signs in with it; then that the network recognised the person;
-    of two that say as much, the older.
+    What was checked counts above all; then an account, since somebody signs in with it; of two that say as
+    much, the older.
     """
 
     def weight(record):
         # What the site notes by itself, such as what remains to be confirmed, makes no record fuller.
         fields = [field for field in mergeable.model._meta.concrete_fields if field.editable]
         filled = sum(getattr(record, field.attname) not in (None, "") for field in fields)
-        recognised = not getattr(record, "awaits_recognition", False)
-        return (getattr(record, "user_id", None) is not None, recognised, filled, -record.pk)
+        return (mergeable.credit(record), getattr(record, "user_id", None) is not None, filled, -record.pk)
 
     return (first, second) if weight(first) >= weight(second) else (second, first)

@@ -1,5 +1,7 @@
 """What the tables of accounts hold: ours, those of allauth, and the sessions."""
 
+import re
+
 from allauth.usersessions.models import UserSession
 from django.contrib.sessions.models import Session
 from django.db.models import Q
@@ -25,8 +27,9 @@ def sessions_of(subject):
 def end_sessions(rows, subject):
     """End the sessions of the account, and those begun without being signed in under its address."""
     signs = (f"'_auth_user_id': '{subject.user_id}'", *subject.emails)
+    sign = re.compile(rf"(?<![\w.+-])({'|'.join(map(re.escape, signs))})(?![\w-]|\.\w)")
     every = ((one.pk, str(one.get_decoded())) for one in Session.objects.iterator(chunk_size=200))
-    begun = [key for key, held in every if any(sign in held for sign in signs)]
+    begun = [key for key, held in every if sign.search(held)]
     Session.objects.filter(Q(pk__in=rows.values("pk")) | Q(pk__in=begun)).delete()
 
 

@@ -86,9 +86,15 @@ def grant_request(*, request, by):
 
     It keeps where the person is still named, for staff to settle (leftovers).
 
-    Raises Refusal once answered, and for somebody who still works in the back office.
+    Raises Refusal once answered, for somebody who still works in the back office, and where the record is
+    no longer that of the account which asked.
     """
     request = _locked(request)
+    if request.person and request.user_id not in (None, request.person.user_id):
+        raise Refusal(
+            "Le compte qui a fait cette demande n’est plus celui de cette fiche\u00a0: elle effacerait "
+            "quelqu’un d’autre. Refusez-la, et notez-en une sur la bonne fiche."
+        )
     address = _address(request)
     subject = with_typed_names(subject_of(person=request.person, user=request.user))
     numbers = numbers_of(request.person)
