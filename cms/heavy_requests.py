@@ -6,7 +6,7 @@ from django.conf import settings
 from django.core.exceptions import RequestDataTooBig, TooManyFieldsSent
 from django.core.signals import request_started
 from django.dispatch import receiver
-from django.http import multipartparser
+from django.http import HttpResponseNotAllowed, multipartparser
 from django.utils.deprecation import MiddlewareMixin
 
 #: Of what is not plain ASCII in a form, such as « %E9 »: Python 3.11 takes up to 190 bytes to read each.
@@ -43,15 +43,24 @@ def forget_charsets(environ, **kwargs):
         del environ["HTTP_ACCEPT"]
 
 
+def length_of(request):
+    """The bytes that a request says it brings."""
+    said = request.META.get("CONTENT_LENGTH") or ""
+    return int(said[:18]) if said.isdecimal() else 0
+
+
 class HeavyFormMiddleware(MiddlewareMixin):
     """Refuses a form that would fill the memory as it is read, or take long to check."""
 
     def process_view(self, request, *view):
         """Before the check against CSRF, which reads the form."""
+        if request.path.startswith(ACCOUNTS) and request.method not in ("GET", "POST"):
+            return HttpResponseNotAllowed(["GET", "POST"])  # allauth would count it as a form
         if request.path.startswith(ACCOUNTS) and len(request.body) > MOST_BYTES_FOR_ACCOUNTS:
             raise RequestDataTooBig("A form of accounts that is too long.")
         if _is_heavy(request) and not request.user.has_perm("wagtailadmin.access_admin"):
             raise RequestDataTooBig("A form with too much text.")
+        return None
 
 
 def _is_heavy(request):

@@ -5,8 +5,8 @@ import resource
 from contextlib import suppress
 from pathlib import Path
 
-#: Bytes: a process holds some 150 MB, and 100 more for each password it is checking.
-GROWTH, MOST = 50_000_000, 600_000_000
+#: Bytes: a process holds some 150 MB, and 100 more while it checks a password.
+GROWTH, MOST = 50_000_000, 450_000_000
 
 
 class MemoryWatch:

@@ -9,6 +9,7 @@ from collections import deque
 
 from django.http import HttpResponse
 
+from cms.heavy_requests import length_of
 from cms.visitor_networks import network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
@@ -19,8 +20,9 @@ SHARE, LATELY = 5, 20
 REMEMBERED = 5_000
 #: Of IPv6, what a firm or some homes are given.
 WIDEST_PREFIX = 48
-#: A whole assembly votes from one address, and the staff work from one.
-FORMS_SERVED = ("/espace/instances/voter/", "/vote/", "/admin/")
+#: A whole assembly votes from one address, by forms of so many bytes at most; the staff work from one.
+VOTES, LONGEST_VOTE = ("/espace/instances/voter/", "/vote/"), 4_000
+BACK_OFFICE = "/admin/"
 #: What nginx asks before it takes a form of the back office.
 ASKED_BY_NGINX = "/peut-envoyer/"
 BUSY = "Le site est très demandé. Rechargez la page dans un instant."
@@ -50,6 +52,9 @@ class OverloadMiddleware:
 
 
 def is_always_served(request):
-    return request.path == ASKED_BY_NGINX or (
-        request.method == "POST" and request.path.startswith(FORMS_SERVED)
-    )
+    if request.method != "POST":
+        return request.path == ASKED_BY_NGINX
+    if request.path in VOTES:
+        return length_of(request) <= LONGEST_VOTE
+    # nginx has asked who sends it, unless it read « /admin/../ » as another address.
+    return request.path.startswith(BACK_OFFICE) and "/.." not in request.path

@@ -20,10 +20,14 @@ STOP_WORDS = frozenset(
 )
 
 
-@lru_cache(maxsize=50_000)
+#: Letters of the longest word that is remembered.
+LONGEST_USUAL = 30
+_remembered = lru_cache(maxsize=50_000)(without_accents)
+
+
 def folded(word):
     """A word in lower case without accents; ligatures in two letters."""
-    return without_accents(word)
+    return _remembered(word) if len(word) <= LONGEST_USUAL else without_accents(word)
 
 
 def words_of(text):

@@ -1,7 +1,7 @@
 """The gate: a file is judged whole, in memory. No database, no disk, no log is touched here."""
 
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS, read_within
+from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS, Busy, read_within
 from cms.backoffice.imports.cell_texts import text_of
 from cms.backoffice.imports.checking import check_file
 from cms.backoffice.imports.csv_files import csv_rows
@@ -18,7 +18,9 @@ MOST_LETTERS = 300_000
 
 
 def judge(file_name, content, vocabulary, today):
-    """The Table of a file (bytes) that holds counts and nothing else. Raises Refused, and nothing else."""
+    """The Table of a file (bytes) that holds counts and nothing else. Raises Refused or Busy, nothing
+    else.
+    """
     if len(content) > MOST_BYTES:
         raise Refused(Rule.UNREADABLE, TOO_HEAVY)
     try:
@@ -26,6 +28,8 @@ def judge(file_name, content, vocabulary, today):
         return read_within(WHILE_ONE_WAITS, lambda: _read(is_workbook, content, vocabulary, today))
     except Refused as refused:
         found = Refused(refused.rule, refused.where)
+    except Busy:
+        raise
     except Refusal as refusal:
         found = Refused(Rule.UNREADABLE, str(refusal).rstrip("."))
     except Exception:  # noqa: BLE001 - an error of a reader may quote a cell, and would be logged

@@ -11,6 +11,7 @@ from cms.backoffice import exports
 from cms.backoffice.errors import Refusal
 from cms.backoffice.private_files import made_file
 from cms.backoffice.record_numbers import record_number
+from cms.heavy_requests import MOST_LETTERS
 from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
 from observatory.activity.rules import fortnights
 from observatory.activity.services.alerts import raise_alerts
@@ -31,6 +32,9 @@ MODEL = [
     "Enregistrés", "Discutés", "Nombre de médecins", "Quorum",
 ]  # fmt: skip
 MOST_ALIASES = 2000
+
+#: The page carries it, in a form that must leave room for the choices.
+LONGEST_DRAFT = MOST_LETTERS - 20_000
 
 
 class Depositing:
@@ -98,6 +102,8 @@ class DepositView(Depositing, TemplateView):
         return self.preview(ChoicesForm(draft=draft, directory=self.directory), draft.packed(request.user))
 
     def preview(self, form, packed, changed=False):
+        if self.by_keeper and len(packed) > LONGEST_DRAFT:
+            return self.ask_for_a_file("Ce fichier a trop de séances\u00a0: déposez une année à la fois.")
         plan = None if form.errors else Plan(form.draft, form.choices())
         boards = self.directory.boards
         recognised = [(label, boards[key]) for label, (key, sure) in form.meant.items() if sure]

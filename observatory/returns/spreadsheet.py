@@ -4,7 +4,7 @@ for.
 
 from association.records.names import folded
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS
+from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS, Busy
 from cms.backoffice.imports.checking import check_file
 from cms.backoffice.imports.reading import read_table
 from observatory.deposits.upload import MOST_BYTES
@@ -48,6 +48,8 @@ def with_file(data, lines, file):
     try:
         table = read_table(kind, content, room=WHILE_ONE_WAITS, most_lines=MOST_LINES, most_text=MOST_TEXT)
         rows = {row.cells.get("Code"): row.cells for row in table.lines}
+    except Busy:
+        raise
     except Refusal:  # it may quote the file
         rows = {}
     data, reasons = data.copy(), {folded(label): code for code, label in REASONS}

@@ -1,9 +1,9 @@
 """The real password hasher, which counts how often it works."""
 
-from django.contrib.auth.hashers import Argon2PasswordHasher
+from association.people.accounts.hasher import Hasher
 
 
-class CountingHasher(Argon2PasswordHasher):
+class CountingHasher(Hasher):
     worked = 0
 
     def encode(self, password, salt):

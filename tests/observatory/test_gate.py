@@ -7,6 +7,7 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
+from cms.backoffice.imports import bounded_reading
 from observatory.deposits.gate import judge
 from observatory.deposits.rules import cells
 from observatory.deposits.rules.headings import forbidden_word, meaning_of
@@ -170,3 +171,14 @@ def test_short_lines_under_a_very_wide_heading_are_not_read():
     content = b"Date;RCP;Dossiers" + b";" * 1990 + b"\n" + b"total\n" * 1000
     with pytest.raises(Refused, match="trop de cellules"):
         judge("a.csv", content, Vocabulary(), TODAY)
+
+
+def test_columns_of_names_do_not_add_up_to_a_name_without_end():
+    rows = [["Date", *["RCP"] * 60, "Dossiers"], ["03/11/2026", *["RCP sein"] * 60, 18]]
+    assert refusal_of(files.as_csv(rows)).rule == Rule.FREE_TEXT
+
+
+def test_a_file_that_found_no_place_to_be_read_is_not_taken_for_a_bad_one(monkeypatch):
+    monkeypatch.setattr(bounded_reading, "WAITED_SECONDS", 0)
+    with bounded_reading.TWO_AT_A_TIME, bounded_reading.TWO_AT_A_TIME, pytest.raises(bounded_reading.Busy):
+        judge(*files.as_csv(SHEET), Vocabulary(), TODAY)

@@ -5,6 +5,7 @@ import tracemalloc
 import unicodedata
 from contextlib import closing
 from io import BytesIO
+from unittest.mock import patch
 from zipfile import ZipFile
 
 import pytest
@@ -26,6 +27,7 @@ from cms.backoffice.imports import workbook_size
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
+from cms.form_counts import FormCountMiddleware
 from cms.overload import OverloadMiddleware
 from cms.settings.databases import database_from
 from newsletter.audiences.models import Wish
@@ -152,6 +154,22 @@ def test_nor_are_the_forms_of_an_account_unless_it_is_of_the_staff(client, site,
     assert client.get("/espace/profil/").status_code == 200
 
 
+def test_long_forms_are_counted_by_address_whatever_the_account(site, settings):
+    def status(said):
+        client = Client()
+        client.force_login(factories.person(user=factories.UserFactory()).user)
+        return client.post("/espace/profil/confirmer/", {"a": said}).status_code
+
+    settings.FORMS_A_DAY = 8
+    with_counts = FormCountMiddleware(None).counts
+    with patch("cms.form_counts.LocMemCache", return_value=with_counts):  # one process for all the browsers
+        assert [status("a" * 9000) for _ in range(3)] + [status("a")] == [302, 302, 429, 302]
+
+
+def test_a_page_elsewhere_does_not_use_up_the_sign_ups_of_a_hospital(client, site):
+    assert client.head("/compte/signup/").status_code == 405
+
+
 def test_one_s_own_data_are_looked_for_by_one_thread_at_a_time(client, site):
     client.force_login(factories.UserFactory())
     with ONE_AT_A_TIME:
@@ -160,9 +178,9 @@ def test_one_s_own_data_are_looked_for_by_one_thread_at_a_time(client, site):
 
 
 def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_served(rf):
-    def status(address, waited, method="GET", path="/aide/"):
+    def status(address, waited, method="GET", path="/aide/", data=""):
         headers = {"X-Forwarded-For": address, "X-Request-Start": f"{time.time() - waited:.3f}"}
-        return site(rf.generic(method, path, headers=headers)).status_code
+        return site(rf.generic(method, path, data, headers=headers)).status_code
 
     with time_machine.travel(0, tick=False) as clock:
         clock.shift(1000)
@@ -172,6 +190,7 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         assert [status(heavy, 5), status(heavy, 5, "POST"), status("192.0.2.2", 80)] == [503] * 3
         assert [status("192.0.2.2", 5), status(heavy, 0)] == [200] * 2
         assert [status(heavy, 5, "POST", "/vote/"), status(heavy, 5, path="/peut-envoyer/")] == [200] * 2
+        assert [status(heavy, 5, "POST", path, "a" * 9000) for path in ("/vote/", "/admin/../")] == [503] * 2
         clock.shift(30)
         assert status(heavy, 5) == 200
 

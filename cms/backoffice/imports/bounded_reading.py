@@ -41,13 +41,17 @@ BUSY = "D’autres fichiers sont en cours de lecture\u00a0: envoyez le vôtre à
 TOO_COSTLY = "Ce fichier est abîmé, ou trop lourd à lire\u00a0: recopiez son tableau dans un classeur neuf."
 
 
+class Busy(Refusal):
+    """Other files are being read: nothing is known of this one."""
+
+
 def read_within(room, read):
     """What read() returns, or raises, in a copy of this process. It must not use the database.
 
-    Raises Refusal where it takes more than this Room, and while other files are being read.
+    Raises Refusal where it takes more than this Room, and Busy while other files are being read.
     """
     if not TWO_AT_A_TIME.acquire(timeout=WAITED_SECONDS):
-        raise Refusal(BUSY)
+        raise Busy(BUSY)
     try:
         said, failed = _in_a_copy(room, read)
     finally:

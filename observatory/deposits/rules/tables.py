@@ -21,6 +21,8 @@ MOST_TITLES, TITLE_CELLS = 10, 4
 #: A board meets so many times a day at most; from so many lines of one file each, they are patients.
 MEETINGS_A_DAY, ONES = 3, 5
 MOST_NAMES = 1000
+#: Letters of a board's name with its place; lines of a file: ten years of a hundred weekly boards.
+LONGEST_NAME, MOST_LINES = 250, 52_000
 TOTALS = re.compile(r"(?:sous )?tota(?:l|ux)\b|somme de|ensemble\b")
 NAMING = (BOARD, PLACE, DATE, UNTIL)
 FILES = {Measure.CASES, Measure.FIRST, Measure.NEW, Measure.RECORDED, Measure.DISCUSSED}
@@ -180,6 +182,8 @@ class _Reader:
                 self.above[rank] = values[rank] or self.above.get(rank)
                 named.setdefault(meaning, []).append(self.above[rank])
         label = " – ".join(filter(None, [*named[BOARD], *named.get(PLACE, ())]))
+        if len(label) > LONGEST_NAME:
+            raise Refused(Rule.FREE_TEXT, f"ligne {number}")
         if self.days:
             found = [
                 (day, day, (values[rank],)) for rank, day in self.days.items() if values[rank] is not None
@@ -200,6 +204,8 @@ def check_grain(table):
     """Raises Refused where the lines are no meetings: files, even without a name, or months."""
     if len({line.label for line in table.lines}) > MOST_NAMES:
         raise Refused(Rule.TOO_MANY_NAMES)
+    if len(table.lines) > MOST_LINES:
+        raise Refused(Rule.UNREADABLE, "trop de séances\u00a0: déposez une année à la fois")
     days = [line.day for line in table.lines if line.until is None]
     if all(day.day == 1 for day in days) and (len(set(days)) > 1 or len(days) >= ONES):
         raise Refused(Rule.LONG_PERIODS)

@@ -1,5 +1,6 @@
 """Presences noted on a telephone without network, which reach the site later, together, perhaps twice."""
 
+from collections import Counter
 from datetime import timedelta
 from typing import NamedTuple
 
@@ -8,6 +9,9 @@ from django.utils import timezone
 from cms.backoffice.errors import Refusal, act_on_each
 from training.registration.models import AttendanceMark
 from training.registration.services import attendance
+
+#: Of the touches on one person for one half-day, those that are noted: the last ones.
+MOST_TAPS = 4
 
 
 class Tap(NamedTuple):
@@ -47,5 +51,13 @@ def note_kept(*, session, taps):
         )
         answered[who] = mark.pk
 
-    _, refused = act_on_each(taps, note)
+    _, refused = act_on_each(_last_ones(taps), note)
     return list(dict.fromkeys(why for _, why in refused))
+
+
+def _last_ones(taps):
+    to_come = Counter((tap.registration, tap.slot) for tap in taps)
+    for tap in taps:
+        to_come[tap.registration, tap.slot] -= 1
+        if to_come[tap.registration, tap.slot] < MOST_TAPS:
+            yield tap
