@@ -45,6 +45,13 @@ def noted():
     return list(AttendanceMark.objects.order_by("pk").values_list("registration", "present"))
 
 
+def test_of_hundreds_of_touches_on_one_person_the_last_ones_are_noted(client, session, sheet):
+    first, _ = attendance.expected(session)
+    with morning(session, hours=1):
+        client.post(sheet, {"tap": [tap(first, word) for word in ("present", "absent") * 200]})
+    assert noted() == [(first.pk, True), (first.pk, False)] * 2
+
+
 def test_what_was_noted_without_a_network_arrives_in_order_and_once(client, session, sheet):
     first, second = attendance.expected(session)
     with morning(session, hours=8):
