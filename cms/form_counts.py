@@ -1,30 +1,29 @@
 """Bounds the forms that one account, or one personal link, sends in a day, whatever they do.
 
 Each may write a row or a message, which pages then read: sent in a loop, they would fill the memory. Each
-process counts by itself, so that no form costs a query more; the staff are not counted. Accounts and
-links are free to get: long forms are counted by IP address too.
+process counts by itself, and adds to the count that all share by the ten, so that few forms cost a query
+more. The staff are not counted.
 """
 
 import re
 import time
 
-from allauth.account.adapter import get_adapter
 from django.conf import settings
 from django.contrib.auth import SESSION_KEY
 from django.core.cache.backends.locmem import LocMemCache
 
-from cms.heavy_requests import length_of
-from cms.pages.rate_limits import DAY, too_many_requests
-from cms.visitor_networks import network_of
+from cms.heavy_requests import letters_in
+from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 
 #: Whoever stole a session must not keep its owner from closing it, or from voting; a visit is only counted.
 NEVER_REFUSED = (
     "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",
     "/compte/second-facteur/reauthenticate/", "/espace/instances/voter/", "/mesure/",
 )  # fmt: skip
-
-#: Bytes from which a form is long, and how many short ones it counts for at its address.
-LONG_FORM, LONG_COUNTS_FOR = 8_000, 4
+#: Forms that a process counts by itself; characters for which a form counts once more.
+BATCH, LONG_FORM = 10, 2_000
+#: In the place of a count: the sender has reached the limit.
+OVER = -1
 
 
 class FormCountMiddleware:
@@ -33,27 +32,29 @@ class FormCountMiddleware:
         self.counts = LocMemCache(f"forms {id(self)}", {"TIMEOUT": DAY, "OPTIONS": {"MAX_ENTRIES": 50_000}})
 
     def __call__(self, request):
-        request.senders = {}
+        request.senders = ()
         response = self.get_response(request)
         # What is refused is not counted: links made up would push the true ones out of the memory.
-        for sender, weight in request.senders.items() if response.status_code < 400 else ():
-            self.counts.set(sender, self.counts.get(sender, 0) + weight)
+        for sender in request.senders if response.status_code < 400 else ():
+            self.count(request, sender)
         return response
 
     def process_view(self, request, view, args, kwargs):
         if request.method in ("GET", "HEAD") or request.path.startswith(NEVER_REFUSED):
             return None
         # The session says whose it is, without a query.
-        senders = {request.session.get(SESSION_KEY): 1, _spelt_one_way(kwargs.get("token", "")): 1}
-        if length_of(request) > LONG_FORM and not request.path.startswith("/admin/"):
-            senders[network_of(get_adapter().get_client_ip(request))] = LONG_COUNTS_FOR
-        request.senders = {
-            f"{time.time() // DAY}:{hash(one)}": weight for one, weight in senders.items() if one
-        }
-        too_many = any(self.counts.get(one, 0) >= settings.FORMS_A_DAY for one in request.senders)
-        if too_many and not request.user.has_perm("wagtailadmin.access_admin"):
-            return too_many_requests(request)
-        return None
+        senders = [request.session.get(SESSION_KEY), _spelt_one_way(kwargs.get("token", ""))]
+        request.senders = [f"{time.time() // DAY}:{one}" for one in senders if one]
+        is_over = any(self.counts.get(one) == OVER for one in request.senders)
+        return too_many_requests(request) if is_over else None
+
+    def count(self, request, sender):
+        batches, rest = divmod(self.counts.get(sender, 0) + 1 + letters_in(request) // LONG_FORM, BATCH)
+        if batches and not request.user.has_perm("wagtailadmin.access_admin"):
+            limit = settings.FORMS_A_DAY // BATCH - 1  # the batch that is over it has been taken
+            if is_over_limit_for(sender, "forms", limit=limit, seconds=DAY, weight=batches):
+                rest = OVER
+        self.counts.set(sender, rest)
 
 
 def _spelt_one_way(token):

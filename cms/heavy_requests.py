@@ -43,10 +43,9 @@ def forget_charsets(environ, **kwargs):
         del environ["HTTP_ACCEPT"]
 
 
-def length_of(request):
-    """The bytes that a request says it brings."""
-    said = request.META.get("CONTENT_LENGTH") or ""
-    return int(said[:18]) if said.isdecimal() else 0
+def letters_in(request):
+    """The characters of a form, without its files."""
+    return sum(len(name) + sum(map(len, texts)) for name, texts in request.POST.lists())
 
 
 class HeavyFormMiddleware(MiddlewareMixin):
@@ -67,7 +66,7 @@ def _is_heavy(request):
     is_escaped = request.content_type == "application/x-www-form-urlencoded"
     if is_escaped and len(request.body.translate(None, PLAIN)) > MOST_ESCAPES:
         return True
-    return sum(len(name) + sum(map(len, texts)) for name, texts in request.POST.lists()) > MOST_LETTERS
+    return letters_in(request) > MOST_LETTERS
 
 
 class BoundedParser(multipartparser.Parser):

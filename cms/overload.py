@@ -9,7 +9,6 @@ from collections import deque
 
 from django.http import HttpResponse
 
-from cms.heavy_requests import length_of
 from cms.visitor_networks import network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
@@ -20,9 +19,8 @@ SHARE, LATELY = 5, 20
 REMEMBERED = 5_000
 #: Of IPv6, what a firm or some homes are given.
 WIDEST_PREFIX = 48
-#: A whole assembly votes from one address, by forms of so many bytes at most; the staff work from one.
+#: A whole assembly votes from one address, by forms of so many bytes at most.
 VOTES, LONGEST_VOTE = ("/espace/instances/voter/", "/vote/"), 4_000
-BACK_OFFICE = "/admin/"
 #: What nginx asks before it takes a form of the back office.
 ASKED_BY_NGINX = "/peut-envoyer/"
 BUSY = "Le site est très demandé. Rechargez la page dans un instant."
@@ -55,6 +53,5 @@ def is_always_served(request):
     if request.method != "POST":
         return request.path == ASKED_BY_NGINX
     if request.path in VOTES:
-        return length_of(request) <= LONGEST_VOTE
-    # nginx has asked who sends it, unless it read « /admin/../ » as another address.
-    return request.path.startswith(BACK_OFFICE) and "/.." not in request.path
+        return int(request.headers.get("Content-Length") or 0) <= LONGEST_VOTE
+    return "X-Sent-By-Staff" in request.headers  # nginx has asked; they work from one address too

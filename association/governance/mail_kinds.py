@@ -18,6 +18,5 @@ KINDS = {
 for name, label in KINDS.items():
     kinds.register(f"governance.{name}", label, instead="Relancez la personne depuis la fiche de la séance.")
 kinds.register("governance.voting_code_used", "Code de vote entré sur un téléphone", warning=True)
-kinds.register("governance.answered_by_another", "Réponse donnée par un successeur", warning=True)
 kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
 kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")

@@ -31,3 +31,6 @@ kinds.register("membership.representative_invitation", "Invitation d’un repré
 kinds.register(
     "membership.hearing", "Convocation à une audition", permission="membership.view_exclusionprocedure"
 )
+kinds.register(
+    "membership.representatives_changed", "Changement des représentants d’un adhérent", warning=True
+)

@@ -21,7 +21,7 @@ from association.merging.steps import (
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.duplicates import REASONS
 from association.people.services.account_linking import tell_of_account
-from association.people.services.address_proofs import proved_by
+from association.people.services.address_proofs import proved_addresses
 from association.people.services.duplicates import find_duplicates
 from association.people.services.emails import tell_former_address
 from association.people.services.gone import last_address
@@ -62,6 +62,16 @@ def to_confirm(kept, absorbed):
     """What staff still make sure of: of somebody they know, what the other record says of their work."""
     said = {kept.to_confirm, absorbed.to_confirm}
     return said.pop() if len(said) == 1 else Person.ToConfirm.WORK
+
+
+def credit(person):
+    """How far somebody is known, from 0 to 3: anybody may sign up, and have staff confirm what is true of
+    a namesake; an account opened at an address that others gave is surer."""
+    if person.source == Person.SIGNED_UP:
+        return int(not person.awaits_recognition)
+    if person.is_unrecognised:
+        return 2 if person.user_id else 0
+    return 3
 
 
 def obstacles(kept, absorbed, values):
@@ -134,9 +144,12 @@ def tell_of_separation(kept, before):
     An address that the account which left had added waits to be proved again: it would open the record.
     """
     written, signing_in = before
-    if left := signing_in - {kept.user_id and kept.user.email}:
-        added = kept.emails.filter(source=PersonEmail.FROM_SPACE, pk__in=proved_by(left))
-        added.update(verified_at=None, preferred=False)
+    if signing_in - {kept.user_id and kept.user.email}:
+        own = proved_addresses(kept.user) if kept.user_id else ()
+        added = kept.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP)).exclude(
+            address__in=own
+        )
+        added.update(source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False)
         kept = Person.objects.get(pk=kept.pk)
     still = {kept.preferred_email, kept.user_id and kept.user.email}
     for address in (written | signing_in) - still:
@@ -380,7 +393,7 @@ registry.register(
         remember=where_written,
         afterwards=tell_of_merge,
         separated=tell_of_separation,
-        credit=lambda person: -(person.awaits_recognition + person.is_unrecognised),
+        credit=credit,
         select_related=("user",),
     )
 )

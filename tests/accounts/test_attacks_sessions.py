@@ -288,3 +288,14 @@ def test_a_wrong_password_is_noted_where_it_is_changed_too(site):
         "/compte/password/change/", {"oldpassword": "au hasard", "password1": NEW, "password2": NEW}
     )
     assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.REFUSED).count() == 1
+
+
+def test_accounts_closed_together_are_noted_and_their_sessions_do_not_come_back(client, site):
+    user = UserFactory()
+    browser = on(user)
+    sign_in(client, UserFactory(is_superuser=True))
+    reauthenticate(client)
+    for active in ("False", "True"):
+        client.post(f"/admin/bulk/people/user/set_active_state/?id={user.pk}", {"mark_as_active": active})
+    assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.ACCOUNT_EDITED).count() == 2
+    assert not is_signed_in(browser)

@@ -2,6 +2,7 @@
 
 import pytest
 from django.contrib.auth.models import AnonymousUser
+from django.http import HttpResponse
 
 from cms.documents import pdf, typesetter
 from cms.middleware import HeavyDocumentMiddleware
@@ -53,5 +54,5 @@ def test_nobody_waits_long_for_their_turn(make, monkeypatch, rf, site):
         make("Un")
     request = rf.get("/")
     request.user = AnonymousUser()
-    answer = HeavyDocumentMiddleware(None).process_exception(request, refused.value)
+    answer = HeavyDocumentMiddleware(HttpResponse).process_exception(request, refused.value)
     assert "Réessayez dans une minute" in answer.text

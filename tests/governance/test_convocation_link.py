@@ -80,17 +80,6 @@ def test_a_proxy_goes_to_a_name_among_those_who_may_take_it(client, meeting):
     assert last_message("proxy_taken_back").address == line(meeting, "Hôpitaux 4").person.preferred_email
 
 
-def test_the_holder_who_was_convened_hears_once_that_another_answers_in_their_place(client, meeting):
-    first, successor = line(meeting, "Hôpitaux 1"), factories.person()
-    client.post(link_of(meeting, "Hôpitaux 1"), {"kind": "present"})
-    assert last_message("answered_by_another") is None
-    Representative.objects.filter(person=first.person).update(person=successor)
-    for kind in ("absent", "present"):
-        client.post(reverse("governance_convocation", args=[token_of(first, successor)]), {"kind": kind})
-    warning = Message.objects.get(kind="governance.answered_by_another")
-    assert (warning.address, "Hôpitaux 1" in warning.text) == (first.person.preferred_email, True)
-
-
 def test_what_the_statutes_forbid_is_said_and_changes_nothing(client, meeting):
     first = line(meeting, "Hôpitaux 1")
     for name in ("Hôpitaux 2", "Hôpitaux 3"):

@@ -7,10 +7,13 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.membership.representatives.models import Representative
+from cms.backoffice.imports.confirmation import confirm
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.backoffice.forms import shown
+from tests.imports.files import upload
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -77,6 +80,27 @@ def test_a_holder_is_replaced_from_the_sheet_of_the_organisation(staffer, hospit
     rows = list(Representative.objects.order_by("start_on").values_list("person", "start_on", "end_on"))
     assert rows[0][1:] == (date(2024, 4, 1), date(2025, 5, 1))
     assert rows[1] == (other.pk, date(2025, 5, 1), None)
+
+
+def test_the_holder_is_told_who_is_named_beside_her_or_in_her_place_also_by_a_file(staffer, hospital):
+    row = factories.representative(known(hospital=hospital), hospital)
+    deputy, today = known("Éva", "Durand", hospital), f"{timezone.localdate():%d/%m/%Y}"
+
+    def told():
+        return [" ".join(one.text.split()) for one in mailed("anne.martin@clinique.invalid")]
+
+    staffer.post(
+        reverse("representative:corriger", args=[row.pk]), {"kind": "holder", "start_on": "01/05/2024"}
+    )
+    assert told() == [], "a day of the past changes nothing"
+    data = {"organisation": hospital.pk, "person": deputy.pk, "kind": "deputy", "start_on": today}
+    staffer.post(reverse("representative:add"), data)
+    assert "Éva Durand, suppléant" in told()[0]
+    headings = ["Organisation : référence", "Personne : référence", "Qualité", "À partir du"]
+    line = [hospital.reference, deputy.reference, "Titulaire", "01/01/2099"]
+    batch = upload("representatives", [headings, line])
+    confirm(batch=batch, user=factories.UserFactory())
+    assert "Éva Durand, titulaire" in told()[1]
 
 
 def test_a_representation_is_ended_once(staffer, hospital):

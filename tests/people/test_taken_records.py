@@ -1,6 +1,8 @@
 """Staff say whose a record is. Who is given somebody else's does not read all of it, nor go unnoticed."""
 
 import pytest
+from allauth.account.models import EmailAddress
+from django.core.exceptions import ValidationError
 
 from association.merging.registry import mergeable
 from association.merging.services.lookups import fuller_first
@@ -15,10 +17,13 @@ from association.people.services.emails import add_email, prefer_email, remove_e
 from association.people.services.gone import note_gone
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.requests import ask_erasure, grant_request
+from care.models import Keeper
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message, State
 from cms.outbox.services import NotPossible, cancel
+from observatory.models import Sentinel
+from observatory.sentinels.services.naming import name_sentinel
 from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.outbox.reading import mailed
@@ -209,13 +214,33 @@ def test_an_account_that_nobody_recognised_is_given_no_record_by_a_merge(eva, st
             merged(*pair)
 
 
+def test_nor_is_it_made_a_sentinel_or_given_the_boards_of_a_centre(stranger):
+    his, centre = stranger(), factories.OrganisationFactory()
+    with pytest.raises(Refusal, match="confirmer son identité"):
+        name_sentinel(organisation=centre, person=his, role=Sentinel.Role.values[0])
+    with pytest.raises(ValidationError, match="confirmer son identité"):
+        Keeper(organisation=centre, person=his).clean()
+
+
+def test_confirming_him_names_his_address_and_her_record_and_does_not_put_him_first(client, site, staff):
+    hers = with_account(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
+    his = with_account(HIS, source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
+    client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
+    page = client.get(f"/admin/person/reconnaitre/{his.pk}/").text
+    assert HIS in page and f"{hers.reference} porte déjà ce nom" in page
+    his.to_confirm = ""
+    assert plan_merge(mergeable(Person), his, hers).values["user_id"] == hers.user_id
+
+
 def test_a_wrong_merge_that_is_undone_leaves_him_no_way_back_and_no_request_on_her(eva):
     his = with_account(HIS)
     merge, account = merged(eva, his), his.user
     added = add_email(person=eva, address="retour@exemple.invalid", source=PersonEmail.FROM_SPACE)
     address_proofs.prove_email(person=eva, token=address_proofs.token_of(added), user=account)
+    EmailAddress.objects.create(user=account, email="autre@exemple.invalid", verified=True)
+    link_by_verified_address(user=account)
     request = ask_erasure(user=account)
     undo(merge=merge, user=None)
-    assert eva.emails.get(pk=added.pk).awaits_proof
+    assert [one.awaits_proof for one in eva.emails.exclude(address=HERS)] == [True, True]
     with pytest.raises(Refusal, match="effacerait quelqu’un d’autre"):
         grant_request(request=request, by=None)

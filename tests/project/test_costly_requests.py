@@ -5,7 +5,6 @@ import tracemalloc
 import unicodedata
 from contextlib import closing
 from io import BytesIO
-from unittest.mock import patch
 from zipfile import ZipFile
 
 import pytest
@@ -27,7 +26,6 @@ from cms.backoffice.imports import workbook_size
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
-from cms.form_counts import FormCountMiddleware
 from cms.overload import OverloadMiddleware
 from cms.settings.databases import database_from
 from newsletter.audiences.models import Wish
@@ -133,7 +131,12 @@ def test_a_part_of_a_workbook_beyond_measure_is_not_parsed_to_its_end(xml):
         workbook_size.parse(xml.encode(), lambda name, attributes: None)
 
 
-def test_a_link_is_not_sent_in_a_loop(client, site, settings):
+@pytest.fixture
+def one_by_one(monkeypatch):
+    monkeypatch.setattr("cms.form_counts.BATCH", 1)
+
+
+def test_a_link_is_not_sent_in_a_loop(client, site, settings, one_by_one):
     settings.FORMS_A_DAY = 3
     letter = Letter.objects.create(name="La lettre", slug="la-lettre")
     one, other = (
@@ -145,6 +148,7 @@ def test_a_link_is_not_sent_in_a_loop(client, site, settings):
     assert client.post(other).status_code != 429
 
 
+@pytest.mark.usefixtures("one_by_one")
 @pytest.mark.parametrize("role", [None, Role.EDITOR_IN_CHIEF])
 def test_nor_are_the_forms_of_an_account_unless_it_is_of_the_staff(client, site, settings, staff, role):
     settings.FORMS_A_DAY = 2
@@ -154,16 +158,23 @@ def test_nor_are_the_forms_of_an_account_unless_it_is_of_the_staff(client, site,
     assert client.get("/espace/profil/").status_code == 200
 
 
-def test_long_forms_are_counted_by_address_whatever_the_account(site, settings):
-    def status(said):
-        client = Client()
-        client.force_login(factories.person(user=factories.UserFactory()).user)
-        return client.post("/espace/profil/confirmer/", {"a": said}).status_code
+def test_long_forms_count_for_several_and_a_new_process_does_not_begin_again(site, settings):
+    settings.FORMS_A_DAY, user = 30, factories.person(user=factories.UserFactory()).user
 
-    settings.FORMS_A_DAY = 8
-    with_counts = FormCountMiddleware(None).counts
-    with patch("cms.form_counts.LocMemCache", return_value=with_counts):  # one process for all the browsers
-        assert [status("a" * 9000) for _ in range(3)] + [status("a")] == [302, 302, 429, 302]
+    def statuses(said, times):
+        client = Client()  # with middleware of its own
+        client.force_login(user)
+        return [client.post("/espace/profil/confirmer/", {"a": said}).status_code for _ in range(times)]
+
+    assert statuses("a" * 18_000, 4) == [302, 302, 302, 429]
+    assert statuses("a", 11)[-2:] == [302, 429]
+
+
+def test_of_a_reader_s_many_answers_in_a_day_the_last_are_kept(client, site):
+    letter = Letter.objects.create(name="La lettre", slug="la-lettre")
+    for _ in range(8):
+        client.post(f"/lettre/confirmer/{links.request_token('a@exemple.invalid', letter)}/")
+    assert Wish.objects.standing().count() == 5
 
 
 def test_a_page_elsewhere_does_not_use_up_the_sign_ups_of_a_hospital(client, site):
@@ -190,7 +201,7 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         assert [status(heavy, 5), status(heavy, 5, "POST"), status("192.0.2.2", 80)] == [503] * 3
         assert [status("192.0.2.2", 5), status(heavy, 0)] == [200] * 2
         assert [status(heavy, 5, "POST", "/vote/"), status(heavy, 5, path="/peut-envoyer/")] == [200] * 2
-        assert [status(heavy, 5, "POST", path, "a" * 9000) for path in ("/vote/", "/admin/../")] == [503] * 2
+        assert [status(heavy, 5, "POST", path, "a" * 9000) for path in ("/vote/", "/admin/")] == [503] * 2
         clock.shift(30)
         assert status(heavy, 5) == 200
 

@@ -118,7 +118,7 @@ class VotingPage(TemplateView):
         for row in self.electors:
             due = found.get(row.ballot_id)
             if due is None:
-                due = found[row.ballot_id] = Due(row.ballot, self.options(row.ballot))
+                due = found[row.ballot_id] = Due(row.ballot, self.options_of(row.ballot))
             voter = row.pk, member_in_words(row.participant), self.instructions.get(row.participant_id, "")
             if row.voted:
                 due.cast.append((*voter, due.in_words(row.choice)))
@@ -127,7 +127,7 @@ class VotingPage(TemplateView):
         return list(found.values())
 
     @staticmethod
-    def options(ballot):
+    def options_of(ballot):
         """[(value, label, what is below it)]."""
         if not ballot.resolution.elects:
             return [(FOR, "Pour", ""), (AGAINST, "Contre", "")]

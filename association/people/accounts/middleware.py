@@ -175,16 +175,21 @@ class AsksWhoIsThere:
 def before_accounts_change(request):
     """The same, before Wagtail changes accounts for a superuser, or the name of one's own: a card of
     that name would then open it."""
-    if request.method in ("GET", "HEAD") or not request.user.is_authenticated:
+    if request.method in ("GET", "HEAD") or not request.path.startswith(BACK_OFFICE):
         return None
     changes_accounts = request.path.startswith(ACCOUNTS) and request.user.is_superuser
     return asked_who_is_there(request) if changes_accounts or renames_own_account(request) else None
 
 
 def renames_own_account(request):
-    return request.path == PREFERENCES and any(
-        request.POST.get(f"name_email-{name}", "") != getattr(request.user, name)
-        for name in ("first_name", "last_name")
+    is_staff = request.user.has_perm("wagtailadmin.access_admin")
+    return (
+        is_staff
+        and request.path == PREFERENCES
+        and any(
+            request.POST.get(f"name_email-{name}", "") != getattr(request.user, name)
+            for name in ("first_name", "last_name")
+        )
     )
 
 

@@ -7,6 +7,7 @@ from wagtail.admin import messages
 
 from association.people.accounts.backoffice import acts, pages
 from association.people.models import User
+from association.people.services import staff
 from cms.backoffice.menu import AllowedItem
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
@@ -37,8 +38,10 @@ urlpatterns = [
 def note_edited_by_hand(request, user):
     """Wagtail's own screens of accounts, kept for superusers, change more than roles: note the result.
 
-    An address that was replaced there opens the account no more.
+    An address that was replaced there opens the account no more, nor does a session of an account closed.
     """
+    if not user.is_active:
+        staff.end_sessions(user=user)
     user.emailaddress_set.filter(primary=True).exclude(email=user.email.lower()).delete()
     journal.record(
         SecurityEvent.Kind.ACCOUNT_EDITED, user=user, active=user.is_active, superuser=user.is_superuser
@@ -47,6 +50,13 @@ def note_edited_by_hand(request, user):
 
 hooks.register("after_create_user", note_edited_by_hand)
 hooks.register("after_edit_user", note_edited_by_hand)
+
+
+@hooks.register("after_bulk_action")
+def note_closed_or_opened_together(request, action_type, objects, action):
+    if action_type == "set_active_state":
+        for user in User.objects.filter(pk__in=[one.pk for one in objects]):
+            note_edited_by_hand(request, user)
 
 
 @hooks.register("before_delete_user")

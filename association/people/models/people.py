@@ -173,6 +173,13 @@ class Person(ClusterableModel):
         return self.to_confirm == self.ToConfirm.IDENTITY
 
     @property
+    def unrecognised_in_words(self):
+        return (
+            f"Personne n’a encore vérifié que ce compte est bien celui de {self}\u00a0: faites d’abord "
+            "confirmer son identité, sur sa fiche."
+        )
+
+    @property
     def is_erased(self):
         """Whether the record was emptied: what is kept under it is nobody's any more."""
         return self.source == self.ERASED

@@ -101,12 +101,6 @@ def proved_addresses(user):
     return {*confirmed_addresses(user), *(address for address in noted if _proof(user, address) in prints)}
 
 
-def proved_by(accounts):
-    """The keys of the rows whose address one of these accounts proved. accounts: their addresses."""
-    proofs = AuditEntry.objects.filter(action=PROVED, user__email__in=accounts)
-    return [one["email"] for one in proofs.values_list("data", flat=True)]
-
-
 def _proof(user, address):
     """What the audit log keeps of an address that an account proved: staff may write another in its row."""
     return lasting_print(SALT, f"{user.pk} {address}")

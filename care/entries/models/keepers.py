@@ -78,3 +78,8 @@ class Keeper(Dated):
 
     def __str__(self):
         return f"{self.person}, pour {self.organisation}"
+
+    def clean(self):
+        super().clean()
+        if self.pk is None and self.person_id and self.person.user_id and self.person.is_unrecognised:
+            raise ValidationError({"person": self.person.unrecognised_in_words})

@@ -78,7 +78,8 @@ def propose(*, entry, values, checked, user=None):
     }
     if not values:
         return entry
-    audit.record(entry, "care.propose", user=user, changes=said)
+    # Anybody may have a link for a draft of their own, and would fill the log with its texts.
+    audit.record(entry, "care.propose", user=user, changes=said if user or entry.validated_on else None)
     sent = {change.field: change.value for change in entry.changes.filter(state=State.SENT)}
     if entry.validated_on is None and not sent:
         _write(entry, values)

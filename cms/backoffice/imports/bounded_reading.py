@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from cms.backoffice.errors import Refusal
+from cms.cleaners import without_accents
 
 MEGABYTE = 1024 * 1024
 
@@ -66,6 +67,7 @@ def read_within(room, read):
 
 def _in_a_copy(room, read):
     """(the bytes that the copy answered, whether it was stopped before its end)."""
+    without_accents("é")  # its table is made here once, not by each copy
     ours, theirs = os.pipe()
     with os.fdopen(ours, "rb") as answer:
         try:

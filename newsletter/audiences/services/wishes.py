@@ -1,6 +1,7 @@
 """Recording who wants or refuses a letter, and reading all answers about it."""
 
 from dataclasses import dataclass, field
+from datetime import timedelta
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q
@@ -13,6 +14,8 @@ from newsletter.audiences.services.addresses import addresses_of
 from newsletter.letters.models import Letter
 
 NEWSLETTERS = ConsentPurpose.NEWSLETTERS
+#: Of one reader about one letter: thousands, sent in a loop, would slow every list of recipients.
+KEPT_A_DAY = 5
 
 
 def owner_columns(who):
@@ -24,8 +27,8 @@ def owner_columns(who):
 def record_wish(*, who, letter, wants, source, proof=None, user=None):
     """Note that a Person or a Contact wants a letter or not; letter: None for all of them. Returns the Wish.
 
-    The same refusal is written once; a « yes » each time, as it is a proof, and the latest. Raises ValueError
-    for a wish to receive every letter.
+    The same refusal is written once; a « yes » each time, as it is a proof, and the latest. Of a day, the
+    last KEPT_A_DAY answers are kept. Raises ValueError for a wish to receive every letter.
     """
     if letter is None and wants:
         raise ValueError("one subscribes to a letter, not to all")
@@ -33,6 +36,10 @@ def record_wish(*, who, letter, wants, source, proof=None, user=None):
     before = Wish.objects.filter(letter=letter, **owner_columns(who)).first()
     if before and not (before.wants or wants) and _refusal_still_valid(letter, wanted_letters(who)):
         return before
+    lately = Wish.objects.filter(
+        letter=letter, at__gt=timezone.now() - timedelta(days=1), **owner_columns(who)
+    )
+    Wish.objects.filter(pk__in=list(lately.values_list("pk", flat=True)[KEPT_A_DAY - 1 :])).delete()
     return Wish.objects.create(
         letter=letter,
         wants=wants,

@@ -71,7 +71,7 @@ class SuccessorView(TransitionView):
 
     def get_initial(self):
         sentinel = self.object
-        known = Person.objects.filter(emails__address__iexact=sentinel.successor_email).first()
+        known = Person.objects.with_address(sentinel.successor_email).first()
         return {"organisation": sentinel.organisation, "role": sentinel.role, "person": known}
 
     def consequences(self):

@@ -15,7 +15,8 @@ from observatory.team import tell_team
 def name_sentinel(*, organisation, person, role, user=None):
     """Give somebody a role from today; whoever had it leaves. Returns the Sentinel, who is told.
 
-    Raises Refusal for somebody who has that role already, or takes part in nothing any more.
+    Raises Refusal for somebody who has that role already, takes part in nothing any more, or opened an
+    account that nobody recognised.
     """
     ObservatorySettings.locked()
     there = Sentinel.objects.filter(organisation=organisation)
@@ -23,6 +24,8 @@ def name_sentinel(*, organisation, person, role, user=None):
         raise Refusal(f"{person} a déjà ce rôle pour «\u00a0{organisation}\u00a0».")
     if person.gone_on:
         raise Refusal(f"{person} ne participe plus à la vie du réseau.")
+    if person.is_unrecognised and person.user_id:
+        raise Refusal(person.unrecognised_in_words)
     for leaving in there.open():
         if leaving.role == role or leaving.person_id == person.pk:
             end(sentinel=leaving, user=user)

@@ -10,6 +10,7 @@ from django.views.generic import FormView
 from association.organisations.models import Organisation
 from association.people.espace.pages import SpacePage
 from cms.backoffice.errors import Refusal
+from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 from training.catalogue.models import CourseSession
 from training.catalogue.rules.session_status import SessionStatus
 from training.registration.forms import SignUpForm
@@ -19,6 +20,8 @@ from training.registration.services.places import is_online
 from training.registration.services.registering import CLOSED, register
 from training.registration.services.terms import terms_of
 
+#: Of one account: each is written to, and so is its cancellation.
+SIGN_UPS_A_DAY = 30
 SAID = {
     State.PENDING: "Votre demande est reçue. Vous serez prévenu dès qu’elle est validée.",
     State.CONFIRMED: "Votre place est réservée. Un message part avec le rendez-vous pour votre agenda.",
@@ -66,6 +69,8 @@ class RegisterView(SpacePage, FormView):
         }
 
     def form_valid(self, form):
+        if is_over_limit_for(str(self.request.user.pk), "registrations", limit=SIGN_UPS_A_DAY, seconds=DAY):
+            return too_many_requests(self.request)
         try:
             registration, new = register(
                 session=self.session, person=self.person, user=self.request.user, **form.said()

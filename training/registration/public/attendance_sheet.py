@@ -7,6 +7,7 @@ addresses: the camera of any telephone reads them, and they note somebody only w
 import re
 from datetime import timedelta
 
+from django.conf import settings
 from django.contrib import messages
 from django.http import Http404
 from django.shortcuts import redirect
@@ -24,8 +25,8 @@ from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import opened_by
 from training.registration.services.kept_presences import Tap, note_kept
 
-#: The link of the sheet that was opened on this telephone.
-KEY = "training.personal_sheet"
+#: The link of the sheet that was opened on this telephone, for the pages of the badges.
+COOKIE, BADGES, KEPT = "sheet", "/presence/code/", timedelta(days=7)
 How = AttendanceMark.How
 
 
@@ -60,14 +61,22 @@ class SheetPage(LinkPage, TemplateView):
     template_name = "registration/sheet.html"
     over_template = "registration/page_gone.html"
     refused = ()
+    token = ""
 
     def opens(self, token):
         opened = opened_by(token)
         if opened is None:
             return False
         self.session, self.sent_to = opened
-        self.request.session[KEY] = token
+        self.token = token
         return True
+
+    def dispatch(self, request, *args, **kwargs):
+        response = super().dispatch(request, *args, **kwargs)
+        if self.token:
+            options = {"secure": settings.SESSION_COOKIE_SECURE, "httponly": True, "samesite": "Lax"}
+            response.set_cookie(COOKIE, self.token, max_age=KEPT, path=BADGES, **options)
+        return response
 
     @property
     def slot(self):
@@ -150,7 +159,7 @@ class BadgePage(TemplateView):
     @cached_property
     def sheet(self):
         """The link opened on this telephone, where it is still that of the session of the badge, or ""."""
-        token = self.request.session.get(KEY, "")
+        token = self.request.COOKIES.get(COOKIE, "")
         opened = opened_by(token)
         return token if opened and opened[0].pk == self.registration.session_id else ""
 

@@ -4,7 +4,7 @@ from django.db import transaction
 
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services import proxies
-from association.governance.meetings.services.meeting_emails import tell_deputy, tell_if_replaced, tell_member
+from association.governance.meetings.services.meeting_emails import tell_deputy, tell_member
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import speaking_for
 from association.governance.models import Answer, Meeting, Proxy
@@ -40,8 +40,6 @@ def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via
         proxies.decline_locked(meeting, participant.held.all(), user)
     made = Answer.objects.create(participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user)
     log(meeting, "governance.answer", user, data={"participant": participant.pk, "answer": made.pk})
-    if via != Answer.Via.STAFF:
-        tell_if_replaced(participant)
     if deputy:
         tell_deputy(made, "deputy_expected", deputy)
     if last and last.kind == Kind.DEPUTY and last.deputy != deputy:

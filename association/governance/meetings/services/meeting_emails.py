@@ -25,8 +25,7 @@ from cms.outbox.services import write
 SALT = "governance.convocation"
 #: Who comes, or votes, has changed, and not the meeting.
 WITHOUT_APPOINTMENT = (
-    "answered_by_another", "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back",
-    "voting_code_used",
+    "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back", "voting_code_used"
 )  # fmt: skip
 #: Messages that carry the convocation on paper too.
 WITH_PDF = ("convocation", "meeting_changed")
@@ -143,13 +142,6 @@ def tell_member(line, kind, occasion, **context):
     """Write to one member convened, about an answer or a proxy of another one."""
     (one,) = recipients(line.meeting, [line])
     _tell(one, kind, occasion, **context)
-
-
-def tell_if_replaced(line):
-    """Write to the holder who was convened where another answers now: staff may have named anybody."""
-    (now,) = recipients(line.meeting, [line])
-    if line.person and now.person and now.person != line.person:
-        _tell(Recipient(line, line.person), "answered_by_another", now.person.pk)
 
 
 def tell_deputy(answer, kind, deputy):

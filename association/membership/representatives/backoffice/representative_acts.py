@@ -2,13 +2,22 @@
 
 from association.membership.representatives.backoffice import representative_forms as forms
 from association.membership.representatives.models import Representative
+from association.membership.representatives.services.holder_warnings import holders_warned
 from association.membership.representatives.services.representatives import representatives
 from association.people.backoffice import term_acts
 
 IN_SPACE = "voit cette organisation dans son espace et peut proposer des modifications."
+WARNED = "Le titulaire en place aujourd’hui, s’il y en a un, en est prévenu par e-mail."
 
 
-class DesignateView(term_acts.DesignateView):
+class WarnsTheHolder:
+    def perform(self, data):
+        organisation = data.get("organisation") or self.object.organisation
+        with holders_warned([organisation.pk]):
+            return super().perform(data)
+
+
+class DesignateView(WarnsTheHolder, term_acts.DesignateView):
     model, terms = Representative, representatives
     label = "Désigner un représentant"
     form_class = forms.DesignateForm
@@ -18,11 +27,12 @@ class DesignateView(term_acts.DesignateView):
         return [
             f"À partir de ce jour, la personne {IN_SPACE}",
             "Une organisation a un titulaire à la fois, et autant de suppléants qu’il en faut.",
-            "Aucun message n’est envoyé\u00a0: prévenez la personne.",
+            WARNED,
+            "La personne désignée ne reçoit aucun message\u00a0: prévenez-la.",
         ]
 
 
-class ReplaceView(term_acts.ReplaceView):
+class ReplaceView(WarnsTheHolder, term_acts.ReplaceView):
     terms = representatives
     label = "Remplacer le titulaire"
     form_class = forms.ReplaceForm
@@ -33,10 +43,11 @@ class ReplaceView(term_acts.ReplaceView):
             f"{self.object.person} cesse d’être titulaire le jour choisi, et le nouveau l’est ce jour-là.",
             "Un suppléant qui devient titulaire cesse d’être suppléant.",
             f"Le nouveau titulaire {IN_SPACE}",
+            WARNED,
         ]
 
 
-class EndView(term_acts.EndView):
+class EndView(WarnsTheHolder, term_acts.EndView):
     terms = representatives
     form_class = forms.EndForm
 
@@ -48,13 +59,17 @@ class EndView(term_acts.EndView):
         ]
         if self.object.kind == Representative.Kind.HOLDER:
             said.append("L’organisation n’a plus de titulaire, tant qu’un autre n’est pas désigné.")
-        return said
+        return [*said, WARNED]
 
 
-class CorrectView(term_acts.CorrectView):
+class CorrectView(WarnsTheHolder, term_acts.CorrectView):
     terms = representatives
     form_class = forms.CorrectForm
     instead = "remplacez le titulaire ou terminez la ligne."
+
+    def consequences(self):
+        changes = "Si cela change qui représente l’organisation, son titulaire en est prévenu par e-mail."
+        return [*super().consequences(), changes]
 
 
 TRANSITIONS = (ReplaceView, EndView, CorrectView)

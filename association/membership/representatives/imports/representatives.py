@@ -2,6 +2,7 @@
 
 from association.membership.representatives.imports.representative_columns import RepresentativeResource
 from association.membership.representatives.models import Representative
+from association.membership.representatives.services.holder_warnings import holders_warned
 from association.membership.representatives.services.representatives import representatives, revoke_stale
 from association.people.imports.terms import TermFormat
 
@@ -11,7 +12,8 @@ class RepresentativesFormat(TermFormat):
     label = "Représentants (notre tableur)"
     description = (
         "Qui représente chaque adhérent, titulaire ou suppléant, et depuis quand. Les organisations et les "
-        "personnes doivent déjà être enregistrées. Un titulaire nouveau met fin au précédent, le même jour."
+        "personnes doivent déjà être enregistrées. Un titulaire nouveau met fin au précédent, le même jour. "
+        "Le titulaire en place est prévenu par e-mail de ce qui change."
     )
     model, terms = Representative, representatives
     resource_class = RepresentativeResource
@@ -35,8 +37,10 @@ class RepresentativesFormat(TermFormat):
         super().warn(record, known, finding)
 
     def write(self, rows, trace):
-        written = super().write(rows, trace)
-        revoke_stale({row.values["organisation"] for row in rows})
+        organisations = {row.values["organisation"] for row in rows}
+        with holders_warned(organisations):
+            written = super().write(rows, trace)
+        revoke_stale(organisations)
         return written
 
     def restore(self, effects, trace):
