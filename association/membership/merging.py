@@ -6,6 +6,7 @@ from association.membership import merged_memberships
 from association.membership.joining.services.applications import TYPED_BY_APPLICANT
 from association.membership.models import Membership
 from association.membership.representatives.merged_representatives import representatives
+from association.membership.representatives.services.holder_warnings import terms_not_over, warn_holders
 from association.membership.rules.lifecycle import Status
 from association.merging import registry
 from association.merging.registry import Choice, Mergeable, Relation, Words
@@ -247,6 +248,8 @@ registry.register(
         prepare=Organisation.prepare_for_save,
         obstacles=obstacles,
         credit=is_checked,
+        remember=lambda kept, absorbed: terms_not_over([kept.pk, absorbed.pk]),
+        afterwards=lambda kept, before: warn_holders(before, merged_into=kept.pk),
         select_related=("type", "parent", "department"),
     )
 )

@@ -64,16 +64,6 @@ def to_confirm(kept, absorbed):
     return said.pop() if len(said) == 1 else Person.ToConfirm.WORK
 
 
-def credit(person):
-    """How far somebody is known, from 0 to 3: anybody may sign up, and have staff confirm what is true of
-    a namesake; an account opened at an address that others gave is surer."""
-    if person.source == Person.SIGNED_UP:
-        return int(not person.awaits_recognition)
-    if person.is_unrecognised:
-        return 2 if person.user_id else 0
-    return 3
-
-
 def obstacles(kept, absorbed, values):
     if kept.is_erased or absorbed.is_erased:
         return ["Une fiche effacée ne se fusionne pas\u00a0: ce qui en reste n’est plus à personne."]
@@ -165,11 +155,20 @@ def new_powers(owner, other):
     """An account gets all that the other record may do: said, unless they share an address it has proved.
 
     Anybody may open an account under a colleague's name, and their record then looks like a duplicate:
-    that of somebody nobody recognised gets nothing.
+    that of somebody nobody recognised gets nothing, and no account is closed for it but a newcomer's.
     """
     proved = owner.emails.exclude(verified_at=None).values("address")
     if owner.user_id is None or other.emails.trusted().filter(address__in=proved).exists():
         return []
+    if other.user_id and not (other.is_unrecognised and other.source == Person.SIGNED_UP):
+        return [
+            Obstacle(
+                f"Le compte {other.user.email} serait fermé, et aucune adresse commune ne prouve que c’est "
+                "la "
+                f"même personne. Demandez-lui à cette adresse si {owner.user.email} est aussi la sienne, "
+                "ajoutez-la à sa fiche, puis fusionnez."
+            )
+        ]
     if owner.is_unrecognised:
         return [
             Obstacle(
@@ -393,7 +392,7 @@ registry.register(
         remember=where_written,
         afterwards=tell_of_merge,
         separated=tell_of_separation,
-        credit=credit,
+        credit=lambda person: -(person.awaits_recognition + person.is_unrecognised),
         select_related=("user",),
     )
 )

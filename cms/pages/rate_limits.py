@@ -33,7 +33,8 @@ def is_over_limit_for(who, what, *, limit, seconds, weight=1):
     """
     print_of = salted_hmac(f"cms.pages.{what}", who).hexdigest()
     period = int(time.time() // seconds)
-    places = [f"visitor:{print_of}:{period}:{number}" for number in range(limit)]
+    # A full cache drops its first keys: these, rather than allauth's counts of wrong passwords.
+    places = [f"0:visitor:{print_of}:{period}:{number}" for number in range(limit)]
     taken = cache.get_many(places)
     for place in places:
         if place not in taken and cache.add(place, 1, timeout=seconds):

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.membership.representatives.models import Representative
+from association.merging.services.merging import merge
 from cms.backoffice.imports.confirmation import confirm
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
@@ -101,6 +102,14 @@ def test_the_holder_is_told_who_is_named_beside_her_or_in_her_place_also_by_a_fi
     batch = upload("representatives", [headings, line])
     confirm(batch=batch, user=factories.UserFactory())
     assert "Éva Durand, titulaire" in told()[1]
+
+
+def test_and_by_a_merge_with_an_organisation_that_somebody_else_represents(hospital):
+    factories.representative(known(hospital=hospital), hospital)
+    other = factories.OrganisationFactory()
+    factories.representative(known("Éva", "Durand"), other, kind="deputy")
+    merge(model=type(hospital), kept_id=hospital.pk, absorbed_id=other.pk, user=None)
+    assert "Éva Durand" in mailed("anne.martin@clinique.invalid")[-1].text
 
 
 def test_a_representation_is_ended_once(staffer, hospital):

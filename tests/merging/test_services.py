@@ -19,7 +19,7 @@ from association.merging.services.merging import merge
 from association.merging.services.suspicions import dismiss
 from association.merging.services.undoing import Blocked, preview, undo
 from association.organisations.models import Organisation
-from association.people.models import Affiliation, Person, PublicProfile, User
+from association.people.models import Affiliation, Person, PersonEmail, PublicProfile, User
 from association.people.services.staff import grant_role
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
@@ -51,6 +51,7 @@ def absorb(kept, absorbed, **chosen):
 def with_account(person, **fields):
     person.user = factories.UserFactory(**fields)
     person.save()
+    PersonEmail.objects.create(person=person, address="commune@exemple.invalid", verified_at=timezone.now())
     return person.user
 
 

@@ -38,9 +38,10 @@ def test_an_account_that_nothing_links_to_the_other_record_is_told(twice):
         assert f"Le compte {account.email} pourra tout lire" in told
     Person.objects.filter(pk=kept.pk).update(user=factories.UserFactory())
     kept.refresh_from_db()
-    assert "pourra tout lire" in str(plan_merge(person, kept, absorbed).collisions)
+    assert "serait fermé" in str(plan_merge(person, kept, absorbed).obstacles)
     PersonEmail.objects.create(person=kept, address=account.email)
-    assert "pourra tout lire" not in str(plan_merge(person, absorbed, kept).collisions)
+    plan = plan_merge(person, absorbed, kept)
+    assert (plan.obstacles, "pourra tout lire" in str(plan.collisions)) == ([], False)
 
 
 @pytest.mark.parametrize("made_up_stays", [True, False])
@@ -84,9 +85,13 @@ def test_whose_account_is_closed_for_another_hears_of_it():
     """Staff would otherwise read, by an account of theirs, what a colleague declared to be confidential."""
     accounts = [factories.UserFactory(email=f"{name}@exemple.invalid") for name in ("eva", "autre")]
     kept, absorbed = (factories.person(email=account.email, user=account) for account in accounts)
+    for person in (kept, absorbed):
+        PersonEmail.objects.create(
+            person=person, address="commune@exemple.invalid", verified_at=timezone.now()
+        )
     merge(model=Person, kept_id=kept.pk, absorbed_id=absorbed.pk, user=None, chosen={"user": "absorbed"})
     assert Person.objects.get().user == accounts[1]
-    assert sorted(told()) == ["autre@exemple.invalid", "eva@exemple.invalid"]
+    assert sorted(told()) == [f"{name}@exemple.invalid" for name in ("autre", "commune", "eva")]
 
 
 def test_who_has_a_second_address_hears_of_an_account_opened_with_it():

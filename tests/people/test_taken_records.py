@@ -14,9 +14,10 @@ from association.people.services import address_proofs, declaration_requests
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declarations import declare_interests, own_declarations
 from association.people.services.emails import add_email, prefer_email, remove_email
-from association.people.services.gone import note_gone
+from association.people.services.gone import note_gone, take_back
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.requests import ask_erasure, grant_request
+from association.records.dated import today
 from care.models import Keeper
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
@@ -36,6 +37,7 @@ from training.registration.services.links import registration_of, token_of
 
 pytestmark = pytest.mark.django_db
 HERS, HIS = "eva@chu.invalid", "moi@exemple.invalid"
+NEWCOMER = {"source": Person.SIGNED_UP, "to_confirm": Person.ToConfirm.IDENTITY}
 
 
 @pytest.fixture
@@ -86,7 +88,7 @@ def test_who_was_merged_into_an_empty_record_hears_of_the_separation(eva):
 
 
 def test_a_namesake_whose_account_is_closed_keeps_no_way_in(course):
-    hers, his = with_account(HERS), with_account(HIS, to_confirm=Person.ToConfirm.IDENTITY)
+    hers, his = with_account(HERS), with_account(HIS, **NEWCOMER)
     link = token_of(*signed_up(making.session(course), his))
     assert registration_of(link)
     merged(hers, his)
@@ -97,6 +99,7 @@ def test_a_namesake_whose_account_is_closed_keeps_no_way_in(course):
 
 def test_a_merge_gives_no_copy_of_what_the_closed_account_did(client, site):
     his, hers = with_account(HIS), with_account(HERS)
+    add_email(person=hers, address=HIS)
     merged(his, hers)
     client.force_login(his.user)
     reauthenticate(client)
@@ -174,7 +177,7 @@ def test_whose_letters_go_to_a_secretariat_reads_what_they_declared_on_paper():
 @pytest.fixture
 def stranger():
     """He signed up under her name, long after her."""
-    return lambda: with_account(HIS, first_name="Éva-Marie", to_confirm=Person.ToConfirm.IDENTITY)
+    return lambda: with_account(HIS, first_name="Éva-Marie", **NEWCOMER)
 
 
 @pytest.mark.parametrize("his_first", [True, False])
@@ -222,14 +225,20 @@ def test_nor_is_it_made_a_sentinel_or_given_the_boards_of_a_centre(stranger):
         Keeper(organisation=centre, person=his).clean()
 
 
-def test_confirming_him_names_his_address_and_her_record_and_does_not_put_him_first(client, site, staff):
+def test_confirming_him_names_his_address_and_her_record_and_closes_no_account_for_him(client, site, staff):
     hers = with_account(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
-    his = with_account(HIS, source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
+    his = with_account(HIS, **NEWCOMER)
     client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
     page = client.get(f"/admin/person/reconnaitre/{his.pk}/").text
     assert HIS in page and f"{hers.reference} porte déjà ce nom" in page
     his.to_confirm = ""
-    assert plan_merge(mergeable(Person), his, hers).values["user_id"] == hers.user_id
+    assert f"Le compte {HERS} serait fermé" in str(plan_merge(mergeable(Person), his, hers).obstacles)
+
+
+def test_somebody_who_was_noted_as_gone_for_a_while_hears_of_it(eva):
+    note_gone(person=eva, because=Person.Gone.LEFT, on=today())
+    take_back(person=eva)
+    assert "fermée par erreur" in mailed(HERS)[-1].subject
 
 
 def test_a_wrong_merge_that_is_undone_leaves_him_no_way_back_and_no_request_on_her(eva):

@@ -138,6 +138,7 @@ def test_an_account_that_a_merge_closed_goes_with_its_person():
     kept, absorbed = (factories.UserFactory() for _ in range(2))
     people = [factories.person(email=user.email, user=user) for user in (kept, absorbed)]
     outbox.store(kind="outbox.other", to=absorbed.email, subject="Bonjour", text="…")
+    Person.objects.filter(user=absorbed).update(source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
     merge(model="people.Person", kept_id=people[0].pk, absorbed_id=people[1].pk, user=None)
     Message.objects.update(state=State.ACCEPTED)  # the warnings of the merge have left
     colleague = factories.UserFactory(is_active=False)

@@ -159,15 +159,27 @@ def test_nor_are_the_forms_of_an_account_unless_it_is_of_the_staff(client, site,
 
 
 def test_long_forms_count_for_several_and_a_new_process_does_not_begin_again(site, settings):
-    settings.FORMS_A_DAY, user = 30, factories.person(user=factories.UserFactory()).user
+    settings.FORMS_A_DAY, user = 75, factories.person(user=factories.UserFactory()).user
 
     def statuses(said, times):
         client = Client()  # with middleware of its own
         client.force_login(user)
         return [client.post("/espace/profil/confirmer/", {"a": said}).status_code for _ in range(times)]
 
-    assert statuses("a" * 18_000, 4) == [302, 302, 302, 429]
-    assert statuses("a", 11)[-2:] == [302, 429]
+    assert statuses("a" * 48_000, 4) == [302, 302, 302, 429]
+    assert statuses("a", 26)[-2:] == [302, 429]
+
+
+def test_a_link_that_looks_like_the_number_of_an_account_does_not_count_for_it(
+    client, site, settings, one_by_one
+):
+    settings.FORMS_A_DAY = 2
+    user, other = (factories.person(user=factories.UserFactory()).user for _ in range(2))
+    client.force_login(other)
+    for _ in range(3):
+        client.post(f"/espace/profil/adresses/confirmer/{user.pk}/")
+    client.force_login(user)
+    assert client.post("/espace/profil/confirmer/").status_code == 302
 
 
 def test_of_a_reader_s_many_answers_in_a_day_the_last_are_kept(client, site):
@@ -253,3 +265,18 @@ def test_postgresql_gives_up_a_query_that_nobody_waits_for(db, tmp_path):
     web = type(connections["default"])(connection.settings_dict | {"OPTIONS": options})
     with closing(web), web.cursor() as cursor, pytest.raises(OperationalError, match="statement timeout"):
         cursor.execute("SELECT pg_sleep(5)")
+
+
+@pytest.mark.parametrize(
+    ("limit", "path", "said"),
+    [
+        ("declarations.MADE_A_DAY", "/espace/interets/declarer/", {"nothing": "on"}),
+        ("consents.GIVEN_A_DAY", "/espace/consentements/", {"purpose": "newsletters", "given": "yes"}),
+    ],
+)
+def test_and_makes_so_many_declarations_and_gives_so_many_consents(
+    client, site, monkeypatch, limit, path, said
+):
+    monkeypatch.setattr(f"association.people.espace.{limit}", 1)
+    client.force_login(factories.person(user=factories.UserFactory()).user)
+    assert [client.post(path, said).status_code for _ in range(2)] == [302, 429]

@@ -43,6 +43,7 @@ class TakeBackView(TransitionView):
         "Ses affiliations, représentations, sièges et rôles reprennent comme avant, sauf ceux que quelqu’un "
         "d’autre a pris depuis.",
         "Ses inscriptions aux formations et ses invitations ne reviennent pas\u00a0: refaites-les.",
+        "Un e-mail lui dit que sa fiche avait été fermée par erreur.",
     ]
 
     @classmethod

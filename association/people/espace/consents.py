@@ -8,6 +8,10 @@ from django.views.generic import TemplateView
 from association.people.espace.pages import SpacePage
 from association.people.models import Consent, ConsentPurpose, PublicProfile
 from association.people.services.consents import consents_of, record_consent
+from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+
+#: Consents of one account: given in a day (taking one back is never refused); listed, the last ones.
+GIVEN_A_DAY, SHOWN = 20, 50
 
 
 class ConsentsView(SpacePage, TemplateView):
@@ -18,13 +22,17 @@ class ConsentsView(SpacePage, TemplateView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "standings": consents_of(self.person),
-            "answers": self.person.consents.select_related("text"),
+            "answers": self.person.consents.select_related("text")[:SHOWN],
         }
 
     def post(self, request, *args, **kwargs):
         purpose, answer = request.POST.get("purpose"), request.POST.get("given")
         if purpose not in ConsentPurpose.values or answer not in ("yes", "no"):
             return HttpResponseBadRequest("Réponse inconnue.")
+        if answer == "yes" and is_over_limit_for(
+            str(request.user.pk), "consents", limit=GIVEN_A_DAY, seconds=DAY
+        ):
+            return too_many_requests(request)
         record_consent(
             person=self.person,
             purpose=purpose,

@@ -20,7 +20,10 @@ from association.people.services.declarations import (
 )
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
+from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 
+#: Declarations of one account: made in a day; listed, the last ones.
+MADE_A_DAY, SHOWN = 10, 50
 TEXTS = {
     "missing": "Vous n’avez pas encore déclaré vos liens d’intérêts, ou leur absence.",
     "expired": "Votre déclaration n’est plus valable.",
@@ -62,7 +65,7 @@ class DeclarationsView(SpacePage, TemplateView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "readable": set(own_declarations(self.request.user).values_list("pk", flat=True)),
-            "declarations": self.person.declarations.prefetch_related("links", "readings__reader"),
+            "declarations": self.person.declarations.prefetch_related("links", "readings__reader")[:SHOWN],
             "standing": declaration_status_of(self.person),
             "today": today(),
         }
@@ -114,6 +117,8 @@ class DeclareView(SpacePage, TemplateView):
         return self.declare(links, nothing, kept(links))
 
     def declare(self, links, nothing, rows):
+        if is_over_limit_for(str(self.request.user.pk), "declarations", limit=MADE_A_DAY, seconds=DAY):
+            return too_many_requests(self.request)
         try:
             declare_interests(
                 person=self.person,

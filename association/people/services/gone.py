@@ -9,6 +9,7 @@ from association.people.services.staff import refuse_staff
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.outbox.services import write
 
 #: Among the rows that ended: where they were written to.
 ADDRESS = "address"
@@ -52,8 +53,8 @@ def note_gone(*, person, because, on, user=None):
 def take_back(*, person, user=None):
     """It was a mistake: what ended holds again as before. Returns (Person, sentences on what could not).
 
-    Whoever read their messages before is told where these go elsewhere now. Raises Refusal for who is not
-    gone.
+    They are told, since others may have acted in their place; so is whoever read their messages before, where
+    these go elsewhere now. Raises Refusal for who is not gone.
     """
     person = Person.objects.locked(person)
     if not person.is_gone():
@@ -64,6 +65,15 @@ def take_back(*, person, user=None):
     audit.record(person, "people.not_gone", user=user, changes={"gone_on": [was, None]})
     back = [ending.give_back(person, kept[ending.code], user) for ending in endings() if ending.code in kept]
     tell_former_address(person, kept.get(ADDRESS))
+    if address := person.preferred_email:
+        context = {"person": person}
+        write(
+            kind="people.account_notice",
+            to=address,
+            template="people/not_gone",
+            context=context,
+            recipient=person,
+        )
     return person, [sentence for said in back for sentence in said]
 
 

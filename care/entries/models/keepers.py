@@ -81,5 +81,6 @@ class Keeper(Dated):
 
     def clean(self):
         super().clean()
-        if self.pk is None and self.person_id and self.person.user_id and self.person.is_unrecognised:
+        is_new = self.person_id and not Keeper.objects.filter(pk=self.pk, person=self.person_id).exists()
+        if is_new and self.person.user_id and self.person.is_unrecognised:
             raise ValidationError({"person": self.person.unrecognised_in_words})

@@ -27,8 +27,8 @@ def owner_columns(who):
 def record_wish(*, who, letter, wants, source, proof=None, user=None):
     """Note that a Person or a Contact wants a letter or not; letter: None for all of them. Returns the Wish.
 
-    The same refusal is written once; a « yes » each time, as it is a proof, and the latest. Of a day, the
-    last KEPT_A_DAY answers are kept. Raises ValueError for a wish to receive every letter.
+    The same refusal is written once; a « yes » each time, as it is a proof, and the latest. Of a day's
+    answers, the first and the last ones are kept. Raises ValueError for a wish to receive every letter.
     """
     if letter is None and wants:
         raise ValueError("one subscribes to a letter, not to all")
@@ -39,7 +39,7 @@ def record_wish(*, who, letter, wants, source, proof=None, user=None):
     lately = Wish.objects.filter(
         letter=letter, at__gt=timezone.now() - timedelta(days=1), **owner_columns(who)
     )
-    Wish.objects.filter(pk__in=list(lately.values_list("pk", flat=True)[KEPT_A_DAY - 1 :])).delete()
+    Wish.objects.filter(pk__in=list(lately.values_list("pk", flat=True))[KEPT_A_DAY - 2 : -1]).delete()
     return Wish.objects.create(
         letter=letter,
         wants=wants,

@@ -26,7 +26,8 @@ from training.registration.services.attendance_sheet_link import opened_by
 from training.registration.services.kept_presences import Tap, note_kept
 
 #: The link of the sheet that was opened on this telephone, for the pages of the badges.
-COOKIE, BADGES, KEPT = "sheet", "/presence/code/", timedelta(days=7)
+COOKIE = f"{'__Secure-' if settings.SESSION_COOKIE_SECURE else ''}sheet"
+BADGES, KEPT = "/presence/code/", timedelta(days=7)
 How = AttendanceMark.How
 
 

@@ -44,6 +44,8 @@ class RepresentativesFormat(TermFormat):
         return written
 
     def restore(self, effects, trace):
-        entries = super().restore(effects, trace)
-        revoke_stale({effect.row.values["organisation"] for effect in effects})
+        organisations = {effect.row.values["organisation"] for effect in effects}
+        with holders_warned(organisations):
+            entries = super().restore(effects, trace)
+        revoke_stale(organisations)
         return entries

@@ -18,26 +18,30 @@ def holders_warned(organisations):
     organisations: keys.
     """
     with transaction.atomic():
-        before = _not_over(organisations)
+        before = terms_not_over(organisations)
         yield
-        after = _not_over(organisations)
-        for key, rows in before.items():
-            holder = next((row for row in rows if _holds_today(row)), None)
-            if holder and holder.person.preferred_email and _said(rows) != _said(after[key]):
-                write(
-                    kind="membership.representatives_changed",
-                    to=holder.person.preferred_email,
-                    template="membership/representatives_changed",
-                    context={
-                        "person": holder.person,
-                        "organisation": holder.organisation,
-                        "terms": after[key],
-                    },
-                    recipient=holder.person,
-                )
+        warn_holders(before)
 
 
-def _not_over(organisations):
+def warn_holders(before, merged_into=None):
+    """Write to each holder of before, a terms_not_over(), whose organisation has other terms now.
+
+    merged_into: the key of the organisation that they have all become.
+    """
+    after = terms_not_over([*before, merged_into])
+    for key, rows in before.items():
+        holder, terms = next((row for row in rows if _holds_today(row)), None), after[merged_into or key]
+        if holder and holder.person.preferred_email and _said(rows) != _said(terms):
+            write(
+                kind="membership.representatives_changed",
+                to=holder.person.preferred_email,
+                template="membership/representatives_changed",
+                context={"person": holder.person, "organisation": holder.organisation, "terms": terms},
+                recipient=holder.person,
+            )
+
+
+def terms_not_over(organisations):
     """{key of an organisation: the terms of its representatives, today or later}."""
     rows = Representative.objects.filter(
         Q(end_on=None) | Q(end_on__gt=today()), organisation__in=organisations
