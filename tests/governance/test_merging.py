@@ -102,6 +102,11 @@ def merged(stays, goes):
     return absorb(stays.organisation, goes.organisation)
 
 
+def changed_tables(before):
+    """But for the messages: the holders were warned of the merge, and that is not taken back."""
+    return {table for table, *_ in difference(before, snapshot()) if not table.startswith("outbox.")}
+
+
 def test_a_member_entered_twice_has_one_line_and_keeps_what_both_said():
     meeting, (first, again, other, *_) = two_members_of_one_assembly()
     answers.answer(participant=first, kind="proxy", holder=other, via=LINK)
@@ -118,7 +123,7 @@ def test_a_member_entered_twice_has_one_line_and_keeps_what_both_said():
     assert live(meeting)[0].quorum.whole.present == 2
     undo(merge=made, user=None)
     type(ended).objects.filter(pk=ended.pk).update(ended_on=ended.ended_on, status=ended.status)
-    assert difference(before, snapshot()) == []
+    assert changed_tables(before) == set()
 
 
 def test_a_proxy_between_the_two_is_over_and_both_in_the_room_are_there_once():
@@ -166,7 +171,7 @@ def test_votes_and_interests_of_both_are_of_the_line_that_stays():
     assert [(row.caster, row.choice) for row in found] == [(first, ["for"]), (first, ["against"])]
     assert first.interests.get().reason == "Je vends ce logiciel."
     undo(merge=made, user=None)
-    assert {table for table, *_ in difference(before, snapshot())} == {"membership.Membership"}
+    assert changed_tables(before) == {"membership.Membership"}
 
 
 def test_whoever_sat_for_either_organisation_sits_for_the_one_that_stays():

@@ -30,7 +30,14 @@ def refusal_of(file):
     return None
 
 
-def test_no_file_with_patients_passes_and_no_refusal_quotes_one():
+@pytest.fixture
+def read_here(monkeypatch):
+    """For hundreds of files: a copy of the process for each would take longer than reading them."""
+    for module in ("observatory.deposits.gate", "cms.backoffice.imports.checking"):
+        monkeypatch.setattr(f"{module}.read_within", lambda room, read: read())
+
+
+def test_no_file_with_patients_passes_and_no_refusal_quotes_one(read_here):
     found = [(place, refusal_of(file)) for place, file in files.with_patients()]
     assert len(found) >= 300
     assert [place for place, refused in found if refused is None] == []
@@ -41,7 +48,7 @@ def test_no_file_with_patients_passes_and_no_refusal_quotes_one():
     }
 
 
-def test_a_hundred_honest_files_are_read_with_their_total():
+def test_a_hundred_honest_files_are_read_with_their_total(read_here):
     honest = list(files.honest())
     assert len(honest) == 100
     for shape, file, total in honest:
