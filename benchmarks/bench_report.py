@@ -6,12 +6,11 @@ Seconds from the click to the last message in the outbox, beside as many empty P
 by between the 30th page and the last, in megabytes.
 """
 
-import resource
-from pathlib import Path
 from statistics import median
 from unittest.mock import patch
 
 from benchmarks import lanes, measuring
+from cms.memory_watch import resident_bytes
 
 RUNS = 3
 
@@ -32,7 +31,7 @@ def lane():
         sizes, own_page = [], papers.own_page
 
         def weighed(one):
-            sizes.append(int(Path("/proc/self/statm").read_text().split()[1]) * resource.getpagesize() / 1e6)
+            sizes.append(resident_bytes() / 1e6)
             return own_page(one)
 
         def send():

@@ -17,9 +17,9 @@ MOST_LETTERS = 150_000
 #: The forms of accounts are short; a passkey with its certificates, the longest, has 10 kB.
 ACCOUNTS, MOST_BYTES_FOR_ACCOUNTS = "/compte/", 32_000
 #: A line in the head of one part of a form with files, as browsers write it: no escaped quotation mark.
-QUOTED = rb'(?:"[^"\r\n]*(?<!\\)"|[\w.-]+)'
+VALUE = rb'(?:"[^"\r\n]*(?<!\\)"|[\w.-]+)'
 LINE = re.compile(
-    rb"content-disposition: ?form-data; ?name=%s(; ?filename=%s)?" % (QUOTED, QUOTED)
+    rb"content-disposition: ?form-data; ?name=%s(; ?filename=%s)?" % (VALUE, VALUE)
     + rb"|content-(type|length): [\w.+/;=,\x22 -]{0,120}|content-transfer-encoding: ([78]bit|binary)",
     re.IGNORECASE,
 )

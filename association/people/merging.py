@@ -128,18 +128,18 @@ def tell_of_merge(kept, before):
         tell_former_address(kept, address)
 
 
-def tell_of_separation(kept, before):
-    """What came since stays with the kept record: whoever read it, and does no more, is told.
+def unprove_added_addresses(kept):
+    """Have the addresses that a former account of the record added wait for a proof: they would open it."""
+    own = proved_addresses(kept.user) if kept.user_id else ()
+    added = kept.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
+    added.exclude(address__in=own).update(source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False)
 
-    An address that the account which left had added waits to be proved again: it would open the record.
-    """
+
+def after_separation(kept, before):
+    """What came since stays with the kept record: whoever read it, and does no more, is told."""
     written, signing_in = before
-    if signing_in - {kept.user_id and kept.user.email}:
-        own = proved_addresses(kept.user) if kept.user_id else ()
-        added = kept.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP)).exclude(
-            address__in=own
-        )
-        added.update(source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False)
+    if signing_in - {kept.user_id and kept.user.email}:  # an account went back to the other record
+        unprove_added_addresses(kept)
         kept = Person.objects.get(pk=kept.pk)
     still = {kept.preferred_email, kept.user_id and kept.user.email}
     for address in (written | signing_in) - still:
@@ -164,8 +164,7 @@ def new_powers(owner, other):
         return [
             Obstacle(
                 f"Le compte {other.user.email} serait fermé, et aucune adresse commune ne prouve que c’est "
-                "la "
-                f"même personne. Demandez-lui à cette adresse si {owner.user.email} est aussi la sienne, "
+                f"la même personne. Demandez-lui à cette adresse si {owner.user.email} est aussi la sienne, "
                 "ajoutez-la à sa fiche, puis fusionnez."
             )
         ]
@@ -391,7 +390,7 @@ registry.register(
         deeds=accounts,
         remember=where_written,
         afterwards=tell_of_merge,
-        separated=tell_of_separation,
+        separated=after_separation,
         credit=lambda person: -(person.awaits_recognition + person.is_unrecognised),
         select_related=("user",),
     )

@@ -23,6 +23,11 @@ def is_over_limit(request, what, *, limit, seconds, weight=1):
     return is_over_limit_for(visitor, what, limit=limit, seconds=seconds, weight=weight)
 
 
+def account_is_over_limit(request, what, **limits):
+    """The same for the account that is signed in, from whatever address."""
+    return is_over_limit_for(str(request.user.pk), what, **limits)
+
+
 def is_over_limit_for(who, what, *, limit, seconds, weight=1):
     """The same for somebody identified otherwise than by address. who: a text.
 

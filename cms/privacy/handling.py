@@ -52,7 +52,8 @@ class Handling:
 
     tie(moment) is a condition on the rows: whoever has one that meets it is no former contact yet.
 
-    handled: whoever is found by account only handled the row, which others write: their copy has its dates.
+    handled: the accounts of this table only worked on its rows, whose texts are other people's: their copy
+    holds the dates, not the texts.
 
     confidential: read by few, one record at a time: « Tout exporter » leaves the table out.
     """

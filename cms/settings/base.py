@@ -261,7 +261,7 @@ OUTBOX_CLAIM_LEASE = 120
 OUTBOX_KEEP_SECRET_BODIES = False
 # Applications the public form takes in an hour, from anywhere: beyond, it asks to come back later.
 APPLICATIONS_AN_HOUR = env.int("APPLICATIONS_AN_HOUR", default=30)
-# Forms that each process takes in a day from one account, or by one personal link (cms/form_counts.py).
+# Forms that the site takes in a day from one account, or by one personal link (cms/form_counts.py).
 FORMS_A_DAY = 2000
 DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default="reseau@localhost")
 # The letters leave from an address of their own, under a name of its own if it can be: what mailbox providers

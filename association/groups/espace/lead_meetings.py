@@ -11,7 +11,7 @@ from association.groups.notes_form import NotesPage
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
-from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 #: By one lead: a year of monthly meetings is convened, and each corrected, in one evening.
 MAILINGS_A_DAY = 30
@@ -50,7 +50,7 @@ class WritingToAll(MeetingAct):
     """An act that may send the lead's own words to others, in the name of the network."""
 
     def form_valid(self, form):
-        if is_over_limit_for(str(self.request.user.pk), "lead_mailings", limit=MAILINGS_A_DAY, seconds=DAY):
+        if account_is_over_limit(self.request, "lead_mailings", limit=MAILINGS_A_DAY, seconds=DAY):
             return too_many_requests(self.request)
         return super().form_valid(form)
 

@@ -6,7 +6,7 @@ from association.groups.espace import forms
 from association.groups.espace.lead import LeadAct, LeadFormView
 from association.groups.models import GroupDocument
 from association.groups.services import actions, deliverables, documents
-from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 DOCUMENTS_A_DAY = 40
 
@@ -20,8 +20,7 @@ class AddDocumentView(LeadAct):
         return super().get_form_kwargs() | {"group": self.group}
 
     def form_valid(self, form):
-        who = str(self.request.user.pk)
-        if is_over_limit_for(who, "lead_documents", limit=DOCUMENTS_A_DAY, seconds=DAY):
+        if account_is_over_limit(self.request, "lead_documents", limit=DOCUMENTS_A_DAY, seconds=DAY):
             return too_many_requests(self.request)
         return super().form_valid(form)
 

@@ -8,7 +8,7 @@ from django.views.generic import TemplateView
 from association.people.espace.pages import SpacePage
 from association.people.models import Consent, ConsentPurpose, PublicProfile
 from association.people.services.consents import consents_of, record_consent
-from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 #: Consents of one account: given in a day (taking one back is never refused); listed, the last ones.
 GIVEN_A_DAY, SHOWN = 20, 50
@@ -29,9 +29,7 @@ class ConsentsView(SpacePage, TemplateView):
         purpose, answer = request.POST.get("purpose"), request.POST.get("given")
         if purpose not in ConsentPurpose.values or answer not in ("yes", "no"):
             return HttpResponseBadRequest("Réponse inconnue.")
-        if answer == "yes" and is_over_limit_for(
-            str(request.user.pk), "consents", limit=GIVEN_A_DAY, seconds=DAY
-        ):
+        if answer == "yes" and account_is_over_limit(request, "consents", limit=GIVEN_A_DAY, seconds=DAY):
             return too_many_requests(request)
         record_consent(
             person=self.person,

@@ -20,7 +20,7 @@ from association.people.services.declarations import (
 )
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
-from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 #: Declarations of one account: made in a day; listed, the last ones.
 MADE_A_DAY, SHOWN = 10, 50
@@ -117,7 +117,7 @@ class DeclareView(SpacePage, TemplateView):
         return self.declare(links, nothing, kept(links))
 
     def declare(self, links, nothing, rows):
-        if is_over_limit_for(str(self.request.user.pk), "declarations", limit=MADE_A_DAY, seconds=DAY):
+        if account_is_over_limit(self.request, "declarations", limit=MADE_A_DAY, seconds=DAY):
             return too_many_requests(self.request)
         try:
             declare_interests(

@@ -18,7 +18,7 @@ from association.people.services.public_profiles import published_profiles
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
 from cms.cleaners import in_one_form
-from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import HOUR, account_is_over_limit, too_many_requests
 
 CONFIRMED_FOR = timedelta(days=365)
 FOUND_SHOWN = 20
@@ -149,7 +149,7 @@ class EmailActView(ProfilePage, View):
     @method_decorator(reauthentication_required)
     def post(self, request, pk):
         email = get_object_or_404(self.person.emails, pk=pk)
-        if is_over_limit_for(str(request.user.pk), "addresses", limit=CHANGES_AN_HOUR, seconds=HOUR):
+        if account_is_over_limit(request, "addresses", limit=CHANGES_AN_HOUR, seconds=HOUR):
             return too_many_requests(request)
         try:
             self.act(email=email, user=request.user)

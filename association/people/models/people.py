@@ -173,6 +173,11 @@ class Person(ClusterableModel):
         return self.to_confirm == self.ToConfirm.IDENTITY
 
     @property
+    def has_unrecognised_account(self):
+        """Whether somebody signs in under this name, and the network never made sure that it is theirs."""
+        return self.user_id is not None and self.is_unrecognised
+
+    @property
     def unrecognised_in_words(self):
         return (
             f"Personne n’a encore vérifié que ce compte est bien celui de {self}\u00a0: faites d’abord "

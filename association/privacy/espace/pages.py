@@ -21,7 +21,7 @@ from association.privacy.services.erasure import plan_of
 from association.privacy.services.subjects import signed_in_subject
 from cms.backoffice.errors import Refusal
 from cms.backoffice.exports import attachment
-from cms.pages.rate_limits import MINUTE, is_over_limit, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import MINUTE, account_is_over_limit, is_over_limit, too_many_requests
 
 #: Each of these pages looks through every table: a second or two. One that takes more counts for more.
 READ_A_MINUTE, FROM_ONE_ADDRESS = 10, 30
@@ -43,7 +43,7 @@ class ErasureForm(forms.Form):
 def is_read_too_often(request, weight=1):
     """Count so many pages; whether the account, or its address, is over its limit."""
     counted = {"seconds": MINUTE, "weight": weight}
-    of_account = is_over_limit_for(str(request.user.pk), "own data", limit=READ_A_MINUTE, **counted)
+    of_account = account_is_over_limit(request, "own data", limit=READ_A_MINUTE, **counted)
     return of_account or is_over_limit(request, "own data", limit=FROM_ONE_ADDRESS, **counted)
 
 

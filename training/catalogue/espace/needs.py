@@ -8,7 +8,7 @@ from django.views.generic import TemplateView
 from association.organisations.models import Organisation
 from association.people.espace.pages import SpacePage
 from cms.cleaners import one_line, several_lines
-from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 from training.catalogue.models import TrainingNeed
 from training.catalogue.services import needs
 
@@ -51,7 +51,7 @@ class NeedsView(SpacePage, TemplateView):
         form = NeedForm(request.POST, user=request.user)
         if not form.is_valid():
             return self.render_to_response(self.get_context_data(form=form))
-        if is_over_limit_for(str(request.user.pk), "training needs", limit=NEEDS_A_DAY, seconds=DAY):
+        if account_is_over_limit(request, "training needs", limit=NEEDS_A_DAY, seconds=DAY):
             return too_many_requests(request)
         needs.express(person=self.person, **form.cleaned_data)
         messages.success(request, "Votre besoin est noté. Le réseau vous dira ici ce qu’il en fait.")

@@ -10,7 +10,7 @@ from django.views.generic import FormView
 from association.organisations.models import Organisation
 from association.people.espace.pages import SpacePage
 from cms.backoffice.errors import Refusal
-from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 from training.catalogue.models import CourseSession
 from training.catalogue.rules.session_status import SessionStatus
 from training.registration.forms import SignUpForm
@@ -69,7 +69,7 @@ class RegisterView(SpacePage, FormView):
         }
 
     def form_valid(self, form):
-        if is_over_limit_for(str(self.request.user.pk), "registrations", limit=SIGN_UPS_A_DAY, seconds=DAY):
+        if account_is_over_limit(self.request, "registrations", limit=SIGN_UPS_A_DAY, seconds=DAY):
             return too_many_requests(self.request)
         try:
             registration, new = register(

@@ -24,13 +24,15 @@ def holders_warned(organisations):
 
 
 def warn_holders(before, merged_into=None):
-    """Write to each holder of before, a terms_not_over(), whose organisation has other terms now.
+    """Write to the former holder of each organisation whose terms have changed.
 
+    before: what terms_not_over() returned before the act.
     merged_into: the key of the organisation that they have all become.
     """
     after = terms_not_over([*before, merged_into])
     for key, rows in before.items():
-        holder, terms = next((row for row in rows if _holds_today(row)), None), after[merged_into or key]
+        holder = next((row for row in rows if row.kind == Representative.Kind.HOLDER and row.holds()), None)
+        terms = after[merged_into or key]
         if holder and holder.person.preferred_email and _said(rows) != _said(terms):
             write(
                 kind="membership.representatives_changed",
@@ -50,10 +52,6 @@ def terms_not_over(organisations):
     for row in rows.select_related("person", "organisation").prefetch_related("person__emails"):
         found[row.organisation_id].append(row)
     return found
-
-
-def _holds_today(row):
-    return row.kind == Representative.Kind.HOLDER and row.start_on <= today()
 
 
 def _said(rows):
