@@ -79,9 +79,11 @@ def proposed_services(user):
 def _proposals(model, title):
     proposed = Change.objects.filter(state=Change.State.PROPOSED).values("entry")
     name = model._meta.model_name
-    entries = list(model.objects.filter(pk__in=proposed).select_related("organisation"))
+    entries = model.objects.filter(pk__in=proposed).select_related("organisation")
     lines = [(str(entry), reverse(f"{name}:verifier", args=[entry.pk])) for entry in entries[:FIRST]]
-    return home_cards.Card(title, len(entries), reverse(f"{name}:index", query={"state": "proposed"}), lines)
+    return home_cards.Card(
+        title, entries.count(), reverse(f"{name}:index", query={"state": "proposed"}), lines
+    )
 
 
 @home_cards.register(permission="care.change_leafletprint")
@@ -96,11 +98,8 @@ def needs_to_see(user):
     """Those of members that have no answer yet; those that the authority or INCa has not had."""
     to_send = Q(sent_on=None, topic__in=(*RegionalNeed.FOR_AUTHORITY, RegionalNeed.Topic.NATIONAL))
     unanswered = Q(state=RegionalNeed.State.RECEIVED, organisation__isnull=False)
-    needs = list(RegionalNeed.objects.filter(to_send | unanswered, closed_on=None))
-    lines = [(str(need), need.get_backoffice_url()) for need in needs[:FIRST]]
-    return home_cards.Card(
-        "Besoins à traiter ou à transmettre", len(needs), reverse("regionalneed:index"), lines
-    )
+    needs = RegionalNeed.objects.filter(to_send | unanswered, closed_on=None)
+    return home_cards.card_of("Besoins à traiter ou à transmettre", needs, reverse("regionalneed:index"))
 
 
 @home_cards.register(permission="care.manage_validationbatch")
@@ -119,16 +118,11 @@ def for_the_authority(user):
 
 @home_cards.register(permission="care.answer_errorreport")
 def reported_errors(user):
-    waiting = list(
-        ErrorReport.objects.filter(answered_on=None).select_related("organisation", "entry__organisation")
+    waiting = ErrorReport.objects.filter(answered_on=None).select_related(
+        "organisation", "entry__organisation"
     )
-    lines = [(str(report), report.get_backoffice_url()) for report in waiting[:FIRST]]
-    return home_cards.Card(
-        "Erreurs signalées dans les annuaires",
-        len(waiting),
-        reverse("errorreport:index", query={"waiting": "yes"}),
-        lines,
-    )
+    url = reverse("errorreport:index", query={"waiting": "yes"})
+    return home_cards.card_of("Erreurs signalées dans les annuaires", waiting, url)
 
 
 @home_cards.register(permission=KEEPS)

@@ -20,7 +20,8 @@ from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 #: Whoever stole a session must not keep its owner from closing it, or from voting; a visit is only counted.
 NEVER_REFUSED = (
     "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",
-    "/compte/second-facteur/reauthenticate/", "/espace/instances/voter/", "/mesure/",
+    "/compte/second-facteur/reauthenticate/", "/compte/second-facteur/webauthn/reauthenticate/",
+    "/espace/instances/voter/", "/mesure/",
 )  # fmt: skip
 #: Forms that a process counts by itself; characters for which a form counts once more.
 BATCH, LONG_FORM = 25, 2_000
@@ -42,7 +43,7 @@ class FormCountMiddleware:
         return response
 
     def process_view(self, request, view, args, kwargs):
-        if request.method in ("GET", "HEAD") or request.path.startswith(NEVER_REFUSED):
+        if request.method in ("GET", "HEAD", "OPTIONS") or request.path.startswith(NEVER_REFUSED):
             return None
         # The session says whose it is, without a query.
         senders = {

@@ -44,6 +44,11 @@ def carried_by(token, salt, max_age=None):
         return None
 
 
+def signed_at(token):
+    """When the token of a link was made (signing.dumps), in seconds since 1970. Check its signature first."""
+    return signing.b62_decode(token.rsplit(":", 2)[1])
+
+
 def name_of(key):
     """A short identifier of a key, which reveals nothing of it."""
     return sha256(f"name of {key}".encode()).hexdigest()[:12]

@@ -9,7 +9,7 @@ from collections import deque
 
 from django.http import HttpResponse
 
-from cms.visitor_networks import network_of
+from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
 BUSY_AFTER, GIVEN_UP_AFTER = 2, 70
@@ -17,8 +17,6 @@ BUSY_AFTER, GIVEN_UP_AFTER = 2, 70
 SHARE, LATELY = 5, 20
 #: More requests than nginx lets an address send in that time.
 REMEMBERED = 5_000
-#: Of IPv6, what a firm or some homes are given.
-WIDEST_PREFIX = 48
 #: A whole assembly votes from one address, by forms of so many bytes at most.
 VOTES, LONGEST_VOTE = ("/espace/instances/voter/", "/vote/"), 4_000
 #: What nginx asks before it takes a form of the back office.

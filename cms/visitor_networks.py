@@ -4,6 +4,8 @@ from ipaddress import IPv6Network, ip_address
 
 #: What one subscriber is given of IPv6: whoever has one address of it has them all (RFC 6177).
 IPV6_PREFIX = 64
+#: What a firm or some homes are given: counted as one, like a hospital behind its one IPv4 address.
+WIDEST_PREFIX = 48
 
 
 def network_of(address, prefix=IPV6_PREFIX):

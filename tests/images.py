@@ -1,5 +1,6 @@
 """Small images for tests."""
 
+import struct
 from io import BytesIO
 
 from django.core.files.base import ContentFile
@@ -24,4 +25,12 @@ def photograph(width=4800, height=3200):
     exif.get_ifd(0x8825)[1] = "N"
     buffer = BytesIO()
     Image.new("RGB", (width, height), "#0b6e6e").save(buffer, "JPEG", exif=exif)
+    return buffer.getvalue()
+
+
+def photograph_with_torn_notes():
+    """A JPEG to be turned to the right, whose resolution is a text."""
+    tags = struct.pack("<HHI4s", 0x112, 3, 1, b"\x06") + struct.pack("<HHI4s", 0x11A, 2, 4, b"abc")
+    buffer = BytesIO()
+    Image.new("RGB", (40, 30)).save(buffer, "JPEG", exif=b"Exif\0\0II*\0\x08\0\0\0\x02\0" + tags + b"\0" * 4)
     return buffer.getvalue()

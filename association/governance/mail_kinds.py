@@ -18,5 +18,7 @@ KINDS = {
 for name, label in KINDS.items():
     kinds.register(f"governance.{name}", label, instead="Relancez la personne depuis la fiche de la séance.")
 kinds.register("governance.voting_code_used", "Code de vote entré sur un téléphone", warning=True)
+kinds.register("governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", warning=True)
+kinds.register("governance.seat_changed", "Changement des mandats d’un siège", warning=True)
 kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
 kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")

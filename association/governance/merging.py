@@ -2,11 +2,12 @@
 
 from copy import copy
 
+from association.governance.meetings.services.meeting_state import is_over
 from association.governance.merging_participants import joined
-from association.governance.models import Mandate
+from association.governance.models import Mandate, Meeting
 from association.merging import registry
 from association.merging.registry import Relation
-from association.merging.steps import Add, Change, Collision, Drop, Move, drop_duplicates
+from association.merging.steps import Add, Change, Collision, Drop, Move, Obstacle, drop_duplicates, follow
 
 HOLDER = Mandate.Kind.HOLDER
 HOLDER_AND_DEPUTY = "une fiche est titulaire, l’autre suppléante\u00a0: la personne y reste titulaire."
@@ -65,6 +66,21 @@ def lines_of_person(sides):
         elif their_guest and seats and their_guest.meeting.opened_at is None:
             pairs.append((seats[0], their_guest))
     return _followed(sides, pairs)
+
+
+def presences(sides):
+    """Whoever sits for a member votes by their account: they are not given another's while they are there."""
+    given_an_account = [
+        *(sides.kept_rows if sides.absorbed.user_id else ()),
+        *(sides.absorbed_rows if sides.kept.user_id else ()),
+    ]
+    for row in given_an_account:
+        meeting = row.participant.meeting
+        goes_on = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
+        if row.left_at is None and goes_on and not row.participant.guest:
+            said = f"L’une des deux siège à «\u00a0{meeting}\u00a0»\u00a0: fusionnez après la séance."
+            return [Obstacle(said)]
+    return follow(sides)
 
 
 def _by_meeting(rows):
@@ -131,7 +147,15 @@ registry.register_relations(
     ),
     Relation("governance.Candidate", "deputy", watched=("deputy",)),
     Relation("governance.Resolution", "owner", watched=("owner",), singular="décision", plural="décisions"),
-    Relation("governance.Presence", "person", watched=("person",), singular="présence", plural="présences"),
+    Relation(
+        "governance.Presence",
+        "person",
+        presences,
+        watched=("person",),
+        related=("participant__meeting",),
+        singular="présence",
+        plural="présences",
+    ),
 )
 registry.register_relations(
     "organisations.Organisation",

@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from association.governance.merging_votes import votes_joined
 from association.governance.models import Answer, Meeting, Presence, Proxy
-from association.merging.steps import Change, Collision, Drop
+from association.merging.steps import Change, Collision, Drop, Obstacle
 
 #: What the line that stays takes from one that votes, where it does not.
 RIGHTS = ("college_id", "voices", "no_vote_because")
@@ -25,6 +25,7 @@ def joined(pairs):
         steps += [
             Change.only(row, participant_id=stays.pk) for row in answers if row.participant_id == goes.pk
         ]
+        steps += _in_use(stays, goes, presences, proxies)
         steps += _presences(stays, goes, presences)
         steps += _given(stays, goes, proxies)
         steps += _held(stays, goes, proxies)
@@ -35,6 +36,24 @@ def joined(pairs):
             Collision(f"«\u00a0{stays.meeting}\u00a0»\u00a0: les deux fiches y sont, une seule ligne reste.")
         )
     return steps
+
+
+def _in_use(stays, goes, presences, proxies):
+    """Until a meeting is over, what one member did with its vote does not become another's."""
+    both = (stays.pk, goes.pk)
+    used = any(row.participant_id in both and row.left_at is None for row in presences)
+    if (stays.guest and goes.guest) or _is_over(stays) or not (used or _standing_to_others(both, proxies)):
+        return []
+    return [
+        Obstacle(
+            f"«\u00a0{stays.meeting}\u00a0»\u00a0: les deux y sont convoquées, et l’une siège ou a donné "
+            "pouvoir. Fusionnez après la séance."
+        )
+    ]
+
+
+def _is_over(line):
+    return line.meeting.state in Meeting.State.ended()
 
 
 def _presences(stays, goes, presences):
@@ -73,10 +92,9 @@ def _held(stays, goes, proxies):
     """
     both = (stays.pk, goes.pk)
     held = [row for row in proxies if row.holder_id in both and row.giver_id not in both]
-    over = stays.meeting.state in (*Meeting.State.over(), Meeting.State.CANCELLED)
     rules = stays.meeting.rule_set
     cap = 0 if _standing_to_others(both, proxies) else rules.proxy_cap
-    beyond = [] if over else [row for row in held if row.ended_at is None][cap:]
+    beyond = [] if _is_over(stays) else [row for row in held if row.ended_at is None][cap:]
     blank = rules.takes_blank_proxies
     steps = []
     for row in held:

@@ -50,6 +50,8 @@ def memberships(sides):
     if not (ours and theirs):
         return follow(sides)
     holds, other = (theirs, ours) if sides.compared["membership"].taken == "absorbed" else (ours, theirs)
+    if holds.status == Status.CANDIDATE and other.status != Status.CANDIDATE:
+        return [Obstacle("Une candidature ne remplace pas une adhésion\u00a0: gardez celle du membre.")]
     steps = [
         step for relation in Membership._meta.related_objects for step in _joined(relation, holds, other)
     ]

@@ -90,14 +90,17 @@ class Found:
 class Mergeable:
     """A kind of record that can be merged.
 
-    detect(): the Found pairs. obstacles(kept, absorbed, values): sentences that forbid it, values
-    being the columns of the kept record after it. derived: columns that follow from others, filled
-    by prepare(record). settled: {column: function(kept, absorbed)} for what nobody chooses.
-    summary(keys): {key: [lines]} in short. reasons: {code: French label}. deeds(kept, absorbed,
-    chosen): steps that belong to no relation, as Obstacle or Change. afterwards(kept, remembered): what
-    else is done once they are one; remembered: what remember(kept, absorbed) read before. separated(kept,
-    remembered): the same once they are two again. credit(record): how far what it says was checked, a
-    number; in a conflict, the values of the record that has more are proposed.
+    detect(): the Found pairs. obstacles(kept, absorbed, values): sentences that forbid it, values being the
+    columns of the kept record after it. derived: columns that follow from others, filled by prepare(record).
+    settled: {column: function(kept, absorbed)} for what nobody chooses. summary(keys): {key: [lines]} in
+    short. reasons: {code: French label}. deeds(kept, absorbed, chosen): steps that belong to no relation, as
+    Obstacle or Change. afterwards(kept, remembered): what else is done once they are one; remembered: what
+    remember(kept, absorbed) read before. separated(kept, absorbed, remembered, merged_at): the same once they
+    are two.
+    credit(record): how far what it says was checked, as anything that can be ordered; in a conflict, the
+    values of the record that has more are proposed. unwatched: columns whose later change does not forbid
+    undoing. instead: in French, what staff can do where a merge cannot be undone. told: in French, who is
+    written to about a merge.
     """
 
     label: str
@@ -114,9 +117,12 @@ class Mergeable:
     deeds: Callable = lambda kept, absorbed, chosen: []
     remember: Callable = lambda kept, absorbed: None
     afterwards: Callable = lambda kept, remembered: None
-    separated: Callable = lambda kept, remembered: None
+    separated: Callable = lambda kept, absorbed, remembered, merged_at: None
     credit: Callable = lambda record: 0
     select_related: tuple[str, ...] = ()
+    unwatched: tuple[str, ...] = ()
+    instead: str = ""
+    told: str = ""
 
     @property
     def model(self):

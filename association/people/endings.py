@@ -6,6 +6,7 @@ services/gone.py ends it all at once, and gives it back if it was a mistake.
 """
 
 from association.merging.services.columns import given_back, values_of
+from cms.backoffice import merged_records
 from cms.backoffice.errors import Refusal
 
 
@@ -66,6 +67,7 @@ class EndOfTerms(Ending):
         said = []
         for key, values in kept:
             row = self.terms.model(pk=key, **given_back(self.terms.model, values) | {"person_id": person.pk})
+            _follow_merges(row)
             try:
                 self.terms.give_back(row=row, user=user)
             except Refusal as refusal:
@@ -87,6 +89,14 @@ class EndOfTerms(Ending):
             return False
         there = {self.terms.within: self._place(row), self.terms.role: self._code(row)}
         return not type(row).objects.active().filter(**there).exclude(pk=row.pk).exists()
+
+
+def _follow_merges(row):
+    """Have a row that was kept aside name the records that its own were merged into since."""
+    for field in row._meta.concrete_fields:
+        key = getattr(row, field.attname)
+        if field.many_to_one and key and (successor := merged_records.current_key(field.related_model, key)):
+            setattr(row, field.attname, successor)
 
 
 _endings = []

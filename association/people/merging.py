@@ -2,7 +2,6 @@
 
 import operator
 
-from django.db.models import Q
 from django.urls import reverse
 
 from association.merging import registry
@@ -18,16 +17,13 @@ from association.merging.steps import (
     merge_periods,
     steps_for,
 )
+from association.people.merging_accounts import accounts, after_separation, tell_of_merge, where_written
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.duplicates import REASONS
-from association.people.services.account_linking import tell_of_account
-from association.people.services.address_proofs import proved_addresses
 from association.people.services.duplicates import find_duplicates
-from association.people.services.emails import tell_former_address
 from association.people.services.gone import last_address
-from association.records.dated import covers, today
+from association.records.dated import covers
 from cms.french import french_date, since_when
-from cms.outbox.services import write
 
 NOBODY_PROVED = (
     "Seuls des adhérents ou des candidats ont nommé ces deux personnes, et pas avec la même adresse\u00a0: "
@@ -53,9 +49,18 @@ CHOICES = (
 )
 
 
-def latest_confirmation(kept, absorbed):
-    days = [day for day in (kept.profile_confirmed_on, absorbed.profile_confirmed_on) if day]
-    return max(days, default=None)
+def latest(column):
+    """What settles a date of two records: the later one."""
+    return lambda *both: max(filter(None, (getattr(one, column) for one in both)), default=None)
+
+
+def credit(person):
+    """What was checked comes first, then what the network recorded itself, then the older: whoever takes a
+    colleague's name comes after them."""
+    made_outside = person.source in (Person.SIGNED_UP, *PersonEmail.HEARSAY)
+    applied = person.source == PersonEmail.FROM_APPLICATION  # staff read it, without confirming anybody
+    doubts = 0 if applied else (made_outside and person.awaits_recognition) + person.is_unrecognised
+    return (-doubts, -person.pk if made_outside else 0)
 
 
 def to_confirm(kept, absorbed):
@@ -86,103 +91,6 @@ def obstacles(kept, absorbed, values):
             "Si un numéro est faux, corrigez-le d’abord."
         ]
     return []
-
-
-def accounts(kept, absorbed, compared):
-    """Two accounts: one stays linked, the other is closed, which must take no role from anybody."""
-    if not (kept.user_id and absorbed.user_id):
-        return new_powers(kept, absorbed) if kept.user_id else new_powers(absorbed, kept)
-    closed = kept.user if compared["user"].taken == "absorbed" else absorbed.user
-    running = closed.role_holdings.filter(Q(end_on=None) | Q(end_on__gt=today()))
-    if closed.is_superuser or closed.groups.exists() or running.exists():
-        return [
-            Obstacle(
-                f"Le compte {closed.email} a un rôle dans l’équipe\u00a0: gardez-le, ou retirez-lui "
-                "son rôle d’abord."
-            )
-        ]
-    owner, other = (absorbed, kept) if closed == kept.user else (kept, absorbed)
-    steps = [
-        Collision(f"Le compte {closed.email} est fermé\u00a0: une personne n’en a qu’un."),
-        *new_powers(owner, other),
-    ]
-    if closed.is_active:
-        steps.append(Change.only(closed, is_active=False))
-    return steps
-
-
-def where_written(kept, absorbed):
-    """(the addresses one writes to, those of the accounts)."""
-    both = (kept, absorbed)
-    return {one.preferred_email for one in both} - {None}, {one.user.email for one in both if one.user_id}
-
-
-def tell_of_merge(kept, before):
-    """Its account, and who reads its address, do all that those of the other record could: both are told."""
-    written, signing_in = before
-    if kept.user_id:
-        tell_of_account(kept)
-        for closed in signing_in - {kept.user.email}:
-            _warn(kept, kept.user.email, "people/records_merged", account=kept.user.email, closed=closed)
-    for address in written:
-        tell_former_address(kept, address)
-
-
-def unprove_added_addresses(kept):
-    """Have the addresses that a former account of the record added wait for a proof: they would open it."""
-    own = proved_addresses(kept.user) if kept.user_id else ()
-    added = kept.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
-    added.exclude(address__in=own).update(source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False)
-
-
-def after_separation(kept, before):
-    """What came since stays with the kept record: whoever read it, and does no more, is told."""
-    written, signing_in = before
-    if signing_in - {kept.user_id and kept.user.email}:  # an account went back to the other record
-        unprove_added_addresses(kept)
-        kept = Person.objects.get(pk=kept.pk)
-    still = {kept.preferred_email, kept.user_id and kept.user.email}
-    for address in (written | signing_in) - still:
-        _warn(kept, address, "people/records_separated")
-
-
-def _warn(person, address, template, **more):
-    context = {"person": person, **more}
-    write(kind="people.account_notice", to=address, template=template, context=context, recipient=person)
-
-
-def new_powers(owner, other):
-    """An account gets all that the other record may do: said, unless they share an address it has proved.
-
-    Anybody may open an account under a colleague's name, and their record then looks like a duplicate:
-    that of somebody nobody recognised gets nothing, and no account is closed for it but a newcomer's.
-    """
-    proved = owner.emails.exclude(verified_at=None).values("address")
-    if owner.user_id is None or other.emails.trusted().filter(address__in=proved).exists():
-        return []
-    if other.user_id and not (other.is_unrecognised and other.source == Person.SIGNED_UP):
-        return [
-            Obstacle(
-                f"Le compte {other.user.email} serait fermé, et aucune adresse commune ne prouve que c’est "
-                f"la même personne. Demandez-lui à cette adresse si {owner.user.email} est aussi la sienne, "
-                "ajoutez-la à sa fiche, puis fusionnez."
-            )
-        ]
-    if owner.is_unrecognised:
-        return [
-            Obstacle(
-                f"Personne n’a reconnu qui a ouvert le compte {owner.user.email}, et aucune adresse commune "
-                "ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le réseau connaît, "
-                "confirmez son identité sur sa fiche, puis fusionnez."
-            )
-        ]
-    return [
-        Collision(
-            f"Le compte {owner.user.email} pourra tout lire et tout faire au nom des deux fiches. Aucune "
-            "adresse commune ne prouve que c’est la même personne\u00a0: demandez-le-lui à une adresse que "
-            "le réseau connaît."
-        )
-    ]
 
 
 def addresses(sides):
@@ -322,6 +230,7 @@ RELATIONS = (
     Relation("people.PersonEmail", "person", addresses, singular="adresse e-mail", plural="adresses e-mail"),
     Relation(
         "people.Affiliation", "person", posts, related=("organisation",),
+        watched=("person", "organisation", "function", "service", "start_on", "end_on", "main"),
         singular="affiliation", plural="affiliations",
     ),
     Relation(
@@ -379,7 +288,8 @@ registry.register(
         reasons=REASONS,
         derived=("search_text", "name_key"),
         settled={
-            "profile_confirmed_on": latest_confirmation,
+            "profile_confirmed_on": latest("profile_confirmed_on"),
+            "handed_back_at": latest("handed_back_at"),
             "to_confirm": to_confirm,
             "gone_on": lambda kept, absorbed: kept.gone_on,
             "gone_because": lambda kept, absorbed: kept.gone_because,
@@ -391,8 +301,12 @@ registry.register(
         remember=where_written,
         afterwards=tell_of_merge,
         separated=after_separation,
-        credit=lambda person: -(person.awaits_recognition + person.is_unrecognised),
+        credit=credit,
         select_related=("user",),
+        unwatched=("profile_confirmed_on", "handed_back_at", "updated_at"),
+        told="Si le réseau a déjà écrit à l’une des deux fiches, la personne est prévenue par e-mail.",
+        instead="Si la fiche a reçu le compte de quelqu’un d’autre, reprenez-la-lui\u00a0: «\u00a0Détacher "
+        "ce compte\u00a0», sur la fiche.",
     )
 )
 registry.register_relations("people.Person", *RELATIONS)

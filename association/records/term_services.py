@@ -1,5 +1,6 @@
 """The acts on who holds what, from when to when: designate, replace, end, correct."""
 
+from contextlib import nullcontext
 from copy import copy
 
 from django.db import transaction
@@ -9,6 +10,11 @@ from association.records.dated import today
 from association.records.terms import Objection, making_way, objection
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+
+
+def to_come(rows):
+    """Who is what from today on, as a set: a day of the past that is put right changes nothing in it."""
+    return {(row.person_id, row.kind, max(row.start_on, today()), row.end_on) for row in rows}
 
 
 class TermService:
@@ -126,10 +132,11 @@ class TermService:
     @transaction.atomic
     def give_back(self, *, row, user=None):
         """Write a row again as it was before end_all(). Raises Refusal where somebody has its place since."""
-        setattr(row, self.within, self._lock(getattr(row, self.within)))
+        setattr(row, self.within, place := self._lock(getattr(row, self.within)))
         self._refuse(row, ())
         ended_on = self.model.objects.filter(pk=row.pk).values_list("end_on", flat=True).first()
-        row.save()
+        with self.warning(place):
+            row.save()
         self._log(row, self.corrected, user, {"end_on": [ended_on, row.end_on]})
         self.follow_up(row, user)
 
@@ -165,6 +172,10 @@ class TermService:
     def gives_way(self, other, row):
         """Whether a term in the way of a new one ends for it; if not, it is an objection."""
         return False
+
+    def warning(self, place):
+        """A context manager around an act on the terms of a place: it tells those who must know."""
+        return nullcontext()
 
     def follow_up(self, row, user):
         """What follows once somebody has a role no more, or has another."""

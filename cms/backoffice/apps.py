@@ -10,6 +10,7 @@ class BackofficeConfig(AppConfig):
     def ready(self):
         from django.forms import CharField
         from wagtail.admin import auth
+        from wagtail.admin.views.account import AvatarSettingsPanel
         from wagtail.admin.views.bulk_action import BulkAction
         from wagtail.admin.views.mixins import SpreadsheetExportMixin
         from wagtail.admin.widgets.chooser import BaseChooser
@@ -23,13 +24,15 @@ class BackofficeConfig(AppConfig):
         from cms.typed_texts import read_in_one_form
 
         discovery.import_all()
-        exports.guard_wagtail_exports(SpreadsheetExportMixin)
+        SpreadsheetExportMixin.stream_csv = exports.stream_wagtail_csv
         export_counts.count_wagtail_exports(SpreadsheetExportMixin)
         csp.add_nonce_to_chooser(BaseChooser)
         redirections.read_by_our_reader(ImportForm, DEFAULT_FORMATS)
         denials.note_wagtail_denials(auth)
         bulk_actions.limit_to_filtered_list(BulkAction)
         read_in_one_form(CharField)
+        # No address serves a portrait, and Wagtail would decode any file of any size to make one.
+        AvatarSettingsPanel.is_active = lambda panel: False
         typed_dates.leave_typed_text_alone()
 
 

@@ -7,8 +7,11 @@ on everything else too. Here the list itself says what it shows, on all its page
 from copy import copy
 
 from django.core.exceptions import PermissionDenied
+from django.http import Http404
 from django.urls import Resolver404, resolve, reverse
 from wagtail.models import Page
+
+from cms.backoffice.record_numbers import record_number
 
 #: What the screen adds to the query of the list when it asks for an act.
 ADDED = ("id", "childOf", "next")
@@ -21,10 +24,16 @@ def limit_to_filtered_list(bulk_action):
     def get_actionable_objects(self):
         # Each kind of object has its own way to list them all: this one stands before them.
         self.get_all_objects_in_listing_query = lambda parent: listed_keys(self.request, self.model, parent)
+        asked = self.request.GET
+        if any(key != "all" and record_number(key) is None for key in asked.getlist("id")):
+            raise Http404
         objects, others = original(self)
         # Wagtail would name what is refused, to whoever of the staff tries numbers.
-        if others["items_with_no_access"] and not objects:
-            raise PermissionDenied
+        if refused := others["items_with_no_access"]:
+            if not objects:
+                raise PermissionDenied
+            listed = set(listed_keys(self.request, self.model, asked.get("childOf")))
+            others["items_with_no_access"] = [one for one in refused if one.pk in listed]
         return objects, others
 
     bulk_action.get_actionable_objects = get_actionable_objects
@@ -53,7 +62,7 @@ def listed_keys(request, model, parent):
 
 def path_of_list(request, model, parent):
     """The address of the list where the bulk action was started; empty where it is unknown."""
-    if parent and issubclass(model, Page):
+    if record_number(parent) and issubclass(model, Page):
         return reverse("wagtailadmin_explore", args=[parent])
     came_from = request.GET.getlist("next")
     # A second one is where the list itself was reached from.

@@ -9,7 +9,6 @@ import csv
 import io
 import re
 from decimal import Decimal
-from functools import wraps
 
 from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.http import content_disposition_header
@@ -110,21 +109,15 @@ def download(kind, name, headings, rows, *, whole=False, title="Feuille 1"):
     return response
 
 
-def guard_wagtail_exports(mixin):
-    """Escape formulas in Wagtail's own CSV exports too (reports, redirects, form answers).
+def stream_wagtail_csv(view, queryset):
+    """Wagtail's own CSV exports (reports, redirects, form answers), written as ours are.
 
-    Wagtail neutralises formulas in XLSX only. mixin: wagtail's SpreadsheetExportMixin, whose two methods
-    below every cell and heading goes through.
+    It stands for SpreadsheetExportMixin.stream_csv, which escapes no formula, and writes commas: a French
+    spreadsheet would cut a stranger's answer at each semicolon.
     """
-
-    def guarding(method):
-        @wraps(method)
-        def preprocess(self, *args, **kwargs):
-            value = method(self, *args, **kwargs)
-            in_csv = self.request.GET.get("export") == self.FORMAT_CSV
-            return escape_formula(value) if in_csv and isinstance(value, str) else value
-
-        return preprocess
-
-    mixin.preprocess_field_value = guarding(mixin.preprocess_field_value)
-    mixin.get_heading = guarding(mixin.get_heading)
+    headings = [view.get_heading(queryset, field) for field in view.list_export]
+    rows = (
+        [view.preprocess_field_value(field, value, view.FORMAT_CSV) for field, value in row.items()]
+        for row in map(view.to_row_dict, queryset)
+    )
+    return _csv_lines(headings, rows)

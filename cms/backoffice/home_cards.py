@@ -11,6 +11,7 @@ A card is made each time the home page is shown, for those whose work it is: the
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from cms.backoffice import roles
@@ -50,10 +51,10 @@ class Card:
 
 
 def card_of(title, records, url, pressing=False):
-    """The Card of some records, the first of which lead to their sheets."""
-    records = list(records)
-    lines = [(str(one), one.get_backoffice_url()) for one in records[:FIRST]]
-    return Card(title, len(records), url, lines, pressing)
+    """The Card of some records, the first of which lead to their sheets. A query reads no more than those."""
+    count = records.count() if isinstance(records, QuerySet) else len(records := list(records))
+    lines = [(str(one), one.get_backoffice_url()) for one in records[:FIRST]] if count else []
+    return Card(title, count, url, lines, pressing)
 
 
 @dataclass(frozen=True)

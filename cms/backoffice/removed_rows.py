@@ -1,7 +1,7 @@
 """Rows that one button takes away and another brings back, with their files: they are kept a month."""
 
 from django.db import models, transaction
-from django.db.models.signals import post_delete
+from django.db.models.signals import post_delete, pre_save
 
 from cms.privacy.retention import declare_retention
 
@@ -44,8 +44,15 @@ def declare_removable(table, label):
 
 
 def files_go_with_rows(table):
-    """Delete the file of each row of a table as the row is."""
+    """Delete the file of each row of a table as the row is, or as another file takes its place."""
     post_delete.connect(drop_file, sender=table, dispatch_uid=table._meta.label)
+    pre_save.connect(_drop_former_file, sender=table, dispatch_uid=table._meta.label)
+
+
+def _drop_former_file(sender, instance, **kwargs):
+    former = instance.pk and sender._base_manager.filter(pk=instance.pk).first()
+    if former and former.file.name != instance.file.name:
+        drop_file(former)
 
 
 def drop_file(instance, **kwargs):

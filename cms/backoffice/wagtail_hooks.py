@@ -6,6 +6,7 @@ from django.urls import path, reverse_lazy
 from django.utils.html import format_html, format_html_join
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
+from wagtail.log_actions import log
 
 from cms.backoffice import active_filters as active_filters
 from cms.backoffice import audit
@@ -107,3 +108,11 @@ def without_news_of_wagtail(request, menu_items):
     """Hide « What's new in Wagtail », which does not concern the staff."""
     ours = ("keyboard-shortcuts-trigger", "whats-new", "going-online")
     menu_items[:] = [item for item in menu_items if item.name in ours]
+
+
+@hooks.register("after_bulk_action")
+def log_moves(request, action_type, objects, action):
+    """Wagtail keeps no trace of files moved together, and a collection says who reads them."""
+    if action_type == "add_to_collection":
+        for file in objects:
+            log(file, "wagtail.edit", user=request.user)

@@ -1,12 +1,15 @@
 """Writes one value in a cell of an Excel workbook; a text is never run as a formula."""
 
 import datetime
+import re
 from decimal import Decimal
 
 from openpyxl.cell import WriteOnlyCell
-from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
 
 from cms.backoffice.cell_text import cell_text, in_paris
+
+#: XML 1.0, section 2.2.
+NOT_IN_XML = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
 def cell_of(sheet, value):
@@ -16,7 +19,7 @@ def cell_of(sheet, value):
         return _dated(sheet, value, "DD/MM/YYYY")
     if isinstance(value, (int, float, Decimal)) and not isinstance(value, bool):
         return WriteOnlyCell(sheet, value)
-    cell = WriteOnlyCell(sheet, ILLEGAL_CHARACTERS_RE.sub("", cell_text(value)) or None)
+    cell = WriteOnlyCell(sheet, NOT_IN_XML.sub("", cell_text(value)) or None)
     if cell.value is not None:
         cell.data_type = "s"  # openpyxl would take a leading = for a formula
     return cell

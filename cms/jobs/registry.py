@@ -36,6 +36,16 @@ def periodic(name, *, label, every):
     return register
 
 
+def lanes():
+    """(the jobs that come back within the hour, the others): a long night's work keeps none of the first
+    waiting.
+    """
+    return (
+        [job for job in jobs() if job.every < timedelta(hours=1)],
+        [job for job in jobs() if job.every >= timedelta(hours=1)],
+    )
+
+
 def jobs():
     """Every declared job, in order of name."""
     return [_jobs[name] for name in sorted(_jobs)]

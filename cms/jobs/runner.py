@@ -15,18 +15,19 @@ from cms.jobs.models import PeriodicJob, Worker
 logger = logging.getLogger(__name__)
 
 RETRY_AFTER = timedelta(minutes=15)
+CUT_OFF = "Le processus s’est arrêté pendant cette tâche"
 
 
-def run_due_jobs(worker):
+def run_due_jobs(worker, jobs=None):
     """Run every job that is due and that nobody else is running; return the names of those run.
 
-    A failing job is recorded and does not stop the others. Must be called outside any transaction:
-    a claim has to be visible to the other workers before the job starts.
+    jobs: those to look at, all by default. A failing job is recorded and does not stop the others. Must be
+    called outside any transaction: a claim has to be visible to the other workers before the job starts.
     """
     heartbeat.beat(worker)
     _create_missing_rows()
     run = []
-    for job in registry.jobs():
+    for job in registry.jobs() if jobs is None else jobs:
         if claim(job, worker):
             _run(job, worker)
             run.append(job.name)
@@ -38,19 +39,26 @@ def claim(job, worker):
 
     One conditional UPDATE decides between two workers that see the same job free: it names the
     due time and the holder that were read, so it changes nothing once somebody has changed them.
-    A worker runs its jobs one after the other: a claim of its own is the trace of an earlier
-    failure to give it back.
+    A worker runs a job in one thread only: a claim of its own is the trace of an earlier
+    failure to give it back. A job on which two workers died in a row may be what kills them: it is put
+    off to its next period, so that the others run.
     """
     row = PeriodicJob.objects.get(pk=job.name)
     now = timezone.now()
     if row.due_at > now:
         return False
     holder = row.claimed_by
-    if holder not in (None, worker.pk) and Worker.objects.alive().filter(pk=holder).exists():
+    anothers = holder not in (None, worker.pk)
+    if anothers and Worker.objects.alive().filter(pk=holder).exists():
         return False
     free = PeriodicJob.objects.filter(pk=job.name, due_at=row.due_at, claimed_by=holder)
-    taken = free.update(claimed_by=worker.pk, claimed_at=now, last_started_at=now)
-    if taken and holder not in (None, worker.pk):
+    if anothers and row.last_error == CUT_OFF:
+        free.update(claimed_by=None, claimed_at=None, due_at=next_due(now, job.every))
+        logger.error("Job %s put off: its worker died on it again", job.name)
+        return False
+    error = CUT_OFF if anothers else row.last_error
+    taken = free.update(claimed_by=worker.pk, claimed_at=now, last_started_at=now, last_error=error)
+    if taken and anothers:
         logger.warning("Job %s taken over from a dead worker", job.name)
     return bool(taken)
 

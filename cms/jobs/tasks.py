@@ -27,6 +27,6 @@ def prune_task_results():
     call_command("prune_db_task_results", *options)
 
 
-@periodic("clear_sessions", label="Effacement des sessions expirées", every=timedelta(days=1))
+@periodic("clear_sessions", label="Effacement des sessions expirées", every=timedelta(hours=1))
 def clear_sessions():
     call_command("clearsessions")

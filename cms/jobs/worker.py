@@ -11,7 +11,7 @@ from django_tasks_db.management.commands import db_worker
 from cms.jobs.heartbeat import registered_worker
 from cms.jobs.models import Worker
 from cms.jobs.recovery import BACKEND, recover_lost_tasks
-from cms.jobs.registry import TICK
+from cms.jobs.registry import TICK, lanes
 from cms.jobs.runner import run_due_jobs
 
 logger = logging.getLogger(__name__)
@@ -85,21 +85,26 @@ def _sleep_while(queue, seconds):
 @contextmanager
 def _periodic_jobs(worker):
     stop = threading.Event()
-    thread = threading.Thread(target=_tick, args=(worker, stop), name="periodic-jobs", daemon=True)
-    thread.start()
+    threads = [
+        threading.Thread(target=_tick, args=(worker, jobs, stop), name="periodic-jobs", daemon=True)
+        for jobs in lanes()
+    ]
+    for thread in threads:
+        thread.start()
     try:
         yield
     finally:
         stop.set()
-        thread.join()
+        for thread in threads:
+            thread.join()
 
 
-def _tick(worker, stop):
+def _tick(worker, jobs, stop):
     try:
         while True:
             close_old_connections()
             try:
-                run_due_jobs(worker)
+                run_due_jobs(worker, jobs)
             except Exception:
                 logger.exception("The periodic jobs could not be run; trying again in a minute")
                 connection.close()

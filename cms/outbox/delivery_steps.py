@@ -12,7 +12,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F, Q
+from django.db.models import F, Min, Q
 from django.db.models.functions import Now
 from django.utils import timezone
 
@@ -26,10 +26,17 @@ EXPIRED = "Le lien de ce message ne sert plus : il n’a pas été envoyé."
 
 @transaction.atomic
 def claim(owner, number):
-    """Take up to number messages whose time has come. Returns their ids, the oldest first."""
+    """Take up to number messages whose time has come. Returns their ids, in the order to send them.
+
+    The oldest go first, but for the oldest of each pressing kind, which goes before them: a forgotten
+    password waits neither for a thousand reminders nor for a stranger's sign-ups.
+    """
     due = Message.objects.filter(Q(not_before=None) | Q(not_before__lte=Now()), state=State.QUEUED)
+    heads = due.filter(kind__in=kinds.pressing()).values("kind").annotate(head=Min("pk")).values("head")
     # SQLite has no row locks: there the transaction is IMMEDIATE, and alone.
-    ids = list(due.order_by("pk").select_for_update(skip_locked=True).values_list("pk", flat=True)[:number])
+    free = due.order_by("pk").select_for_update(skip_locked=True).values_list("pk", flat=True)
+    ids = list(free.filter(pk__in=heads)[:number])
+    ids += free.exclude(pk__in=ids)[: number - len(ids)]
     until = Now() + timedelta(seconds=settings.OUTBOX_CLAIM_LEASE)
     Message.objects.filter(pk__in=ids).update(state=State.CLAIMED, lease_owner=owner, lease_until=until)
     return ids

@@ -50,6 +50,11 @@ def warnings():
     return [one.code for one in _kinds.values() if one.warning]
 
 
+def pressing():
+    """The codes of the kinds that do not wait behind a long queue: links that sign in, and warnings."""
+    return [one.code for one in _kinds.values() if one.secret or one.warning]
+
+
 def label_of(code):
     """The label of a kind, or its code if the app that declared it is gone."""
     return _kinds[code].label if code in _kinds else code

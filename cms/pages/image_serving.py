@@ -67,6 +67,11 @@ def _held_back(name):
     return [each for each in every if place.startswith(each.collection.path)], rendition.image
 
 
+def is_public(image):
+    """Whether no restriction of its collection, or of one above, keeps an image from strangers."""
+    return not image.collection.get_view_restrictions().exists()
+
+
 def _may_see(request, image, restrictions):
     """Whoever the restrictions let in, and the staff who are shown the image in the back office."""
     if all(restriction.accept_request(request) for restriction in restrictions):

@@ -5,13 +5,15 @@ from contextlib import nullcontext
 from django.utils.cache import add_never_cache_headers
 
 from cms.backoffice.audit import ByLink
+from cms.keys import signed_at
 
 
 class LinkPage:
     """Base of these pages: never cached nor indexed. Combine it with one of Django's template views.
 
     over_template, over_status: what answers a link that opens nothing any more. sent_to: the Person the link
-    was sent to, which opens() says; what is done by the page is logged with it (audit.ByLink).
+    was sent to, which opens() says; what is done by the page is logged with it (audit.ByLink), and a link
+    made before their record was taken back from somebody else opens nothing.
     """
 
     over_template = None
@@ -23,7 +25,7 @@ class LinkPage:
         raise NotImplementedError
 
     def dispatch(self, request, *args, **kwargs):
-        if self.opens(kwargs["token"]):
+        if self.opens(kwargs["token"]) and not self.was_taken_back(kwargs["token"]):
             with self.logged(request):
                 response = super().dispatch(request, *args, **kwargs)
         else:
@@ -33,6 +35,10 @@ class LinkPage:
         response["X-Robots-Tag"] = "noindex, noarchive"
         add_never_cache_headers(response)
         return response
+
+    def was_taken_back(self, token):
+        since = self.sent_to and self.sent_to.handed_back_at
+        return bool(since) and signed_at(token) < int(since.timestamp())
 
     def logged(self, request):
         """Log the acts done through the link; reading is not logged."""

@@ -7,7 +7,7 @@ from django.core.cache import cache
 from django.shortcuts import render
 from django.utils.crypto import salted_hmac
 
-from cms.visitor_networks import network_of
+from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 HOUR = 3600
 DAY = 24 * HOUR
@@ -19,7 +19,7 @@ def is_over_limit(request, what, *, limit, seconds, weight=1):
 
     weight: how many it counts for, at least one.
     """
-    visitor = network_of(get_adapter().get_client_ip(request))
+    visitor = network_of(get_adapter().get_client_ip(request), WIDEST_PREFIX)
     return is_over_limit_for(visitor, what, limit=limit, seconds=seconds, weight=weight)
 
 

@@ -5,6 +5,7 @@ from django.shortcuts import redirect
 from django.utils.cache import add_never_cache_headers
 from django.views.generic import TemplateView
 
+from cms.cleaners import plain_address
 from cms.pages.form_antispam import TrappedForm
 from cms.pages.rate_limits import HOUR, is_over_limit, too_many_requests
 
@@ -17,6 +18,10 @@ class AddressForm(TrappedForm):
     email = forms.EmailField(
         label="Votre adresse e-mail", max_length=254, widget=forms.EmailInput(attrs={"autocomplete": "email"})
     )
+
+    def clean_email(self):
+        """Measured again as it is kept: « İ » takes two characters in lower case."""
+        return self.fields["email"].clean(plain_address(self.cleaned_data["email"]))
 
 
 class VisitorFormView(TemplateView):

@@ -23,6 +23,10 @@ BLANK = "[effacé]"
 #: Levels of JSON that are read in a text; JSON in one of its own texts counts for many, as each such layer
 #: doubles the backslashes when it is written again.
 DEEPEST, A_LAYER = 45, 12
+#: Read together: somebody may have made each hold 200,000 characters.
+FEW_ROWS = 20
+#: Characters of one table, for who reads their own data; more than is shown to them. Erasure reads all.
+MOST_SEARCHED = 600_000
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 
@@ -31,6 +35,7 @@ class Mentions:
 
     def __init__(self, subject, more=()):
         names = [tuple(words(part) for part in name) for name in subject.names]
+        self.is_bounded = subject.signed_in
         #: Both names, or nothing: half the region is called Martin.
         self.names = [name for name in names if all(name)]
         exact = [folded(text) for text in (*subject.emails, subject.rpps, *more) if text]
@@ -108,7 +113,12 @@ class Mentions:
         if self.pattern is None:
             return queryset.none()
         found = queryset.filter(self.hinted(columns)).order_by().values_list("pk", *columns)
-        keys = [key for key, *values in found.iterator() if self.found_in(*values, apart=apart)]
+        keys, letters = [], 0
+        for key, *values in found.iterator(chunk_size=FEW_ROWS):
+            if self.found_in(*values, apart=apart):
+                keys.append(key)
+            if self.is_bounded and (letters := letters + len(str(values))) > MOST_SEARCHED:
+                break
         return queryset.filter(pk__in=keys)
 
     def hinted(self, columns):

@@ -6,6 +6,7 @@ from django.template.loader import render_to_string
 from cms.documents import pdf
 from cms.documents.html_parts import parts_of
 from cms.french import french_date
+from cms.pages.image_serving import is_public
 
 PICTURE = "max-1800x1800|format-png"
 
@@ -21,12 +22,13 @@ def has_brief(text):
 
 
 def _pictures(shown):
-    """[(title, image)] of the text, then of its decision trees. They are printed at its end."""
+    """[(title, image)] of the text, then of its decision trees. They are printed at its end, for anybody."""
     blocks = [
         block.value for block in shown.text.body if block.block_type == "picture" and block.value["image"]
     ]
     trees = [(tree.title, tree.rendition.image) for tree in shown.trees if tree.rendition]
-    return [(one["caption"] or one["image"].title, one["image"]) for one in blocks] + trees
+    every = [(one["caption"] or one["image"].title, one["image"]) for one in blocks] + trees
+    return [(title, image) for title, image in every if is_public(image)]
 
 
 def _warning(shown):

@@ -30,6 +30,10 @@ from newsletter.sending.services.past_mailings import HAD
 from newsletter.sending.services.preparing import prepare
 
 NAME, SLUG = "Alertes du réseau", "alertes"
+NOT_LEAVING = {
+    Campaign.State.CANCELLED: ", arrêté",
+    Campaign.State.PAUSED: ", en pause\u00a0: demandez à qui s’occupe des lettres de le reprendre",
+}
 
 
 class AlertPart(Part):
@@ -89,7 +93,7 @@ class AlertPart(Part):
             (
                 french_date(at, "j F à H:i"),
                 f"{counted(left, 'e-mail parti', 'e-mails partis')} sur {figure(total)}"
-                + (", arrêté" if state == Campaign.State.CANCELLED else ""),
+                + NOT_LEAVING.get(state, ""),
             )
             for at, left, total, state in rows.values_list("approved_at", "left", "total", "state")
         ]

@@ -7,6 +7,7 @@ import email
 import imaplib
 import logging
 import ssl
+import time
 from contextlib import contextmanager, suppress
 from urllib.parse import unquote, urlsplit
 
@@ -21,17 +22,20 @@ logger = logging.getLogger(__name__)
 
 #: Of a message, the beginning says what became of a letter. The time to parse it grows as its square.
 MOST_BYTES = 32_000
-#: Messages of one visit: the next one takes what is left.
-MOST = 500
+#: Messages and seconds of one visit, for which other jobs wait: the next one takes what is left.
+MOST, SECONDS = 500, 20
 
 
 def read():
     """Take note of the letters that came back. Returns (returns, other messages). Raises OSError or
     imaplib.IMAP4.error where the mailbox does not open."""
     returns = others = 0
+    until = time.monotonic() + SECONDS
     with _opened(settings.LETTERS_MAILBOX) as box:
         _, [found] = box.uid("search", None, "UNSEEN")
         for number in found.split()[:MOST]:
+            if time.monotonic() > until:
+                break
             _, [(_, raw), *_] = box.uid("fetch", number, "(BODY.PEEK[])")
             try:
                 is_return = take(raw)

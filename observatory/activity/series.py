@@ -142,7 +142,9 @@ class Series:
         if self.last <= self.settled_until:
             return {}
         rows = SeenTotal.objects.filter(fortnight__gt=self.settled_until - verdicts.HISTORY, whole=True)
-        rows = rows.exclude(**{self.measure: None}).order_by("extract_id")
+        # The last of a day says all, however often a file was sent again.
+        days = rows.exclude(**{self.measure: None}).values("board", "fortnight", "extract__received_on")
+        rows = rows.filter(pk__in=days.annotate(last=Max("pk")).values("last")).order_by("extract_id")
         found = defaultdict(list)
         for board, fortnight, day, count in rows.values_list(
             "board", "fortnight", "extract__received_on", self.measure

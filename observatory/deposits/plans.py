@@ -9,9 +9,11 @@ from itertools import pairwise
 from django.db.models import Avg
 from django.utils.functional import cached_property
 
+from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.sentences import counted, figure
 from observatory.activity.rules import fortnights
 from observatory.deposits.rules.counts import Counts, counts_of, total_of
+from observatory.deposits.rules.tables import MOST_LINES
 from observatory.models import MeetingCount, SeenTotal
 
 #: Lines named after a remark.
@@ -20,6 +22,8 @@ FEW_REMOVED = 3
 NO_LINE = "Aucune ligne du fichier n’est retenue."
 #: A board may go so many fortnights without meeting before its first line.
 QUIET = 2
+#: Of one board in a day, under all its names; and of those known, that one file may be compared with.
+MOST_A_DAY, MOST_COMPARED = 10, 2 * MOST_LINES
 
 
 @dataclass(frozen=True)
@@ -38,6 +42,8 @@ class Choices:
 
 
 class Plan:
+    """Reading it raises Refusal where the dates of the file cover more than MOST_COMPARED known meetings."""
+
     def __init__(self, draft, choices):
         self.draft, self.choices = draft, choices
         self.doubts = defaultdict(list)
@@ -57,6 +63,10 @@ class Plan:
                 self.doubts["hors des dates du dépôt, non compté"].append(line.number)
             elif (board, line.day, line.values) in seen:
                 self.doubts["en double, compté une fois"].append(line.number)
+            elif ranks[board, line.day] >= MOST_A_DAY:
+                self.doubts[f"plus de {MOST_A_DAY} séances d’une RCP en un jour, non compté"].append(
+                    line.number
+                )
             else:
                 seen.add((board, line.day, line.values))
                 said = dict(zip(choices.meanings, line.values, strict=True))
@@ -72,7 +82,11 @@ class Plan:
         """{(board, day, rank): (key of the row, Counts)} of its boards, over the whole of its fortnights."""
         days = fortnights.first_day(self.fortnights[0]), fortnights.last_day(self.fortnights[-1])
         rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days)
-        rows = rows.values_list("pk", "board", "on", "rank", *Counts._fields)
+        rows = rows.values_list("pk", "board", "on", "rank", *Counts._fields)[: MOST_COMPARED + 1]
+        if len(rows) > MOST_COMPARED:
+            raise Refusal(
+                "Ces dates couvrent trop de séances déjà connues\u00a0: déposez une année à la fois."
+            )
         return {(board, day, rank): (pk, Counts(*counts)) for pk, board, day, rank, *counts in rows}
 
     @cached_property

@@ -1,5 +1,7 @@
 """The screens of a deposit, the same in the back office and in Mon espace; each gives them its own frame."""
 
+from itertools import islice
+
 from django.contrib import messages
 from django.db import transaction
 from django.shortcuts import redirect
@@ -87,18 +89,19 @@ class DepositView(Depositing, TemplateView):
     def post(self, request):
         if account_is_over_limit(request, "observatory_deposit", limit=120, seconds=HOUR):
             return too_many_requests(request)
-        if "draft" in request.POST:
-            return self.confirm(request)
-        if "typed" in request.POST:
-            return self.take_typed(request)
+        try:
+            if "draft" in request.POST:
+                return self.confirm(request)
+            return self.take_typed(request) if "typed" in request.POST else self.take_file(request)
+        except Refusal as refusal:
+            return self.ask_for_a_file(str(refusal))
+
+    def take_file(self, request):
         form = FileForm(request.POST, request.FILES)
         if not form.is_valid():
             return self.ask_for_a_file(form=form)
         file = form.cleaned_data[FIELD]
-        try:
-            draft = services.receive(file_name=file.name, content=file.read(), directory=self.directory)
-        except Refusal as refusal:
-            return self.ask_for_a_file(str(refusal))
+        draft = services.receive(file_name=file.name, content=file.read(), directory=self.directory)
         return self.preview(ChoicesForm(draft=draft, directory=self.directory), draft.packed(request.user))
 
     def preview(self, form, packed, changed=False):
@@ -141,8 +144,8 @@ class DepositView(Depositing, TemplateView):
         extract = services.record(
             draft=form.draft, choices=form.choices(), seen=seen, user=user, by_keeper=self.by_keeper
         )
-        for label, board in form.answers().items():
-            services.note_alias(name=label, board=board, user=user, extract=extract)
+        room = max(MOST_ALIASES - len(self.directory.aliases), 0)
+        services.note_aliases(boards=dict(islice(form.answers().items(), room)), user=user, extract=extract)
         raise_alerts()
         return extract
 
@@ -163,7 +166,9 @@ class AliasesView(Depositing, TemplateView):
             form.add_error(None, "Il y a déjà trop de noms\u00a0: oubliez ceux qui ne servent plus.")
         if form.errors:
             return self.render_to_response(self.get_context_data(form=form))
-        services.note_alias(user=request.user, **form.cleaned_data)
+        services.note_aliases(
+            boards={form.cleaned_data["name"]: form.cleaned_data["board"]}, user=request.user
+        )
         messages.success(request, "Ce nom est noté\u00a0: vous pouvez déposer votre fichier.")
         return redirect(request.path)
 

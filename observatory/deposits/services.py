@@ -115,8 +115,12 @@ def withdraw(*, extract, user=None):
     raise_alerts()
 
 
-def note_alias(*, name, board, user, extract=None):
-    """Remember that somebody's files call a board (its key) so, instead of what the name meant before."""
-    same = [one.pk for one in BoardAlias.objects.filter(noted_by=user) if folded(one.name) == folded(name)]
-    BoardAlias.objects.filter(pk__in=same).delete()
-    BoardAlias.objects.create(name=name[:250], board_id=board, noted_by=user, extract=extract)
+def note_aliases(*, boards, user, extract=None):
+    """Remember what somebody's files call boards, {name: key of its board}, in place of former meanings."""
+    new = {
+        folded(name): BoardAlias(name=name[:250], board_id=board, noted_by=user, extract=extract)
+        for name, board in boards.items()
+    }
+    theirs = BoardAlias.objects.filter(noted_by=user)
+    theirs.filter(pk__in=[one.pk for one in theirs if folded(one.name) in new]).delete()
+    BoardAlias.objects.bulk_create(new.values())

@@ -5,6 +5,7 @@ from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.views.generic import TemplateView
 
+from association.membership.representatives.services.link_readers import as_person
 from cms.backoffice.private_files import made_file
 from cms.pages.personal_link_pages import LinkPage
 from cms.pages.rate_limits import HOUR, is_over_limit_for, too_many_requests
@@ -48,6 +49,7 @@ class OwnPage(LinkPage, TemplateView):
 
     def opens(self, token):
         self.sending = sending.sending_of(token)
+        self.sent_to = self.sending and as_person(self.sending.reader)
         return self.sending is not None
 
     def get(self, request, token):

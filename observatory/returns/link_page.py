@@ -5,7 +5,7 @@ from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
-from association.people.models import Person
+from association.membership.representatives.services.link_readers import as_person
 from association.records.dated import today
 from cms.backoffice import exports
 from cms.backoffice.errors import Refusal
@@ -94,5 +94,5 @@ class ReturnPage(LinkPage, FillingView):
 
     def opens(self, token):
         self.one, reader = links.opened_by(token) or (None, None)
-        self.sent_to = reader if isinstance(reader, Person) else None
+        self.sent_to = as_person(reader)
         return self.one is not None

@@ -30,11 +30,16 @@ def token_of(reading):
 
 
 def reading_of(token):
-    """The Reading of a link, or None: damaged, too old, or of somebody who has left."""
+    """The Reading of a link, or None: damaged, too old, or of somebody whom the text binds no more."""
     found = (
-        Reading.objects.select_related("person", "account").filter(pk=carried_by(token, SALT, LASTS)).first()
+        Reading.objects.select_related("round", "person", "account")
+        .filter(pk=carried_by(token, SALT, LASTS))
+        .first()
     )
-    return found if found and not found.has_left else None
+    if found is None:
+        return None
+    column, still_bound = bound_by(found.round)
+    return found if getattr(found, column) in still_bound else None
 
 
 def bound_by(round):

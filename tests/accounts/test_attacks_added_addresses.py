@@ -1,9 +1,10 @@
 """An account adds an address: that keeps nobody out, and its owner hears of it."""
 
 import pytest
+from allauth.account.models import EmailAddress
 from django.test import Client
 
-from tests.accounts.doing import confirm, reauthenticate, sign_up
+from tests.accounts.doing import CHOSEN, PASSWORD, confirm, reauthenticate, sign_up
 from tests.factories import UserFactory
 from tests.outbox.reading import mailed
 
@@ -29,6 +30,24 @@ def test_whose_address_a_stranger_added_still_opens_an_account(account):
 def test_the_main_address_hears_of_another_that_opens_the_account(client, account):
     confirm(client, OTHER)
     assert any(f"{OTHER} est ajoutée à votre compte" in one.text for one in mailed(account.email))
+
+
+def test_a_thief_does_not_come_back_by_the_address_he_left_unconfirmed(client, account):
+    thief = Client()
+    thief.post("/compte/login/", {"login": OTHER, "password": PASSWORD})
+    new = {"oldpassword": PASSWORD, "password1": CHOSEN, "password2": CHOSEN}
+    assert client.post("/compte/password/change/", new).status_code == 302
+    confirm(thief, OTHER)
+    assert not EmailAddress.objects.filter(email=OTHER).exists()
+
+
+def test_a_password_that_was_changed_since_confirms_no_address(account):
+    thief = Client()
+    thief.post("/compte/login/", {"login": OTHER, "password": PASSWORD})
+    account.set_password(CHOSEN)
+    account.save()
+    confirm(thief, OTHER)
+    assert not EmailAddress.objects.get(email=OTHER).verified
 
 
 def test_an_address_that_becomes_another_once_it_is_read_is_refused(client, site):

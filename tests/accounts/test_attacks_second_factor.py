@@ -187,9 +187,8 @@ def test_whoever_must_have_one_keeps_the_last_one(site, staff, two_proofs):
     user = staff(Role.TRAINING_MANAGER)
     give_application(user)
     client = signed_in_fully(user)
-    cache.clear()  # half a minute later: the code just given is worth another look
-    client.post("/compte/second-facteur/reauthenticate/", {"code": code()})
-    client.post("/compte/second-facteur/totp/deactivate/")
+    reauthenticate(client)
+    assert client.post("/compte/second-facteur/totp/deactivate/").status_code == 200
     assert "totp" in second_factors(user)
 
 
@@ -282,3 +281,21 @@ def test_a_sign_in_left_halfway_proves_nothing_for_the_next_one(site, staff, two
     assert not is_signed_in(client)
     assert client.get("/admin/").status_code == 302
     assert User.objects.filter(last_login__isnull=False).count() == 1
+
+
+@pytest.mark.parametrize("has_another", [True, False])
+def test_a_key_goes_with_the_other_sessions_unless_it_is_the_last_factor(
+    site, staff, two_proofs, has_another
+):
+    user = staff(Role.TRAINING_MANAGER)
+    give_application(user)
+    elsewhere = signed_in_fully(user)
+    cache.clear()
+    client = signed_in_fully(user)
+    reauthenticate(client)
+    key = Authenticator.objects.create(user=user, type="webauthn", data={"name": "Clé", "credential": {}})
+    if not has_another:
+        Authenticator.objects.filter(type="totp").delete()
+    answer = client.post(f"/compte/second-facteur/webauthn/keys/{key.pk}/remove/")
+    assert answer.headers["Location"] == "/compte/second-facteur/webauthn/"
+    assert ("webauthn" in second_factors(user), is_signed_in(elsewhere)) == (not has_another,) * 2

@@ -5,6 +5,7 @@ from django.core.management import call_command
 from django.test import Client
 
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import SecurityEvent
 from newsletter.audiences.models import Suppression
 from newsletter.audiences.services.suppressing import suppress, why_aside
 from tests.accounts.doing import code, give_application, give_recovery_codes, is_signed_in, sign_in
@@ -84,6 +85,7 @@ def test_what_no_key_reads_is_told_then_taken_away_on_demand(site, change_key, c
     assert user.authenticator_set.exists()
     call_command("rotate_key", "--forget", "unreadable")
     assert not user.authenticator_set.exists()
+    assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.FACTOR_REMOVED).exists()
 
 
 def test_an_objection_outlives_the_key(change_key):

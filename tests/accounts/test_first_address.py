@@ -1,9 +1,14 @@
 """Somebody gives their account the address of another, who truthfully says that it is hers."""
 
+from datetime import timedelta
+
 import pytest
+from allauth.account.internal.flows.login import AUTHENTICATION_METHODS_SESSION_KEY
 from allauth.account.models import EmailAddress
+from django.contrib.sessions.models import Session
 from django.core.cache import cache
 from django.test import Client
+from django.utils import timezone
 
 from association.people.models import Person
 from tests import factories
@@ -89,3 +94,21 @@ def test_nor_does_it_give_her_a_password_of_the_stranger_s_account(site):
     EmailAddress.objects.create(user=stranger, email=ADDRESS)
     other.post("/compte/password/reset/", {"email": ADDRESS})
     assert "/compte/password/reset/key/" not in mailed(ADDRESS)[-1].text
+
+
+def test_a_visitor_s_session_is_short_and_that_of_an_account_is_not(client, site):
+    def hours_left():
+        return round((Session.objects.get().expire_date - timezone.now()) / timedelta(hours=1))
+
+    sign_up(client, ADDRESS)
+    assert hours_left() == 2
+    sign_in(client, factories.UserFactory())
+    assert hours_left() == 30 * 24
+
+
+def test_signing_in_again_and_again_does_not_lengthen_a_session(client, site):
+    user = factories.UserFactory()
+    sign_in(client, user)
+    for _ in range(3):
+        reauthenticate(client)
+    assert len(client.session[AUTHENTICATION_METHODS_SESSION_KEY]) == 1

@@ -3,6 +3,7 @@
 from io import StringIO
 
 import pytest
+from allauth.socialaccount.models import SocialAccount
 from django.core.management import CommandError, call_command
 from django.test import Client
 
@@ -80,3 +81,10 @@ def test_nobody_does_so_for_oneself_nor_above_oneself(colleague, staff):
         with pytest.raises(Refusal):
             team.remove_second_factors(user=administrator, by=by)
     assert second_factors(administrator) == {"totp"}
+
+
+def test_a_card_that_an_intruder_joined_is_taken_away_though_it_is_alone():
+    account = UserFactory()
+    SocialAccount.objects.create(user=account, provider="psc", uid="810003456786")
+    team.remove_second_factors(user=account, by=None)
+    assert not SocialAccount.objects.exists()

@@ -50,6 +50,15 @@ def account(number=NUMBER, **fields):
     return factories.person(rpps=number, user=user, **fields).user
 
 
+def with_card(user):
+    """An account whose owner joined their card to it."""
+    client = Client()
+    client.force_login(user)
+    reauthenticate(client)
+    enter(client, process="connect")
+    return user
+
+
 def refused(client, path, why="Connexion impossible"):
     """What comes back from the service opens nothing, and says why."""
     assert why in client.get(path, follow=True).text
@@ -98,8 +107,10 @@ class TestTheDoor:
 
 
 class TestSomebodyKnown:
-    def test_the_account_of_the_person_opens_each_time(self, service):
+    def test_the_account_of_the_person_opens_each_time_once_they_joined_their_card(self, client, service):
         user = account()
+        refused(client, leave(client), "reliez Pro Santé Connect")
+        with_card(user)
         for client in (Client(), Client()):
             enter(client)
             assert is_signed_in(client)
@@ -117,18 +128,18 @@ class TestSomebodyKnown:
         assert Person.objects.count() == 1
 
     def test_a_card_that_was_removed_opens_it_no_more_until_it_is_joined_again(self, client, service):
-        user = account()
+        user = with_card(account())
         enter(client)
         reauthenticate(client)
         client.post("/compte/tiers/", {"account": SocialAccount.objects.get().pk})
         again = Client()
-        refused(again, leave(again), "reliez Pro Santé Connect dans « Sécurité »")
+        refused(again, leave(again), "reliez Pro Santé Connect dans «\u00a0Sécurité\u00a0»")
         enter(client, process="connect")
         enter(again)
         assert int(again.session["_auth_user_id"]) == user.pk
 
     def test_a_closed_account_stays_closed(self, client, service):
-        user = account()
+        user = with_card(account())
         User.objects.filter(pk=user.pk).update(is_active=False)
         page = enter(client)
         assert "n’est plus actif" in page.text
@@ -239,8 +250,7 @@ class TestAnAccountJoinsIt:
         assert known.rpps == "10000000006"
 
     def test_an_identity_already_joined_elsewhere_stays_there(self, client, service):
-        owner = account()
-        enter(Client())
+        owner = with_card(account())
         other = factories.UserFactory()
         page = self.join(client, other)
         assert "déjà relié à un autre compte" in page.text
@@ -360,7 +370,7 @@ class TestTampering:
 def test_the_staff_still_give_their_second_factor(client, service, staff, two_proofs):
     """eidas1 is one proof, ours is the other."""
     user = staff(Role.TRAINING_MANAGER, first_name="Anne", last_name="Martin")
-    factories.person(rpps=NUMBER, user=user)
+    with_card(factories.person(rpps=NUMBER, user=user).user)
     give_application(user)
     enter(client)
     assert not is_signed_in(client)
@@ -370,7 +380,7 @@ def test_the_staff_still_give_their_second_factor(client, service, staff, two_pr
 
 def test_the_staff_without_one_set_it_up(client, service, staff, two_proofs):
     user = staff(Role.TRAINING_MANAGER, first_name="Anne", last_name="Martin")
-    factories.person(rpps=NUMBER, user=user)
+    with_card(factories.person(rpps=NUMBER, user=user).user)
     enter(client)
     assert client.get("/admin/").headers["Location"] == "/compte/second-facteur/requis/"
 

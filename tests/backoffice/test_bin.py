@@ -156,6 +156,17 @@ def test_who_may_not_publish_brings_back_a_draft(client, site, staff, editor):
     assert not StandardPage.objects.get(pk=site.missions.pk).live
 
 
+@pytest.mark.parametrize(
+    ("role", "scheduled"), [(Role.COMMUNICATION_OFFICER, False), (Role.NETWORK_ADMINISTRATOR, True)]
+)
+def test_a_page_keeps_its_hour_only_for_who_may_publish(client, site, staff, editor, role, scheduled):
+    site.missions.save_revision(approved_go_live_at=timezone.now() + timedelta(days=3))
+    delete_page(client, site.missions)
+    client.force_login(staff(role))
+    put_back(client, "Missions")
+    assert bool(StandardPage.objects.get(pk=site.missions.pk).scheduled_revision) == scheduled
+
+
 def test_the_home_page_is_never_deleted(site, editor):
     said = delete_page(editor, site.home).content.decode()
     assert "page d’accueil du site" in said

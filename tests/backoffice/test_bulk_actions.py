@@ -3,11 +3,12 @@
 from datetime import timedelta
 
 import pytest
+from django.contrib.auth.models import Group, Permission
 from django.core.files.base import ContentFile
 from django.urls import reverse
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
-from wagtail.models import Collection, Page
+from wagtail.models import Collection, GroupPagePermission, Page
 
 from association.people.models import User
 from cms.pages.models import HomePage, NewsIndexPage, NewsPage
@@ -93,3 +94,27 @@ def test_acts_on_accounts_follow_the_list(client, superuser):
 
 def test_one_list_says_nothing_of_another(client, superuser, news):
     assert act(client, Page, "move", next=reverse("wagtailimages:index")) == set()
+
+
+@pytest.mark.parametrize("asked", [{"id": "zz"}, {"id": "9" * 30}, {"id": "all", "childOf": "zz"}])
+def test_a_selection_of_nonsense_is_not_found(client, superuser, asked):
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "delete"])
+    assert client.get(url, asked).status_code == 404
+
+
+def test_what_is_refused_is_named_only_if_the_list_showed_it(client, news):
+    """An editor of one section adds the number of a draft of another to a page of her own."""
+    draft = news.get_parent().add_child(instance=NewsIndexPage(title="Secret", slug="secret", live=False))
+    editors = Group.objects.create(name="Actualités")
+    editors.permissions.add(Permission.objects.get(codename="access_admin"))
+    GroupPagePermission.objects.create(group=editors, page=news, permission_type="change")
+    editor = factories.UserFactory()
+    editor.groups.add(editors)
+    client.force_login(editor)
+    mine, published = news.get_children()[:2]
+    Page.objects.filter(pk=mine.pk).update(live=False)
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "delete"])
+    asked = {"id": [mine.pk, published.pk, draft.pk], "next": reverse("wagtailadmin_explore", args=[news.pk])}
+    assert [row["item"].title for row in client.get(url, asked).context["items_with_no_access"]] == [
+        published.title
+    ]

@@ -55,7 +55,13 @@ def test_no_csv_cell_is_live_and_each_comes_back(text):
 def test_no_xlsx_cell_is_a_formula_and_each_comes_back(text):
     cell = read_xlsx(exports.write_xlsx(["titre", "fin"], [[text, "fin"]]))[1][0]
     assert cell.data_type != "f"
-    assert (cell.value or "") == ILLEGAL_CHARACTERS_RE.sub("", text)
+    assert (cell.value or "") == ILLEGAL_CHARACTERS_RE.sub("", text).replace("\ufffe", "").replace(
+        "\uffff", ""
+    )
+
+
+def test_what_no_workbook_can_hold_is_left_out_of_its_cell():
+    assert read_xlsx(exports.write_xlsx(["nom"], [["Se\uffffr\x0bres\ufffe"]]))[1][0].value == "Serres"
 
 
 def test_a_file_a_french_excel_opens():

@@ -142,8 +142,10 @@ def settled(page):
     page.evaluate(STILL)
 
 
-#: What was filled in last may have left a button half under the bar that saves.
-FROM_THE_TOP = "() => document.querySelectorAll('*').forEach((one) => one.scrollTop && (one.scrollTop = 0))"
+#: What was filled in last may have left a button half under a bar that stays in view. The back office scrolls
+#: smoothly unless told otherwise, and would be measured on its way.
+FROM_THE_TOP = """() => document.querySelectorAll('*')
+    .forEach((one) => one.scrollTop && one.scrollTo({top: 0, behavior: 'instant'}))"""
 
 
 @pytest.fixture

@@ -57,7 +57,7 @@ def test_handing_over_writes_to_nobody_for_a_draft_nor_again_and_again(site, cli
         sessions.cancel_sessions(session=session(making.draft(), 2027, 3, 4), taken_by=other)
     for _ in range(3):
         sessions.cancel_sessions(session=session(board, 2027, 3, 4), taken_by=other)
-        sessions.restore_session(session=session(board, 2027, 3, 4))
+        sessions.restore_sessions(session=session(board, 2027, 3, 4))
     assert Message.objects.count() == 2
     sessions.cancel_sessions(session=session(board, 2027, 3, 4), taken_by=other)
     changes.propose(entry=other, values={"suspended_from": "2027-03-01"}, checked=True)
@@ -78,7 +78,7 @@ def test_restoring_deletes_no_session(clock):
     sessions.move_session(session=session(board, 2027, 3, 4), day=date(2027, 3, 5), hour=time(8))
     clock.move_to(making.at(2027, 3, 4, 20).timestamp())
     with pytest.raises(Refusal, match="est passée"):
-        sessions.restore_session(session=session(board, 2027, 3, 4))
+        sessions.restore_sessions(session=session(board, 2027, 3, 4))
 
 
 def test_a_suspension_is_refused_whole():

@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from association.organisations.models import CancerActivity
 from association.people.services.public_profiles import set_public_profile
+from care.backoffice import reported_errors
 from care.boards.services import sessions
 from care.entries.services import changes
 from care.entries.services.error_reports import answer_report, forget_old_reports
@@ -190,6 +191,15 @@ def test_an_associated_site_is_listed_once_validated(client):
     making.validate()
     assert listed(client, "traitement=medicaments") == ["Grand", "Petit"]
     assert listed(client, "traitement=chirurgie") == []
+
+
+def test_the_home_page_reads_three_of_the_reported_errors_and_counts_the_others(django_assert_num_queries):
+    board = making.board()
+    ErrorReport.objects.bulk_create(ErrorReport(entry=board, topic="hours", message="!") for _ in range(5))
+    with django_assert_num_queries(2) as asked:
+        card = reported_errors(None)
+    assert (card.count, len(card.lines)) == (5, 3)
+    assert asked[1]["sql"].endswith("LIMIT 3")
 
 
 def test_a_reader_reports_an_error_twice_and_learns_once_what_became_of_it(client, staff_client, clock):

@@ -316,3 +316,10 @@ def test_a_member_tells_a_need_which_goes_to_the_authority_once(office, client):
     assert [row[1:4:2] for row in rows[1:]] == [("Caméra", "Hôpital des Essais")]
     assert bytes(paper.content).startswith(b"%PDF")
     assert "transmis à l’autorité" in client.get(reverse("espace_need")).text
+
+
+def test_an_address_that_keeps_many_entries_asks_for_no_other(client, monkeypatch):
+    monkeypatch.setattr(keeping, "MOST_KEPT", 2)
+    for rank in range(3):
+        join(client, title=f"Claire Fabre, cabinet {'ABC'[rank]}")
+    assert CareService.objects.count() == 2

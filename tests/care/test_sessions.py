@@ -1,6 +1,7 @@
 """The dated sessions of a board, and what a secretary does to them."""
 
 from datetime import UTC, date, time
+from unittest.mock import Mock
 
 import pytest
 from icalendar import Calendar
@@ -76,9 +77,17 @@ def test_august_is_handed_over_the_other_secretary_is_told_and_it_can_be_undone(
     )
     assert (count, days_held(board, 2027, 8)) == (3, [26])
     assert "19 août" in Message.objects.get(address="voisine@3c.invalid").text
-    sessions.restore_session(session=session(board, 2027, 8, 12))
+    sessions.restore_sessions(session=session(board, 2027, 8, 12))
     assert days_held(board, 2027, 8) == [12, 26]
     assert Message.objects.filter(kind="care.taken_back").count() == 1
+
+
+def test_a_summer_of_sessions_is_restored_with_one_planning(board, monkeypatch):
+    sessions.cancel_sessions(session=session(board, 2027, 8, 5), until=date(2027, 8, 19))
+    sessions.move_session(session=session(board, 2027, 8, 26), day=date(2027, 8, 12), hour=time(8))
+    monkeypatch.setattr(sessions, "plan_sessions", plan := Mock(wraps=sessions.plan_sessions))
+    assert sessions.restore_sessions(session=session(board, 2027, 8, 5), until=date(2027, 8, 31)) == 4
+    assert (days_held(board, 2027, 8), plan.call_count) == ([5, 12, 19, 26], 1)
 
 
 def test_a_board_that_does_not_meet_in_august_takes_nothing_over(board):
@@ -89,7 +98,7 @@ def test_a_board_that_does_not_meet_in_august_takes_nothing_over(board):
 
 def test_a_session_added_by_mistake_goes(board):
     sessions.add_session(board=board, day=date(2027, 3, 2), hour=time(8))
-    sessions.restore_session(session=board.sessions.get(planned_on=None))
+    sessions.restore_sessions(session=board.sessions.get(planned_on=None))
     assert days_held(board, 2027, 3) == [4, 11, 18, 25]
 
 
@@ -106,7 +115,7 @@ def test_a_session_does_not_come_back_where_another_took_its_place(board):
     sessions.cancel_sessions(session=session(board, 2027, 3, 11))
     sessions.move_session(session=session(board, 2027, 3, 18), day=date(2027, 3, 11), hour=time(8))
     with pytest.raises(Refusal, match="a pris sa place"):
-        sessions.restore_session(session=session(board, 2027, 3, 11))
+        sessions.restore_sessions(session=session(board, 2027, 3, 11))
 
 
 def test_a_suspension_and_the_closing_of_the_facility_pause_sessions_and_delete_nothing(board):

@@ -15,7 +15,6 @@ from tests.queries import queries_of
 
 pytestmark = pytest.mark.django_db
 
-TODAY = timezone.localdate()
 REPORTS = ("pages-a-relire", "suivi-des-pages", "liens-morts", "images-sans-description")
 ADDRESSES = ("/admin/", *(f"/admin/reports/{report}/" for report in REPORTS))
 
@@ -39,7 +38,7 @@ def everything(site, editor, number=1):
     officer = UserFactory()
     before = PageLink.objects.count()
     for rank in range(before, before + number):
-        page(site, f"Tardive {rank}", review_due=TODAY - timedelta(days=3), owner=editor)
+        page(site, f"Tardive {rank}", review_due=timezone.localdate() - timedelta(days=3), owner=editor)
         page(site, f"Partante {rank}", expire_at=timezone.now() + timedelta(days=5), owner=officer)
         page(site, f"Orpheline {rank}")
         draft = page(site, f"Brouillon {rank}", live=False, owner=officer)
@@ -74,14 +73,14 @@ def test_each_card_leads_to_as_many_rows(client, site, editor):
 
 @pytest.mark.parametrize(("days", "mine", "late"), [(-1, 1, 1), (0, 1, 0), (30, 1, 0), (31, 0, 0)])
 def test_a_page_is_announced_a_month_before_and_late_the_day_after(client, site, editor, days, mine, late):
-    page(site, "À relire", review_due=TODAY + timedelta(days=days), owner=editor)
+    page(site, "À relire", review_due=timezone.localdate() + timedelta(days=days), owner=editor)
     found = cards(client, editor)
     assert ("Mes pages à relire, en retard ou d’ici 30 jours" in found) == bool(mine)
     assert ("Pages en retard de relecture" in found) == bool(late)
 
 
 def test_pages_of_every_type_are_read_again(client, site, editor):
-    late = TODAY - timedelta(days=1)
+    late = timezone.localdate() - timedelta(days=1)
     publish(site.news, NewsPage(title="Nouvelle", slug="nouvelle", review_due=late, owner=editor))
     page(site, "Texte", review_due=late, owner=editor)
     client.force_login(editor)
@@ -119,7 +118,7 @@ def test_a_report_is_exported_with_french_headings(client, site, editor, report)
     client.force_login(editor)
     answer = client.get(f"/admin/reports/{report}/?export=csv")
     heading = b"".join(answer.streaming_content).decode().splitlines()[0]
-    assert heading.lstrip("\ufeff").startswith(("Page,", "Image,"))
+    assert heading.lstrip("\ufeff").startswith(("Page;", "Image;"))
 
 
 def test_reports_and_home_page_cost_the_same_with_two_and_twenty_rows(client, site, editor):

@@ -9,7 +9,7 @@ from tests.governance.making import line
 
 def link(address):
     """The link of the last message somebody received about a meeting."""
-    text = Message.objects.filter(address=address).order_by("pk").last().text
+    text = Message.objects.filter(address=address, text__contains="/seances/").order_by("pk").last().text
     return re.search(r"/seances/\S+", text)[0]
 
 

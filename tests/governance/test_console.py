@@ -104,7 +104,9 @@ def test_an_arrival_noted_by_mistake_gives_the_proxy_back(secretary, meeting):
     assert not Presence.objects.exists() and Proxy.objects.get().ended_at is None
     # Once the quorum was written down with them in the room, it is a departure.
     comes(meeting, "Hôpitaux 2")
+    assert "C’est une erreur" in door(secretary, meeting, "hopitaux")
     opened(meeting)
+    assert "C’est une erreur" not in door(secretary, meeting, "hopitaux")
     page = secretary.post(at(meeting, "presence"), {"annule": giver.pk}, headers=HTMX)
     assert "notez plutôt son départ" in read(page) and Presence.objects.count() == 1
 

@@ -22,6 +22,7 @@ from tests.governance.making import again, assembly, closed, line, mandate, seat
 from tests.governance.screens import act
 from tests.governance.sitting import at, read
 from tests.governance.voting import sitting, votes
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -85,6 +86,7 @@ def test_a_college_elects_its_seats_and_those_elected_sit(meeting):
     }, "who sat there keeps the seat"
     former.refresh_from_db()
     assert former.end_on == today()
+    assert mailed(former.person.preferred_email)[-1].kind == "governance.seat_changed"
     assert mandates[0].end_on == date(today().year + 3, today().month, today().day)
     assert mandates[0].origin == Mandate.Origin.ELECTION
     assert "Assemblée générale" in mandates[0].decision

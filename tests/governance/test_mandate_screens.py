@@ -13,6 +13,7 @@ from cms.backoffice.roles import Role
 from tests import factories
 from tests.backoffice.forms import edit_data, shown
 from tests.governance.making import bodies, college, deputy_of, mandate, member, seat
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -117,6 +118,31 @@ def test_a_mandate_is_replaced_ended_and_corrected_by_acts(secretary, board):
     assert (now.end_on, now.end_reason) == (None, "")
     history = shown(secretary.get(reverse("mandate:history", args=[now.pk])))
     assert "Correction d’un mandat" in history
+
+
+@pytest.mark.parametrize("how", ["remplacer", "terminer", "corriger", "suppleant", "supprimer"])
+def test_who_sits_is_written_to_whichever_way_staff_change_the_seat(secretary, board, how):
+    hers, insider = mandate(seat(board), factories.person(email="elle@chu.invalid")), factories.person()
+    day = f"{factories.today():%d/%m/%Y}"
+    sits = {"person": insider.pk, "start_on": day, "no_term": "on", "origin": "ex_officio"}
+    record, data = {
+        "remplacer": (hers, sits),
+        "terminer": (hers, {"on": day, "reason": "resignation"}),
+        "corriger": (hers, {"kind": "holder", "start_on": "01/01/2089", "origin": "ex_officio"}),
+        "suppleant": (hers.seat, sits),
+        "supprimer": (hers.seat, {"on": day}),
+    }[how]
+    url = reverse(f"{record._meta.model_name}:{how}", args=[record.pk])
+    assert "prévenu par e-mail" in shown(secretary.get(url))
+    secretary.post(url, data)
+    assert [one.kind for one in mailed("elle@chu.invalid")] == ["governance.seat_changed"]
+
+
+def test_a_correction_of_the_past_is_told_to_nobody(secretary, board):
+    hers = mandate(seat(board), factories.person(email="elle@chu.invalid"))
+    url = reverse("mandate:corriger", args=[hers.pk])
+    assert secretary.post(url, edit_data(secretary, url, decision="AG", organisation="")).status_code == 302
+    assert not mailed("elle@chu.invalid")
 
 
 def test_the_words_of_a_seat_are_edited_and_its_college_stays_once_somebody_sat(secretary, board):

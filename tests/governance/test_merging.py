@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -13,8 +14,21 @@ from association.governance.votes.services import ballots, interests
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.records.terms import Term
+from cms.backoffice.errors import Refusal
+from cms.outbox.models import Message
 from tests import factories
-from tests.governance.making import assembly, bodies, comes, line, mandate, meeting_of, member, opened, seat
+from tests.governance.making import (
+    assembly,
+    bodies,
+    closed,
+    comes,
+    line,
+    mandate,
+    meeting_of,
+    member,
+    opened,
+    seat,
+)
 from tests.governance.voting import resolution, sitting, votes
 from tests.merging.snapshots import difference, snapshot
 
@@ -72,6 +86,29 @@ def test_nobody_is_holder_and_deputy_of_one_seat_on_one_day(deputy, left, swappe
     undone(made, before)
 
 
+def test_a_guest_in_the_room_does_not_become_a_member_who_votes_and_two_guests_are_there_once():
+    meeting, guests = assembly(), [factories.person(), factories.person()]
+    for person in guests:
+        convocation.invite_guest(meeting=meeting, person=person)
+    Presence.objects.bulk_create(
+        Presence(participant=one, arrived_at=factories.now())
+        for one in meeting.participants.filter(guest=True)
+    )
+    with pytest.raises(Refusal, match="Fusionnez après la séance"):
+        absorb(line(meeting, "Hôpitaux 1").person, guests[0])
+    absorb(*guests)
+    assert Presence.objects.filter(left_at=None).count() == 1
+
+
+def test_who_sits_in_the_room_is_not_merged_until_the_meeting_is_over():
+    meeting, insider = opened(assembly()), factories.person(user=factories.UserFactory())
+    attendance.arrive(participant=line(meeting, "Hôpitaux 1"))
+    with pytest.raises(Refusal, match="fusionnez après la séance"):
+        absorb(line(meeting, "Hôpitaux 1").person, insider)
+    type(meeting).objects.filter(pk=meeting.pk).update(state="cancelled")
+    absorb(line(meeting, "Hôpitaux 1").person, insider)
+
+
 def test_a_guest_entered_twice_is_invited_once_and_one_who_sits_is_no_guest():
     meeting = assembly(convened=False)
     twice = [factories.person(), factories.person()]
@@ -113,6 +150,9 @@ def test_a_member_entered_twice_has_one_line_and_keeps_what_both_said():
     answers.answer(participant=again, kind="present", via=LINK)
     meeting = opened(meeting)
     comes(meeting, "Hôpitaux 2", "Hôpitaux 3")
+    with pytest.raises(Refusal, match="Fusionnez après la séance"), transaction.atomic():
+        merged(first, again)
+    closed(meeting)
     before = snapshot()
     goes = again.organisation
     ended = goes.memberships.get()
@@ -120,23 +160,20 @@ def test_a_member_entered_twice_has_one_line_and_keeps_what_both_said():
     assert meeting.participants.count() == 7
     assert list(first.answers.values_list("kind", flat=True)) == ["proxy", "present"]
     assert first.presences.count() == 1 and Proxy.objects.get().giver == first
-    assert live(meeting)[0].quorum.whole.present == 2
     undo(merge=made, user=None)
     type(ended).objects.filter(pk=ended.pk).update(ended_on=ended.ended_on, status=ended.status)
     assert changed_tables(before) == set()
 
 
-def test_a_proxy_between_the_two_is_over_and_both_in_the_room_are_there_once():
+def test_a_proxy_between_the_two_is_over_and_both_arrivals_are_kept():
     meeting, (first, again, *_) = two_members_of_one_assembly()
     proxies.give(giver=again, holder=first, via=LINK)
     meeting = opened(meeting)
     comes(meeting, "Hôpitaux 1", "Hôpitaux 2")
+    closed(meeting)
     merged(first, again)
     assert Presence.objects.filter(participant=first).count() == 2
-    assert Presence.objects.get(left_at=None).participant == first
     assert Proxy.objects.get().end == Proxy.End.REPLACED
-    now = live(meeting)[0].quorum.whole
-    assert (now.present, now.represented) == (1, 0)
 
 
 def test_nobody_holds_more_proxies_than_the_rules_allow_and_none_is_lost():
@@ -165,6 +202,8 @@ def test_votes_and_interests_of_both_are_of_the_line_that_stays():
     votes(ballot, meeting, "Hôpitaux 2", "against", for_=["Hôpitaux 2", "Hôpitaux 3"])
     ballots.close_phones(ballot=ballot)
     interests.declare_interest(participant=again, item=meeting.items.last(), reason="Je vends ce logiciel.")
+    for one in (first, again):
+        attendance.leave(participant=one)
     before = snapshot()
     made = merged(first, again)
     found = ballot.electors.filter(participant__in=[first, third]).order_by("participant")
@@ -187,6 +226,7 @@ def test_whoever_sat_for_either_organisation_sits_for_the_one_that_stays():
     held_for.refresh_from_db()
     assert held_for.organisation == kept
     assert meeting.participants.get().organisation == kept
+    Message.objects.get(kind="membership.representatives_changed").delete()  # no undo calls it back
     undone(made, before)
 
 

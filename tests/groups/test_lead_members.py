@@ -99,3 +99,9 @@ def test_what_a_lead_may_not_do_is_asked_of_the_coordination(lead, room):
     assert "Ajoutez Mme Noir" in message.text
     NetworkSettings.objects.update(email="")
     assert "téléphonez-lui" in shown(lead.post(f"{SCREEN}demande/", {"text": "Encore"}))
+
+
+def test_a_lead_does_not_write_to_the_coordination_without_end(lead, monkeypatch):
+    monkeypatch.setattr("association.groups.espace.lead_members.REQUESTS_A_DAY", 1)
+    assert [lead.post(f"{SCREEN}demande/", {"text": "Encore"}).status_code for _ in range(2)] == [302, 429]
+    assert Message.objects.count() == 1

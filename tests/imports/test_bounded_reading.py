@@ -62,5 +62,5 @@ def test_a_third_file_is_asked_to_come_back(monkeypatch):
     ids=["a distant cell", "a text in every cell"],
 )
 def test_a_workbook_that_no_check_stopped_takes_no_more_than_its_room(parts):
-    with pytest.raises(Refusal, match="trop lourd à lire"):
+    with pytest.raises(Refusal, match="trop lourd à lire|textes trop longs"):  # whichever bound comes first
         read_table("xlsx", workbook_with(parts), room=WHILE_ONE_WAITS)

@@ -130,9 +130,10 @@ class TestRedirections:
             ("liste.xlsx", one_distant_cell(), "1048576 lignes"),
             ("liste.xlsx", merged_down("x", 10_001), "trop long"),
             ("liste.csv", b"de;vers\r\n" + b"/a;/b\r\n" * 10_000, "trop long"),
+            ("liste.csv", b"a;b;c;d;e;f;g;h;i;j\n" + b"a\n" * 2001, "trop long"),
             ("liste.xlsx", b"de;vers", "pas un classeur"),
         ],
-        ids=["a million lines", "merged", "long", "no workbook"],
+        ids=["a million lines", "merged", "long", "empty cells", "no workbook"],
     )
     def test_is_checked_before_it_is_read(self, editor, name, content, said):
         assert said in self.send(editor, name, content).text

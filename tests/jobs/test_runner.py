@@ -1,6 +1,7 @@
 """Periodic jobs: run when due, one failure at a time, and taken over from the dead."""
 
 import logging
+import threading
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -10,6 +11,7 @@ from hypothesis import strategies as st
 
 from cms.jobs import heartbeat, registry, runner
 from cms.jobs.models import PeriodicJob, Worker
+from cms.jobs.worker import _periodic_jobs
 
 pytestmark = pytest.mark.django_db
 
@@ -94,6 +96,22 @@ def test_a_job_held_by_a_dead_worker_is_taken_over(calls, worker, caplog):
     assert "taken over" in caplog.text
 
 
+def test_a_job_that_kills_its_workers_waits_for_its_next_period_and_says_why(calls, worker):
+    runner.run_due_jobs(worker)
+    all_due()
+    for _ in range(2):
+        other = heartbeat.register_worker(Worker.Kind.WORKER)
+        assert runner.claim(registry._jobs["c"], other)
+        dead(other)
+    assert runner.run_due_jobs(worker) == ["a", "b"]
+    job = PeriodicJob.objects.get(pk="c")
+    assert job.due_at > timezone.now() + timedelta(hours=5)
+    assert job.last_error == "Le processus s’est arrêté pendant cette tâche"
+    all_due()
+    assert "c" in runner.run_due_jobs(worker)
+    assert PeriodicJob.objects.get(pk="c").last_error == ""
+
+
 def test_a_job_taken_over_while_it_ran_is_not_given_back_by_the_first(calls, worker, monkeypatch, caplog):
     other = heartbeat.register_worker(Worker.Kind.WORKER)
 
@@ -153,3 +171,18 @@ def test_the_product_s_own_jobs_all_run(worker, caplog, db):
     names = runner.run_due_jobs(worker)
     assert {"publish_scheduled", "recover_lost_tasks", "prune_task_results", "clear_sessions"} <= set(names)
     assert not PeriodicJob.objects.exclude(last_error="").exists()
+
+
+def test_the_jobs_of_a_minute_do_not_wait_for_those_of_the_night(calls, monkeypatch):
+    quick_ran, waited = threading.Event(), []
+
+    def run(worker, jobs):
+        if [job.name for job in jobs] == ["a"]:
+            quick_ran.set()
+        else:
+            waited.append(quick_ran.wait(5))
+
+    monkeypatch.setattr("cms.jobs.worker.run_due_jobs", run)
+    with _periodic_jobs(None):
+        pass
+    assert waited == [True]

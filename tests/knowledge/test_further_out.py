@@ -1,5 +1,7 @@
 """A guideline on paper, and sent beyond the members."""
 
+from wagtail.models import Collection, CollectionViewRestriction
+
 from association.organisations.models import Partnership
 from association.people.models import Specialty
 from association.people.services.consents import record_consent
@@ -50,7 +52,12 @@ def test_both_papers_say_the_published_text_and_not_the_draft(site, client):
 
 def test_every_kind_of_block_prints(site, client, media):
     standing = making.published(site, body=every_block(pages=[site.news]))
-    assert read(client.get(f"{standing.page.url}a-imprimer/").content).tagged
+    whole = read(client.get(f"{standing.page.url}a-imprimer/").content)
+    assert whole.tagged and "En image" in whole.words
+    CollectionViewRestriction.objects.create(
+        collection=Collection.get_first_root_node(), restriction_type="login"
+    )
+    assert "En image" not in read(client.get(f"{standing.page.url}a-imprimer/").content).words
 
 
 def test_a_long_summary_gets_smaller_then_takes_a_second_page_and_loses_nothing(site, client):

@@ -75,7 +75,7 @@ def test_a_subscriber_of_ipv6_is_one_place(visitor, monkeypatch):
     answers = [
         visitor.post(FORM, typed(contact_email=f"a{rank}@essais.invalid"), REMOTE_ADDR=address).status_code
         for rank, address in enumerate(
-            ["2001:db8:1:1::1", "2001:db8:1:1::2", "2001:db8:1:1:ffff::3", "2001:db8:1:2::1", "192.0.2.7"]
+            ["2001:db8:1:1::1", "2001:db8:1:1::2", "2001:db8:1:ff::3", "2001:db8:2::1", "192.0.2.7"]
         )
     ]
     assert answers == [302, 302, 429, 302, 302]

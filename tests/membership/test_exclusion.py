@@ -191,14 +191,15 @@ def test_a_resignation_keeps_its_letter(staffer, member):
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("field", "in_days", "said"),
     [
-        ({"letter_on": today() + timedelta(days=1)}, "avant d’être reçue"),
-        ({"received_on": today() + timedelta(days=1)}, "dans l’avenir"),
-        ({"on": today() - timedelta(days=9)}, "après la lettre"),
+        ("letter_on", 1, "avant d’être reçue"),
+        ("received_on", 1, "dans l’avenir"),
+        ("on", -9, "après la lettre"),
     ],
 )
-def test_a_resignation_whose_days_do_not_follow(staffer, member, changes, said):
+def test_a_resignation_whose_days_do_not_follow(staffer, member, field, in_days, said):
+    changes = {field: today() + timedelta(days=in_days)}
     page = staffer.post(reverse("membership:resign", args=[member.pk]), letter(**changes))
     assert said in shown(page)
     member.refresh_from_db()

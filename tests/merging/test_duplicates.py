@@ -1,6 +1,9 @@
 """What looks like what."""
 
+import time
 from dataclasses import replace
+from functools import cache
+from itertools import product
 
 import pytest
 from hypothesis import given
@@ -12,6 +15,7 @@ from association.merging.rules.values import fuller
 from association.organisations.rules import duplicates as organisations
 from association.organisations.services.duplicates import typed_signs
 from association.people.rules import duplicates as people
+from association.people.rules.duplicates import names_alike
 from association.people.rules.names import name_key
 from association.records.names import folded
 
@@ -169,6 +173,30 @@ def test_one_legal_unit_entered_twice_shares_its_siren():
 def test_distance_is_a_distance(first, second):
     assert distance(first, second, 3) == distance(second, first, 3)
     assert (distance(first, second, 3) == 0) == (first == second)
+
+
+@cache
+def every_way(first, second):
+    """The distance by its definition, from the last letters."""
+    if not (first and second):
+        return len(first + second)
+    ways = [every_way(first[:-1], second) + 1, every_way(first, second[:-1]) + 1]
+    ways.append(every_way(first[:-1], second[:-1]) + (first[-1] != second[-1]))
+    if len(first) > 1 and first[-2:] == second[:-3:-1]:
+        ways.append(every_way(first[:-2], second[:-2]) + 1)
+    return min(ways)
+
+
+def test_distance_is_what_its_definition_says_of_all_short_words():
+    words = ["".join(letters) for length in range(5) for letters in product("abc", repeat=length)]
+    assert all(distance(*pair, 2) == min(every_way(*pair), 3) for pair in product(words, repeat=2))
+
+
+def test_names_made_to_take_long_are_compared_at_once():
+    one, other = (" ".join(f"{a}{'ffi' * 64}{n}{a}" for n in range(80)) for a in "xy")
+    begun = time.process_time()
+    names_alike(one, other)
+    assert time.process_time() - begun < 0.05
 
 
 @given(st.lists(st.tuples(st.dates(), st.dates()).filter(lambda p: p[0] < p[1]), max_size=6))

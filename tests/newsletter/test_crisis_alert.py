@@ -81,6 +81,13 @@ def test_an_alert_sent_by_mistake_is_stopped_from_the_sheet_of_the_crisis(site, 
     assert "déjà partis" in officer.post(stop).text
 
 
+def test_the_sheet_of_the_crisis_says_that_its_alert_is_held_back(site, everybody, staff_client):
+    officer = staff_client(Role.COMMUNICATION_OFFICER)
+    officer.post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
+    Campaign.objects.update(state=Campaign.State.PAUSED)
+    assert "sur 4, en pause" in officer.get(f"/admin/crisis/inspect/{Crisis.objects.get().pk}/").text
+
+
 def test_who_refuses_the_alerts_has_no_other(site, everybody, letter):
     alerts = Letter.objects.create(name="Alertes", slug="alertes", reply_to="a@b.invalid", for_crises=True)
     reader = Contact.objects.get(address="abonne@exemple.invalid")

@@ -1,6 +1,7 @@
 """An issue: the page, the e-mail and its text say the same; what should not leave is said before."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from html.parser import HTMLParser
 
@@ -68,6 +69,19 @@ def test_a_name_is_only_a_name(issue):
     hostile = '<script>alert(1)</script>"\r\nBcc: x@y.invalid'
     written = personal(composed(issue), {"salutation": hostile})
     assert Attributes(written.html).scripts == 0
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        '<a href="https://ailleurs.invalid/?[[preferences]]">Lire</a>',
+        "https://ailleurs.invalid/[[ desabonnement ]]",
+    ],
+)
+def test_the_personal_link_of_a_reader_goes_to_no_other_site(issue, text):
+    written = composed(issue)
+    stopping = [one.text for one in findings(issue, replace(written, html=written.html + text)) if one.stops]
+    assert ["lien personnel" in one for one in stopping] == [True]
 
 
 def test_a_page_unpublished_since_stops_the_letter(issue, news):

@@ -99,6 +99,14 @@ def test_each_server_tells_of_dead_addresses_in_its_own_form(sent, box, written,
     assert Suppression.objects.exists() == (kind == "gone")
 
 
+def test_a_visit_that_lasts_leaves_the_rest_to_the_next(sent, box, monkeypatch):
+    box.receive(report(back(sent)))
+    with monkeypatch.context() as patch:
+        patch.setattr(mailbox, "SECONDS", -1)
+        assert mailbox.read() == (0, 0)
+    assert mailbox.read() == (1, 0)
+
+
 def test_who_complains_receives_nothing_more(sent, box):
     box.receive(complaint(back(sent)))
     mailbox.read()

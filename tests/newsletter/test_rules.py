@@ -1,6 +1,7 @@
 """The rules of the mailings, attacked: rates, hours, first ones, returns, wishes, the sending domain."""
 
 from datetime import UTC, datetime, time, timedelta
+from email import message_from_string
 
 import pytest
 from hypothesis import given
@@ -10,7 +11,7 @@ from newsletter.audiences.rules.wishes import wants_letter
 from newsletter.sending.rules import domain
 from newsletter.sending.rules.hours import is_office_time, next_opening
 from newsletter.sending.rules.rates import CARRIED, allowed
-from newsletter.sending.rules.returns import Kind, kind_of
+from newsletter.sending.rules.returns import Kind, kind_of, read_return
 from newsletter.sending.rules.safeguards import asks_to_slow_down, first_recipients, is_refused_too_often
 
 NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
@@ -136,3 +137,12 @@ def test_what_looks_right_and_is_not_is_said():
     assert "révoquée" in domain.dkim("a.fr", "k1", ["v=DKIM1; p="]).said
     assert domain.dmarc("a.fr", ["v=DMARC1; p=none"]).state == "warning"
     assert domain.spf("a.fr", None).said.startswith("Le DNS ne répond pas")
+
+
+@pytest.mark.parametrize(
+    ("part", "read"), [("message/delivery-status", True), ("x/my-delivery-status", False)]
+)
+def test_only_the_parts_that_the_standard_names_are_read_as_a_report(part, read):
+    report = "Action: failed\nStatus: 5.1.1"
+    text = f"Content-Type: multipart/report; boundary=b\n\n--b\nContent-Type: {part}\n\n{report}\n--b--\n"
+    assert bool(read_return(message_from_string(text))) is read

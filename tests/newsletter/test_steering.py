@@ -12,6 +12,7 @@ from django.utils import timezone
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
+from newsletter.audiences.models import Contact
 from newsletter.letters.models import Letter
 from newsletter.sending import engine, ledger
 from newsletter.sending.models import Campaign, Delivery, Lane
@@ -160,6 +161,17 @@ def test_ten_false_accounts_do_not_stop_the_letter_of_a_crisis(mailing, sink):
         assert not Campaign.objects.get().held_because
         note(delivery=delivery.pk, kind="gone", status="5.1.1")
     assert Campaign.objects.get().held_because.startswith("21 lettres sur 40")
+
+
+def test_nor_do_any_number_of_strangers(mailing, sink):
+    campaign = mailing(*["chu.invalid"] * 40)
+    engine.drain()
+    Letter.objects.update(for_crises=True)
+    Contact.objects.update(kind=Contact.Kind.READER)
+    Campaign.objects.update(state="sending", rest_at=None)
+    for delivery in campaign.deliveries.all():
+        note(delivery=delivery.pk, kind="gone", status="5.1.1")
+    assert not Campaign.objects.get().held_because
 
 
 def test_a_scheduled_letter_leaves_at_its_hour(scheduled, sink):

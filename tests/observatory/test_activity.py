@@ -109,6 +109,13 @@ def test_a_provisional_fortnight_is_estimated_from_how_sheets_usually_come(site)
     assert "environ 2 120 à terme" in page
 
 
+def test_of_the_files_of_one_day_the_estimate_reads_the_last(site):
+    board = making.board()
+    for count in (5, 9, 7):
+        making.deliver({NOW: {board: count}}, on=fortnights.last_day(NOW) + timedelta(2))
+    assert Series(NOW, on=fortnights.last_day(NOW) + timedelta(3))._sightings == {(board.pk, NOW): [(2, 7)]}
+
+
 def test_the_page_publishes_itself_once_a_fortnight_and_a_bulletin_never_changes(manager):
     board = making.board()
     making.deliver({NOW: {board: 20}, NOW + 1: {board: 30}, NOW + 2: {board: 40}})

@@ -251,3 +251,20 @@ def test_a_file_of_one_board_does_not_say_that_the_others_were_idle(manager, boa
     making.deliver({making.NOW - 1: dict.fromkeys(others, 6)})
     deposit(manager, *TWO)
     assert SeenTotal.objects.get(fortnight=making.NOW).board == board
+
+
+def test_a_board_does_not_meet_without_end_in_a_day(manager, board, monkeypatch):
+    monkeypatch.setattr("observatory.deposits.plans.MOST_A_DAY", 1)
+    preview = send(manager, as_csv([HEAD, *TWO, ["12/01/2027", "RCP digestive", 9, 4]]))
+    assert "séances d’une RCP en un jour, non compté" in shown(preview)
+    confirm(manager, preview)
+    assert known() == [(12, 18), (21, 0)]
+
+
+def test_a_file_is_not_compared_with_more_than_the_memory_holds(manager, board, monkeypatch):
+    deposit(manager, *TWO)
+    preview = send(manager, as_csv([HEAD, ["13/01/2027", "RCP digestive", 9, 4]]))
+    monkeypatch.setattr("observatory.deposits.plans.MOST_COMPARED", 1)
+    for answer in (confirm(manager, preview), send(manager, as_csv([HEAD, *TWO]))):
+        assert "déposez une année à la fois" in shown(answer)
+    assert known() == [(12, 18), (21, 0)]

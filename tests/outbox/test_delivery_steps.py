@@ -211,6 +211,7 @@ class TestRules:
             ("e va@chu.invalid", None),
             ("eva@chu.invalid\r\nRCPT TO:<x@y>", None),
             ("a@b@chu.invalid", None),
+            ('"eva"@chu.invalid', None),
             ("x" * 65 + "@chu.invalid", None),
             ("eva@" + "x" * 64 + ".invalid", None),
         ],

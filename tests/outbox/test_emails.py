@@ -17,12 +17,14 @@ PARTS = {
     "base",
     "act",
     "account/not_you",
+    "account/not_your_factor",
     "groups/facts",
     "care/includes/otherwise",
     "groups/answers",
     "governance/facts",
     "registration/facts",
     "registration/other_dates",
+    "terms_noted",
 }
 ALL = sorted(str(path.relative_to(FOLDER).with_suffix("")) for path in FOLDER.rglob("*.html"))
 MESSAGES = [name for name in ALL if name not in PARTS]

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 from email import message_from_bytes
+from uuid import uuid4
 
 import pytest
 from django.db import OperationalError
@@ -43,6 +44,15 @@ def test_a_message_leaves_once_and_says_so(sink, letter):
     (content,) = sink.taken
     assert message_from_bytes(content)["Message-ID"] == message.message_id
     assert [event.kind for event in message.events.all()] == ["accepted"]
+
+
+def test_a_forgotten_password_waits_neither_for_reminders_nor_for_sign_ups(letter):
+    written = ["groups.reminder"] * 4 + ["people.no_new_account"] * 4 + ["people.reset_password"]
+    keys = [letter(to=f"p{number}@chu.invalid").pk for number in range(len(written))]
+    for key, kind in zip(keys, written, strict=True):
+        Message.objects.filter(pk=key).update(kind=kind)
+    assert delivery_steps.claim(uuid4(), 4) == [keys[4], keys[8], keys[0], keys[1]]
+    assert delivery_steps.claim(uuid4(), 1) == [keys[5]]
 
 
 def test_several_messages_share_a_conversation_that_ends_politely(sink, letter):

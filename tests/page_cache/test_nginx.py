@@ -210,6 +210,11 @@ def test_a_page_rendered_during_the_change_is_not_kept(visit, site, pages_dir):
     assert not from_file(visit(MISSIONS)[0])
 
 
+def test_an_address_of_static_files_never_reaches_the_site(visit):
+    answer, _ = visit("/static/x/pieces/1/")
+    assert from_file(answer)
+
+
 def test_the_log_stops_before_what_opens_a_page(visit, doors):
     secret = "WzE0LDJd:ZaJ6VU"
     before = {"Referer": f"http://localhost/seances/{secret}/"}

@@ -1,6 +1,7 @@
 """Sending an image: what is none, or is too large to be drawn, is refused with a sentence."""
 
 import gc
+from io import BytesIO
 
 import PIL.Image
 import pytest
@@ -9,8 +10,9 @@ from django.urls import reverse
 from wagtail.images.models import Image
 from wagtail.models import Collection
 
+from cms.backoffice.imports.bounded_reading import Room
 from tests import files
-from tests.images import photograph, png
+from tests.images import photograph, photograph_with_torn_notes, png
 
 #: name → content, and words of the sentence.
 REFUSED = {
@@ -21,6 +23,8 @@ REFUSED = {
     "an image named as a web page": ("photo.html", png(10, 10), "Formats supportés"),
     "an image cut short at its head": ("photo.png", png(10, 10)[:20], "abîmée"),
     "an image cut short in its middle": ("photo.png", png(900, 900)[:-400], "abîmée"),
+    "a photograph to be turned, whose notes are torn": ("photo.jpg", photograph_with_torn_notes(), "abîmée"),
+    "a line of a hundred thousand pixels": ("photo.png", png(100_000, 1), "de côté"),
     "an image of thirty thousand pixels a side": ("photo.png", files.announced_png(30_000, 30_000), "pixels"),
     "an image of six thousand pixels a side": ("photo.png", files.announced_png(6_000, 6_000), "pixels"),
 }
@@ -58,6 +62,39 @@ def test_a_large_photograph_is_reduced_and_no_longer_says_where_it_was_taken(off
     assert image.file_size == image.file.size
     with image.file.open() as stored, PIL.Image.open(stored) as kept:
         assert not kept.getexif()
+
+
+def test_an_image_that_costs_more_than_its_room_is_refused(officer, media, monkeypatch):
+    monkeypatch.setattr("cms.pages.image_form.FOR_AN_IMAGE", Room(unzipped=0, memory=700_000_000, seconds=1))
+    PIL.Image.new("L", (2000, 2000)).save(sent := BytesIO(), "JPEG", progressive=True)
+    begins, marker, last_scan = sent.getvalue()[:-2].rpartition(b"\xff\xda")
+    endless = begins + (marker + last_scan) * 20_000 + b"\xff\xd9"
+    assert "trop lourde" in str(add(officer, "photo.jpg", endless).context["form"].errors["file"])
+
+
+def test_a_scan_in_sixteen_bits_of_grey_can_be_shown(officer, media):
+    PIL.Image.new("I;16", (60, 40), 0x8000).save(sent := BytesIO(), "PNG")
+    assert add(officer, "scan.png", sent.getvalue()).status_code == 302
+    with Image.objects.get().get_rendition("width-30|format-jpeg").file.open() as file:
+        assert PIL.Image.open(file).convert("L").getpixel((0, 0)) == 0x80
+
+
+def test_a_drawing_in_black_and_white_with_a_transparent_colour_can_be_shown(officer, media):
+    PIL.Image.new("1", (700, 400)).save(sent := BytesIO(), "PNG", transparency=0)
+    assert add(officer, "logo.png", sent.getvalue()).status_code == 302
+    assert officer.get(reverse("wagtailimages:index")).status_code == 200
+
+
+def test_the_preferences_take_no_portrait(officer):
+    assert 'type="file"' not in officer.get("/admin/account/").text
+
+
+def test_a_large_avif_is_reduced_too(officer, media, monkeypatch):
+    """Its page in the back office encodes it again: a gigabyte for 24 million pixels."""
+    monkeypatch.setattr("cms.pages.image_form.LONGEST_SIDE", 30)
+    PIL.Image.new("RGB", (60, 40)).save(sent := BytesIO(), "AVIF")
+    assert add(officer, "hall.avif", sent.getvalue()).status_code == 302
+    assert Image.objects.values_list("width", "height").get() == (30, 20)
 
 
 @pytest.mark.filterwarnings("ignore:unclosed file")  # Wagtail leaves open the one that waited
@@ -113,3 +150,15 @@ def test_a_photograph_too_large_for_the_memory_is_not_decoded(officer, media, mo
     content[frame + 5 : frame + 9] = (9_000).to_bytes(2) * 2
     monkeypatch.setattr(PIL.Image.Image, "thumbnail", lambda *args: pytest.fail("decoded"))
     assert "pixels" in add(officer, "photo.jpg", bytes(content)).content.decode()
+
+
+@pytest.mark.parametrize("sent", ["jpeg", "png", "webp"])
+def test_no_size_that_the_public_is_sent_says_where_it_was_taken(officer, media, sent):
+    small = BytesIO()
+    with PIL.Image.open(BytesIO(photograph(60, 40))) as photo:
+        photo.save(small, sent, exif=photo.info["exif"])
+    assert add(officer, f"hall.{sent}", small.getvalue()).status_code == 302
+    for kind in ("jpeg", "png", "webp", "avif"):
+        size = Image.objects.get().get_rendition(f"format-{kind}|width-20")
+        with size.file.open() as stored, PIL.Image.open(stored) as shown:
+            assert (shown.size, dict(shown.getexif())) == ((20, 30), {})

@@ -228,11 +228,15 @@ def test_nor_is_it_made_a_sentinel_or_given_the_boards_of_a_centre(stranger):
 def test_confirming_him_names_his_address_and_her_record_and_closes_no_account_for_him(client, site, staff):
     hers = with_account(HERS, source=PersonEmail.FROM_APPLICATION, to_confirm=Person.ToConfirm.IDENTITY)
     his = with_account(HIS, **NEWCOMER)
+    for person, name in ((hers, "Durand"), (his, "Durand-Roy")):
+        person.first_name, person.last_name = "Éva", name
+        person.save()
     client.force_login(staff(Role.MEMBERSHIP_ADMINISTRATOR))
     page = client.get(f"/admin/person/reconnaitre/{his.pk}/").text
-    assert HIS in page and f"{hers.reference} porte déjà ce nom" in page
+    assert HIS in page and f"{hers.reference} est déjà celle de" in page
     his.to_confirm = ""
-    assert f"Le compte {HERS} serait fermé" in str(plan_merge(mergeable(Person), his, hers).obstacles)
+    refused = str(plan_merge(mergeable(Person), his, hers, {"user": "kept"}).obstacles)
+    assert f"Le compte {HERS} serait fermé" in refused and "Écrivez aux deux adresses" in refused
 
 
 def test_somebody_who_was_noted_as_gone_for_a_while_hears_of_it(eva):

@@ -2,7 +2,7 @@
 
 from django.core.files.base import ContentFile
 
-from association.membership.models import FoundingText
+from association.membership.models import FoundingText, Representative
 from care.models import RegionalNeed
 from cms.pages.models import HomePage
 from steering.models import Call, Disclosure, Paper, Project, Reading, ReadingRound, Routine, WatchItem
@@ -28,7 +28,9 @@ def build(canary):
     asked = ReadingRound.objects.create(
         founding_text=FoundingText.objects.first(), bound="representants", due_on=making.day(9)
     )
-    asked.readings.create(person=factories.person(email="lecteur@exemple.invalid"))
+    reader = factories.person(email="lecteur@exemple.invalid")
+    factories.representative(reader, Representative.objects.speaking().first().organisation, kind="deputy")
+    asked.readings.create(person=reader)
     Routine.objects.create(kind="page", page=home, every="monthly")
     WatchItem.objects.create(title="Un décret", source="JO", url="https://exemple.invalid/decret")
     RegionalNeed.objects.create(topic="national", title="Une recommandation")

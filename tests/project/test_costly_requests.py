@@ -1,21 +1,28 @@
 """What a stranger, or an account, sends so that the site spends its memory or its hours on it."""
 
+import runpy
 import time
 import tracemalloc
 import unicodedata
 from contextlib import closing
 from io import BytesIO
+from unittest.mock import Mock
 from zipfile import ZipFile
 
 import pytest
 import time_machine
+from allauth.account.models import EmailAddress
 from django import forms
+from django.contrib.auth.hashers import Argon2PasswordHasher
 from django.db import OperationalError, connection, connections
 from django.http import HttpResponse
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from hypothesis import given
 from hypothesis import strategies as st
 
+from association.groups.models import Decision
+from association.people.accounts import hasher
 from association.privacy.espace.pages import ONE_AT_A_TIME
 from association.privacy.services import export
 from association.privacy.services.subjects import signed_in_subject
@@ -27,11 +34,14 @@ from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
 from cms.overload import OverloadMiddleware
+from cms.privacy import mentions
+from cms.privacy.subjects import Subject
 from cms.settings.databases import database_from
 from newsletter.audiences.models import Wish
 from newsletter.audiences.services import links
 from newsletter.letters.models import Letter
 from tests import factories
+from tests.groups.doing import held
 
 FORM = "application/x-www-form-urlencoded"
 
@@ -201,8 +211,12 @@ def test_one_s_own_data_are_looked_for_by_one_thread_at_a_time(client, site):
 
 
 def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_served(rf):
-    def status(address, waited, method="GET", path="/aide/", data=""):
-        headers = {"X-Forwarded-For": address, "X-Request-Start": f"{time.time() - waited:.3f}"}
+    def status(address, waited, method="GET", path="/aide/", data="", said=None):
+        headers = {
+            "X-Forwarded-For": address,
+            "X-Request-Start": f"{time.time() - waited:.3f}",
+            **(said or {}),
+        }
         return site(rf.generic(method, path, data, headers=headers)).status_code
 
     with time_machine.travel(0, tick=False) as clock:
@@ -214,6 +228,7 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         assert [status("192.0.2.2", 5), status(heavy, 0)] == [200] * 2
         assert [status(heavy, 5, "POST", "/vote/"), status(heavy, 5, path="/peut-envoyer/")] == [200] * 2
         assert [status(heavy, 5, "POST", path, "a" * 9000) for path in ("/vote/", "/admin/")] == [503] * 2
+        assert status(heavy, 5, "POST", "/admin/", said={"X-Sent-By-Staff": "1"}) == 200
         clock.shift(30)
         assert status(heavy, 5) == 200
 
@@ -239,8 +254,28 @@ def test_what_finished_requests_leave_is_freed_and_a_process_that_keeps_it_is_re
     del request
     assert not watch.is_too_full()
     kept = b"a" * 3 * memory_watch.GROWTH
-    assert watch.is_too_full()
+    worker = Mock(memory=watch, alive=True)
+    runpy.run_path("gunicorn.conf.py")["post_request"](worker, None)
+    assert not worker.alive
     assert kept
+
+
+def test_her_decisions_are_read_without_the_minutes_of_their_meeting(site):
+    meeting = held("Abel")
+    lead = factories.person(email="moi@exemple.invalid", user=factories.UserFactory())
+    lead.emails.update(verified_at=factories.now())
+    EmailAddress.objects.create(user=lead.user, email="moi@exemple.invalid", verified=True)
+    Decision.objects.create(meeting=meeting, text="Écrire à moi@exemple.invalid")
+    with CaptureQueriesContext(connection) as asked:
+        tables = [one["table"] for one in export.as_json(signed_in_subject(lead.user))["tables"]]
+    assert "groups.Decision" in tables
+    assert not [one for one in asked if '"groups_decision"' in one["sql"] and '."summary"' in one["sql"]]
+
+
+def test_a_process_checks_one_password_at_a_time(monkeypatch):
+    monkeypatch.setattr(Argon2PasswordHasher, "verify", lambda *given: hasher.ONE_AT_A_TIME.locked())
+    monkeypatch.setattr(Argon2PasswordHasher, "encode", lambda *given: hasher.ONE_AT_A_TIME.locked())
+    assert hasher.Hasher().verify("typed", "kept") and hasher.Hasher().encode("typed", "salt")
 
 
 def test_one_reads_so_many_of_one_s_own_rows_and_is_told_of_the_others(client, site, monkeypatch):
@@ -250,6 +285,15 @@ def test_one_reads_so_many_of_one_s_own_rows_and_is_told_of_the_others(client, s
     tables = {one["table"]: one["rows"] for one in export.as_json(signed_in_subject(user))["tables"]}
     warning, *rows = tables["backoffice.SecurityEvent"]
     assert ("sur demande" in str(warning), len(rows)) == (True, 2)
+
+
+def test_one_reads_so_many_characters_of_a_table(site, monkeypatch):
+    monkeypatch.setattr(export, "MOST_LETTERS", 1)
+    user = factories.UserFactory()
+    SecurityEvent.objects.bulk_create(SecurityEvent(user=user, kind="signed_in") for _ in range(5))
+    tables = {one["table"]: one["rows"] for one in export.as_json(signed_in_subject(user))["tables"]}
+    warning, _ = tables["backoffice.SecurityEvent"]
+    assert "En voici 1" in warning["Trop de lignes"]
 
 
 def test_one_expresses_so_many_needs_a_day(client, site, monkeypatch):
@@ -280,3 +324,25 @@ def test_and_makes_so_many_declarations_and_gives_so_many_consents(
     monkeypatch.setattr(f"association.people.espace.{limit}", 1)
     client.force_login(factories.person(user=factories.UserFactory()).user)
     assert [client.post(path, said).status_code for _ in range(2)] == [302, 429]
+
+
+def test_nor_adds_posts_without_end_nor_consents_by_the_public_profile(client, site, monkeypatch):
+    monkeypatch.setattr("association.people.espace.profile.MOST_POSTS", 1)
+    monkeypatch.setattr("association.people.espace.consents.GIVEN_A_DAY", 1)
+    person = factories.affiliation(factories.person(user=factories.UserFactory())).person
+    client.force_login(person.user)
+    page = client.post(
+        f"/espace/profil/exercice/{factories.OrganisationFactory().pk}/",
+        {"function": "Cadre", "start_on": "05/01/2026"},
+    )
+    assert "déjà beaucoup de lieux" in page.text
+    turns = [client.post("/espace/fiche-publique/", said) for said in ({"published": "on"}, {}) * 2]
+    assert [one.status_code for one in turns] == [302, 302, 429, 302]
+
+
+@pytest.mark.parametrize(("by_oneself", "found"), [(True, 1), (False, 3)])
+def test_who_reads_their_own_data_has_so_much_searched_and_an_erasure_all(db, monkeypatch, by_oneself, found):
+    monkeypatch.setattr(mentions, "MOST_SEARCHED", 1)
+    meeting, subject = held("Abel"), Subject(emails=("moi@exemple.invalid",), signed_in=by_oneself)
+    Decision.objects.bulk_create(Decision(meeting=meeting, text=subject.emails[0], order=n) for n in range(3))
+    assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == found

@@ -1,8 +1,12 @@
 """A personal link already sent, once its reader's record was merged, erased, or given another address."""
 
+from datetime import timedelta
+
+import time_machine
 from django.core.cache import cache
 from django.test import TestCase
 from django.urls import reverse
+from django.utils import timezone
 
 from association.governance.meetings.services.meeting_emails import token_of as convocation_token
 from association.groups.models import GroupMeeting
@@ -11,6 +15,7 @@ from association.membership import models as members
 from association.membership.confirmations.services.confirmations import token_of as confirmation_token
 from association.membership.joining.services import applications, signing
 from association.merging.services.merging import merge
+from association.people.services.account_detaching import hand_back
 from association.people.services.declaration_requests import token_of as declaration_token
 from association.privacy.services.erasure import erase_person
 from knowledge.models import GuidelineReview
@@ -169,6 +174,14 @@ class LinksSurvive(TestCase):
         GuidelineReview.objects.filter(person=reviewer).update(link_key="nouvelle")
         merged(reviewer, twin)
         assert self.client.get(reverse("guideline_review", args=[token])).status_code == 404
+
+    def test_taken_back_from_another_account_none_of_its_links_opens(self):
+        """But those of a letter, which know that they went to an address that is still hers."""
+        theirs = {name for name, (_, person) in self.known.items() if person}
+        with time_machine.travel(timezone.now() + timedelta(minutes=1)):
+            for person in readers(self.known):
+                hand_back(person)
+            assert self.closed() == theirs - {"letters_choose", "letters_stop"}
 
     def test_erased_it_says_so(self):
         for person in readers(self.known):

@@ -128,7 +128,15 @@ def test_no_address_is_named_twice():
     # are wrapped in ours, and what counts the tries stands before the passwords that Wagtail shares.
     twice = [pattern for pattern, times in counted.items() if times > 1]
     codes = "/compte/second-facteur/recovery-codes/"
-    wrapped = ["/compte/email/", "/compte/password/reset/", codes, f"{codes}generate/", f"{codes}download/"]
+    key = "/compte/second-facteur/webauthn/keys/<int:pk>/remove/"
+    wrapped = [
+        "/compte/email/",
+        "/compte/password/reset/",
+        key,
+        codes,
+        f"{codes}generate/",
+        f"{codes}download/",
+    ]
     shared = [
         "/_util/authenticate_with_password/<int:page_view_restriction_id>/<int:page_id>/",
         "/documents/authenticate_with_password/<int:restriction_id>/",

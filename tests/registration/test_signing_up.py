@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.membership.representatives.services.representatives import representatives
-from association.people.models import PersonEmail
+from association.people.models import Person, PersonEmail
 from association.people.services.public_profiles import recognise
 from cms.outbox.rules import ASKED_A_DAY
 from tests import factories
@@ -149,8 +149,11 @@ def test_a_member_signs_its_people_up(client, session):
     representatives.designate(organisation=organisation, person=lead, kind="holder", start_on=making.today())
     colleague = factories.person(email="collegue@exemple.invalid")
     factories.affiliation(colleague, organisation)
+    says_so = {"source": Person.SIGNED_UP, "to_confirm": Person.ToConfirm.IDENTITY}
+    factories.affiliation(factories.person(last_name="Inconnu", **says_so), organisation)
     client.force_login(lead.user)
     url = reverse("espace_sign_up_others", args=[session.pk])
+    assert "Inconnu" not in client.get(url).text
     new = {"last_name": "Petit", "first_name": "Noé", "email": "noe@exemple.invalid"}
     assert "donnez son nom" in client.post(url, new | {"organisation": organisation.pk}).text
     profession = lead.professions.get().pk

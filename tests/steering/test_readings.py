@@ -62,3 +62,8 @@ def test_nobody_confirms_a_version_that_was_replaced_nor_after_leaving(asked, cl
     assert (len(making.reminders()), Reading.objects.exclude(read_on=None).count()) == (2, 0)
     Person.objects.update(gone_on=factories.today(), gone_because=Person.Gone.values[0])
     assert client.get(link_of("luc")).status_code == client.get("/lecture/abime/").status_code == 410
+
+
+def test_a_link_ends_with_the_office_that_bound_its_reader(asked, client):
+    asked.group.roles.filter(role="member").update(end_on=factories.today())
+    assert [client.get(link_of(name)).status_code for name in ("anne", "luc")] == [200, 410]

@@ -61,3 +61,8 @@ def test_one_changes_ones_mind(course, client):
     client.post(link, {"stop": ""})
     assert not SessionAlert.objects.exists()
     assert client.get(link).status_code == 404
+
+
+def test_an_address_that_grows_in_lower_case_is_refused(course, client):
+    page = client.post(f"/formation/{course.slug}/prevenir/", {"email": f"{'İ' * 200}@exemple.invalid"})
+    assert page.context["form"].errors and not SessionAlert.objects.exists()

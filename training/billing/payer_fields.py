@@ -1,13 +1,10 @@
 """« Qui paie ? »: the fields that the forms of sign-up ask where a place has a price."""
 
-import re
-
 from django import forms
-from stdnum import iban
 
 from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
-from cms.cleaners import normalized
+from cms.bank_accounts import holds_iban
 from cms.french import euros
 from training.billing.models import Fee
 from training.billing.services.fees import SAID
@@ -15,7 +12,6 @@ from training.billing.services.fees import SAID
 Payer = Fee.Payer
 #: What a quote or an invoice prints as it was typed: an IBAN there would be taken for the network's own.
 PRINTED = ("billed_to", "fund", "order_number")
-IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
 IN_FIRST_PERSON = [
     (Payer.PERSON, "Moi-même"),
     (Payer.EMPLOYER, "Mon employeur"),
@@ -32,17 +28,6 @@ ASKED = {
 def field_of(name, required=False, **options):
     """The field of a column of Fee."""
     return Fee._meta.get_field(name).formfield(required=required, **options)
-
-
-def holds_iban(text):
-    """Whether a text holds the number of a bank account, whatever stands between its characters."""
-    compact = re.sub("[^A-Z0-9]", "", normalized("NFKD", text).upper())
-    begins = [found.start() for found in IBAN_BEGINS.finditer(compact)]
-    return any(
-        iban.is_valid(compact[at : at + length], check_country=False)
-        for at in begins
-        for length in IBAN_LENGTHS
-    )
 
 
 class PayerFields(forms.Form):

@@ -63,7 +63,7 @@ class AnswerForm(forms.Form):
             self.add_error("holder", "Choisissez à qui vous donnez pouvoir.")
         return data
 
-    def send(self, *, via, user=None):
+    def send(self, *, via, by, user=None):
         """Note the answer; while the meeting runs, a proxy alone. Raises Refusal with what is wrong."""
         if not self.is_valid():
             raise Refusal(next(iter(self.errors.values()))[0])
@@ -76,6 +76,7 @@ class AnswerForm(forms.Form):
                 holder=holder,
                 instruction=data["instruction"],
                 via=via,
+                by=by,
                 user=user,
             )
         deputy = data["deputy"] if kind == Kind.DEPUTY else None
@@ -86,6 +87,7 @@ class AnswerForm(forms.Form):
             holder=holder,
             instruction=data["instruction"],
             via=via,
+            by=by,
             user=user,
         )
 

@@ -71,7 +71,7 @@ class ConvocationPage(TemplateView):
         told = Convocation(self.participant, self.person)
         if not told.decides:
             raise Refusal(f"C’est à {told.speakers.holder.formal_name} de répondre.")
-        AnswerForm(data, participant=self.participant).send(via=self.via, user=self.user)
+        AnswerForm(data, participant=self.participant).send(via=self.via, by=self.person, user=self.user)
 
     def withdraw(self, data):
         answers.withdraw(participant=self.participant, deputy=self.person, via=self.via, user=self.user)

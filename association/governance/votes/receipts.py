@@ -12,12 +12,14 @@ from django.conf import settings
 from django.core import signing
 
 from association.governance.meetings.services.badge_codes import WRITE
+from cms import cookie_names
 
 SALT = "governance.receipts"
 #: Two voters of an assembly share one by a chance in a million.
 LENGTH = 10
 #: A telephone remembers its last votes.
 KEPT = 40
+COOKIE = "vote_receipts"
 
 
 def key_of(sending, elector):
@@ -46,14 +48,9 @@ def token_of(ballot):
     return signing.dumps(ballot.pk, salt=SALT)
 
 
-def cookie_name():
-    """Browsers take a « __Host- » cookie from this host alone, and over HTTPS alone."""
-    return f"{'__Host-' if settings.SESSION_COOKIE_SECURE else ''}vote_receipts"
-
-
 def own_receipts(request):
     """[(number of the ballot, receipt)] of the votes cast from this telephone."""
-    kept = re.findall(r"(\d{1,18})-([A-Z]{10})", request.COOKIES.get(cookie_name(), ""))
+    kept = re.findall(r"(\d{1,18})-([A-Z]{10})", request.COOKIES.get(cookie_names.of_host(COOKIE), ""))
     return [(int(number), receipt) for number, receipt in kept]
 
 
@@ -61,7 +58,7 @@ def remember(request, response, ballot, receipts):
     """Let this telephone remember the receipts of the votes it has just cast, until its browser is closed."""
     kept = dict.fromkeys([*own_receipts(request), *((ballot.pk, one) for one in receipts)])
     response.set_cookie(
-        cookie_name(),
+        cookie_names.of_host(COOKIE),
         ".".join(f"{number}-{receipt}" for number, receipt in list(kept)[-KEPT:]),
         secure=settings.SESSION_COOKIE_SECURE,
         httponly=True,

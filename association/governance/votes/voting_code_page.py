@@ -13,6 +13,7 @@ from association.governance.votes.services import voting_codes
 from association.governance.votes.voting_pages import VotingPage
 from cms.backoffice.errors import Refusal
 from cms.cleaners import in_one_form
+from cms.pages.rate_limits import DAY
 
 #: The number of the code that this telephone used.
 KEY = "governance.voting_code"
@@ -54,6 +55,8 @@ class CodePage(VotingPage):
             self.refused = str(refusal)
             return self.get(request, *args, **kwargs)
         request.session[KEY] = used.pk
+        if not request.user.is_authenticated:
+            request.session.set_expiry(DAY)  # a visitor's would end before a long meeting does
         return HttpResponseRedirect(request.path)
 
     def get_context_data(self, **kwargs):

@@ -28,7 +28,7 @@ class DocumentForm(forms.Form):
 
     def __init__(self, *args, group, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["meeting"].queryset = group.meetings.all()
+        self.fields["meeting"].queryset = group.meetings.defer("agenda", "summary")
         self.fields["meeting"].label_from_instance = lambda one: f"{one.starts_at:%d/%m/%Y}, {one.title}"
 
     def clean_file(self):

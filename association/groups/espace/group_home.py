@@ -50,7 +50,7 @@ class FinishMineView(SpacePage, View):
 def work_of(group):
     """What the page of the group and the screen of its lead both show."""
     return {
-        "documents": group.documents.select_related("meeting"),
+        "documents": group.documents.select_related("meeting").defer("meeting__agenda", "meeting__summary"),
         "removed_documents": GroupDocument.with_removed.filter(group=group).exclude(removed_at=None),
         "members": members_by_role(group),
         "actions": open_actions().filter(group=group).select_related("owner"),

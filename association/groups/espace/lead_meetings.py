@@ -13,8 +13,9 @@ from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
-#: By one lead: a year of monthly meetings is convened, and each corrected, in one evening.
-MAILINGS_A_DAY = 30
+#: By one lead: a year of monthly meetings is convened, and each corrected, in one evening. A mailing
+#: counts once more for every so many people in the group.
+MAILINGS_A_DAY, PEOPLE_A_MAILING = 30, 60
 
 
 def with_told(said, told):
@@ -49,8 +50,14 @@ class MeetingAct(LeadAct):
 class WritingToAll(MeetingAct):
     """An act that may send the lead's own words to others, in the name of the network."""
 
+    def readers(self):
+        return max(self.group.roles.active().count(), self.meeting.invitees.count())
+
     def form_valid(self, form):
-        if account_is_over_limit(self.request, "lead_mailings", limit=MAILINGS_A_DAY, seconds=DAY):
+        weight = min(1 + self.readers() // PEOPLE_A_MAILING, MAILINGS_A_DAY)
+        if account_is_over_limit(
+            self.request, "lead_mailings", limit=MAILINGS_A_DAY, seconds=DAY, weight=weight
+        ):
             return too_many_requests(self.request)
         return super().form_valid(form)
 
@@ -71,7 +78,7 @@ class ConveneView(WritingToAll):
         return f"La réunion est convoquée\u00a0: {told}."
 
 
-class RemindView(MeetingAct):
+class RemindView(WritingToAll):
     def perform(self, data):
         told = meetings.remind(meeting=self.meeting, user=self.request.user)
         return f"Relance\u00a0: {told}."
@@ -82,12 +89,17 @@ class InviteView(WritingToAll):
     name = "guest"
     anchor = "inviter"
 
+    def readers(self):
+        return 1
+
     def perform(self, data):
         told = meetings.invite(meeting=self.meeting, person=data["who"], user=self.request.user)
         return with_told(f"{data['who'].formal_name} est dans la liste des invités", told)
 
 
-class CancelView(WritingToAll):
+class CancelView(MeetingAct):
+    """Never held back: it writes once, to those whose convocation was counted."""
+
     form_class = forms.CancelForm
     name = "cancel"
     anchor = "annuler"

@@ -7,6 +7,10 @@ from association.groups.espace.lead import LeadAct, LeadFormView
 from association.groups.services import coordination_requests
 from association.groups.services.roles import roles
 from association.records.dated import today
+from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
+
+#: Messages of one lead to the coordination.
+REQUESTS_A_DAY = 20
 
 
 class AddMemberView(LeadAct):
@@ -56,6 +60,11 @@ class RequestView(LeadAct):
     name = "request"
     anchor = "demande"
     said = "Votre demande est faite\u00a0: la coordination vous répondra."
+
+    def form_valid(self, form):
+        if account_is_over_limit(self.request, "lead_requests", limit=REQUESTS_A_DAY, seconds=DAY):
+            return too_many_requests(self.request)
+        return super().form_valid(form)
 
     def perform(self, data):
         coordination_requests.ask_coordination(

@@ -26,7 +26,7 @@ class MeetingDesk:
     def to_come(self):
         """Those in preparation or convened that have not begun, the nearest first."""
         rows = self.group.meetings.filter(state__in=(State.DRAFT, State.CONVENED), starts_at__gt=self.at)
-        return list(rows.order_by("starts_at", "pk"))
+        return list(rows.defer("summary").order_by("starts_at", "pk"))
 
     @cached_property
     def begun(self):

@@ -21,7 +21,7 @@ class MyGroupsView(SpacePage, TemplateView):
         for row in GroupRole.objects.active().of_insiders().filter(person=self.person, group__in=keys):
             roles.setdefault(row.group_id, []).append(row)
         next_meetings = {}
-        for meeting in upcoming(GroupMeeting.objects.filter(group__in=keys)):
+        for meeting in upcoming(GroupMeeting.objects.filter(group__in=keys).defer("agenda", "summary")):
             next_meetings.setdefault(meeting.group_id, meeting)
         invitations = list(invitations_of(self.person))
         return super().get_context_data(**kwargs) | {

@@ -31,7 +31,8 @@ def invitations_of(person, at=None):
         meeting__state=GroupMeeting.State.CONVENED,
         meeting__starts_at__gt=at,
     )
-    return mine.select_related("meeting__group").order_by("meeting__starts_at", "pk")
+    mine = mine.select_related("meeting__group").defer("meeting__agenda", "meeting__summary")
+    return mine.order_by("meeting__starts_at", "pk")
 
 
 def open_actions():

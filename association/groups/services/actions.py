@@ -3,7 +3,12 @@
 from django.db import transaction
 
 from association.groups.models import Action, GroupMeeting
-from association.groups.services.active_groups import is_insider, locked_active
+from association.groups.services.active_groups import (
+    is_insider,
+    locked_active,
+    refuse_too_many,
+    within_a_year,
+)
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -14,8 +19,8 @@ def add_action(*, group, text, owner, due_on, meeting=None, user=None):
     """Note who does what by when. Returns the Action.
 
     owner: a person who belongs to the group today. Raises Refusal for anybody else, for a day gone by,
-    for another group's meeting and for a group that is not active. Published minutes of the meeting are
-    then to be corrected.
+    for another group's meeting and for a group that is not active or has too many. Published minutes of the
+    meeting are then to be corrected.
     """
     group = locked_active(group)
     if not is_insider(group, owner):
@@ -24,6 +29,7 @@ def add_action(*, group, text, owner, due_on, meeting=None, user=None):
         raise Refusal("Cette échéance est déjà passée.")
     if meeting is not None and meeting.group_id != group.pk:
         raise Refusal("Cette réunion n’est pas de ce groupe.")
+    refuse_too_many(within_a_year(group.actions), "actions notées en un an")
     action = Action.objects.create(
         group=group, meeting=meeting, text=text.strip(), owner=owner, due_on=due_on
     )

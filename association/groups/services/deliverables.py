@@ -3,7 +3,7 @@
 from django.db import transaction
 
 from association.groups.models import Deliverable
-from association.groups.services.active_groups import locked_active
+from association.groups.services.active_groups import locked_active, refuse_too_many
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -13,9 +13,10 @@ from cms.backoffice.errors import Refusal
 def add_deliverable(*, group, title, kind, due_on=None, user=None):
     """Note what the group will produce. Returns the Deliverable.
 
-    due_on: the day it is promised for, if any. Raises Refusal for a group that is not active.
+    due_on: the day it is promised for, if any. Raises Refusal for a group that is not active or has too many.
     """
     group = locked_active(group)
+    refuse_too_many(group.deliverables, "livrables")
     made = Deliverable.objects.create(group=group, title=title.strip(), kind=kind, due_on=due_on)
     changes = {"title": [None, made.title], "kind": [None, kind], "due_on": [None, due_on]}
     _log(made, "groups.add_deliverable", user, changes)

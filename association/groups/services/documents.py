@@ -4,7 +4,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.groups.models import GroupDocument
-from association.groups.services.active_groups import locked_active
+from association.groups.services.active_groups import locked_active, refuse_too_many, within_a_year
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 
@@ -14,11 +14,14 @@ def add_document(*, group, title, upload, meeting=None, user=None):
     """Keep a file for the members of a group. Returns the GroupDocument.
 
     upload: a file already accepted (cms.backoffice.uploaded_documents.accept_document). meeting: the one it
-    prepares or follows. Raises Refusal for a group that is not active, and another group's meeting.
+    prepares or follows. Raises Refusal for a group that is not active or has too many, and another
+    group's meeting.
     """
     group = locked_active(group)
     if meeting is not None and meeting.group_id != group.pk:
         raise Refusal("Cette réunion n’est pas de ce groupe.")
+    kept = GroupDocument.with_removed.filter(group=group)
+    refuse_too_many(within_a_year(kept, "uploaded_at"), "documents déposés en un an")
     document = GroupDocument.objects.create(
         group=group, meeting=meeting, title=title.strip(), file=upload, uploaded_by=user
     )

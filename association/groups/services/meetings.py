@@ -10,6 +10,7 @@ from django.utils import timezone
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.rules.meetings import ANSWERS, Act, missing, objection
 from association.groups.services import recipients
+from association.groups.services.active_groups import refuse_too_many, within_a_year
 from association.groups.services.meeting_emails import send_emails
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.records.meetings import Told
@@ -29,7 +30,7 @@ def plan(*, group, title, starts_at, ends_at, mode, place="", link="", agenda=""
 
     starts_at, ends_at: aware datetimes; a meeting already held may be recorded too. mode: a
     GroupMeeting.Mode. agenda: one point a line. Raises Refusal without a title, for an end before
-    the start, and for a group that is closed that day.
+    the start, and for a group that is closed that day or has too many.
     """
     group = WorkingGroup.objects.select_for_update(of=("self",)).get(pk=group.pk)
     values = {
@@ -43,6 +44,7 @@ def plan(*, group, title, starts_at, ends_at, mode, place="", link="", agenda=""
     }
     _check(values)
     _check_exists(group, starts_at)
+    refuse_too_many(within_a_year(group.meetings), "réunions préparées en un an")
     meeting = GroupMeeting.objects.create(group=group, created_by=user, **values)
     _log(meeting, "groups.plan_meeting", user)
     return meeting

@@ -13,6 +13,7 @@ from association.membership.confirmations.services import confirmations
 from association.membership.confirmations.services.confirmations import confirmation_of
 from association.membership.confirmations.services.proposals import NAMED_WAITS
 from association.membership.models import Membership
+from association.membership.representatives.services.link_readers import as_person
 from cms.backoffice.errors import Refusal
 from cms.pages.personal_link_pages import LinkPage
 
@@ -36,6 +37,7 @@ class ConfirmationView(LinkPage, TemplateView):
 
     def opens(self, token):
         self.confirmation = confirmation_of(token)
+        self.sent_to = self.confirmation and as_person(self.confirmation.reader)
         return self.confirmation is not None
 
     @property

@@ -52,7 +52,7 @@ def delete_mistake(*, membership, user):
     if refused := objection(locked(membership)):
         raise Refusal(refused)
     if membership.ended_on is None:
-        representatives.end_all(organisation=membership.organisation, on=today(), user=user)
+        representatives.end_with_membership(organisation=membership.organisation, on=today(), user=user)
     keep(record=membership, user=user)
     log(membership, "wagtail.delete", user=user, deleted=True)
     membership.delete()

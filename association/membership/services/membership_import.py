@@ -20,7 +20,7 @@ from association.membership.services.standings import set_standings
 from association.merging.services.columns import given_back, values_of
 from association.organisations.models import Organisation
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.attached_records import attached_since
+from cms.backoffice.imports.attached_records import last_attached
 
 BATCH = 500
 CHILDREN = {"events": MembershipEvent, "signatures": Signature, "periods": CollegePeriod}
@@ -80,12 +80,13 @@ def write_memberships(plans, *, user):
     _change_colleges(plans, memberships, made, befores)
     _refresh_standings(memberships, made, befores)
     _end_representatives(plans, memberships, befores, user)
-    under = _everything_under(memberships)
+    under, attached = _everything_under(memberships), _attached([m.pk for m in memberships])
     return [
         Written(
             membership,
             before,
-            {name: [row.pk for row in rows[name]] for name in CHILDREN} | {"under": under[membership.pk]},
+            {name: [row.pk for row in rows[name]] for name in CHILDREN}
+            | {"under": under[membership.pk], "attached": attached[membership.pk]},
             list(_acts(plan)),
         )
         for plan, membership, before, rows in zip(plans, memberships, befores, made, strict=True)
@@ -202,7 +203,7 @@ def _end_representatives(plans, memberships, befores, user):
     """Nobody speaks any more for a member whose end a line records, as on the screens."""
     for plan, membership, before in zip(plans, memberships, befores, strict=True):
         if before is not None and plan.ended_on:
-            ended = representatives.end_all(
+            ended = representatives.end_with_membership(
                 organisation=membership.organisation, on=membership.ended_on, user=user
             )
             before["representatives"] = [[row.pk, values_of(row)] for row in ended]
@@ -216,6 +217,14 @@ def _everything_under(memberships):
         for pk, membership in rows.values_list("pk", "membership_id"):
             under[membership][name].append(pk)
     return under
+
+
+def _attached(keys):
+    """membership → [kind of thing, its last row] of what else refers to it: dues, signing links…"""
+    attached = defaultdict(list)
+    for pk, what, last in last_attached(Membership, keys, apart_from=CHILDREN.values()):
+        attached[pk].append([what, last])
+    return attached
 
 
 def _acts(plan):
@@ -248,7 +257,9 @@ def what_else_happened(written):
     """{membership: why it cannot be put back}; {} is its name. written: {membership: what was made}."""
     reasons = {
         pk: f"«\u00a0{{}}\u00a0» a reçu depuis\u00a0: {what}."
-        for pk, what in attached_since(Membership, list(written), apart_from=CHILDREN.values())
+        for pk, rows in _attached(list(written)).items()
+        for what, last in rows
+        if [what, last] not in written[pk].get("attached", ())
     }
     under = _everything_under(Membership.objects.filter(pk__in=written))
     scanned = Signature.objects.filter(membership__in=written).exclude(scan="")

@@ -200,7 +200,7 @@ def _happen(membership, kind, on, *, reason="", decision="", user=None, ahead=Fa
         raise Refusal(f"Membre depuis le {membership.active_from:%d/%m/%Y} : la fin vient après.")
     if kind in ENDINGS:
         _refuse_end_before_college(membership, on)
-        representatives.end_all(organisation=membership.organisation, on=on, user=user)
+        representatives.end_with_membership(organisation=membership.organisation, on=on, user=user)
     _add_event(membership, kind, on, reason=reason, decision=decision, user=user)
     return refresh_standing(membership)
 

@@ -63,6 +63,7 @@ class UndoView(MergingPage):
             "merge": self.merge,
             "preview": found,
             "kept": kept,
+            "instead": "" if self.merge.undone_at else self.kind.instead,
             "separated": self.named(found.record),
             "day": french_date(self.merge.merged_at),
         }

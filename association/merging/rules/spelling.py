@@ -1,24 +1,26 @@
 """Compares words that differ by a letter or two."""
 
+from os.path import commonprefix
+
 
 def distance(first, second, most):
     """Letters to add, remove, change or swap with their neighbour to go from one word to the other.
 
-    Counting stops past most: the answer is then most + 1 (optimal string alignment distance).
+    Counting stops past most: the answer is then most + 1 (optimal string alignment distance). The time
+    grows with the length of the words, not with its square.
     """
     if abs(len(first) - len(second)) > most:
         return most + 1
-    before, last = [], list(range(len(second) + 1))
-    for row, letter in enumerate(first, 1):
-        line = [row]
-        for column, other in enumerate(second, 1):
-            cost = min(last[column] + 1, line[-1] + 1, last[column - 1] + (letter != other))
-            swapped = row > 1 and column > 1 and letter == second[column - 2] and other == first[row - 2]
-            line.append(min(cost, before[column - 2] + 1) if swapped else cost)
-        if min(line) > most:
-            return most + 1
-        before, last = last, line
-    return min(last[-1], most + 1)
+    same = len(commonprefix([first, second]))
+    first, second = first[same:], second[same:]
+    if not (first and second):
+        return len(first) + len(second)
+    if most == 0:
+        return 1
+    left = [(first[1:], second), (first, second[1:]), (first[1:], second[1:])]
+    if first[:2] == second[1::-1]:
+        left.append((first[2:], second[2:]))
+    return 1 + min(distance(*rest, most - 1) for rest in left)
 
 
 def tolerance(word):

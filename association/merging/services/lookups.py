@@ -73,6 +73,8 @@ def absorbed_records(model):
 
 def former_keys(record):
     """The keys of the records that are part of this one now, directly or through others."""
+    if not isinstance(record.pk, int):  # a department: « 2A »
+        return []
     standing = Merge.objects.filter(
         content_type=ContentType.objects.get_for_model(type(record)), undone_at=None
     )

@@ -93,7 +93,9 @@ def write(plan, changes, ledger):
             ledger.add(step.row)
     stop_if_something_is_left(plan.absorbed)
     ledger.drop(plan.absorbed)
-    ledger.change([plan.kept], changes)
+    unwatched = mergeable_of(type(plan.kept)).unwatched
+    watched = tuple(column.name for column in columns(type(plan.kept)) if column.name not in unwatched)
+    ledger.change([plan.kept], changes, watched=watched)
 
 
 def stop_if_something_is_left(record):

@@ -77,7 +77,8 @@ def plan_merge(mergeable, kept, absorbed, chosen=None):
     number of tables, never on the number of rows.
     """
     chosen = chosen or {}
-    lead = mergeable.credit(absorbed) - mergeable.credit(kept)
+    ours, theirs = mergeable.credit(kept), mergeable.credit(absorbed)
+    lead = (theirs > ours) - (theirs < ours)
     compared = [compare(one, kept, absorbed, chosen.get(one.code), lead) for one in mergeable.choices]
     by_code = {one.choice.code: one for one in compared}
     values = {}
@@ -110,7 +111,7 @@ def _add(plan, relation, steps):
 def compare(choice, kept, absorbed, taken=None, lead=0):
     """One choice between two records. An answer that is none of the possible ones counts as none.
 
-    lead: the credit of the absorbed record, less that of the kept one.
+    lead: 1 where the absorbed record has more credit than the kept one, -1 where it has less.
     """
     ours, theirs = values_of(choice, kept), values_of(choice, absorbed)
     conflict = ours != theirs and not is_empty(ours) and not is_empty(theirs)

@@ -100,7 +100,7 @@ def undo(*, merge, user):
     both = {"merge": merge.pk, "kept": kept.pk, "absorbed": absorbed.pk}
     for record in (kept, absorbed):
         audit.record(record, "merging.undo", user=user, data=both)
-    mergeable.separated(kept, remembered)
+    mergeable.separated(kept, absorbed, remembered, merge.merged_at)
     return absorbed
 
 

@@ -5,14 +5,19 @@ import time
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.models import EmailAddress
 from allauth.account.utils import has_verified_email, passthrough_next_redirect_url
+from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.models import SocialAccount
 from django.contrib import messages
+from django.contrib.auth import logout
 from django.core.exceptions import ValidationError
 from django.core.mail import EmailMultiAlternatives
 from django.core.validators import validate_email
+from django.db import transaction
+from django.shortcuts import redirect
 from django.urls import reverse
 
 from association.people.accounts import known_browsers, password_attempts, second_factors
+from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
@@ -23,7 +28,7 @@ from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
-#: In a session: the account whose password, or card, was given there.
+#: In a session: the account whose password, or card, was given there, until that password changes.
 PROVED = "proved_account"
 #: In a session: the address somebody said is theirs, by the link sent to it, and when. It is confirmed if
 #: they give the password of its account soon.
@@ -43,6 +48,11 @@ KINDS = {
 }
 #: What answers somebody who forgot their password, whether they have an account or not.
 RESETS = ("account/email/password_reset_key", "account/email/unknown_account")
+
+
+def _proof_of(user):
+    """What PROVED holds: it differs once the password has changed."""
+    return f"{user.pk}:{user.get_session_auth_hash()}"
 
 
 class AccountAdapter(DefaultAccountAdapter):
@@ -144,12 +154,20 @@ class AccountAdapter(DefaultAccountAdapter):
             return False
         return super().is_reauthentication_required(app=app, **kwargs)
 
+    @transaction.atomic
     def set_password(self, user, password):
         """Whoever had the former password is signed out everywhere, but for the present session.
 
         Whoever opened the account and never confirmed its address may be a stranger to the one who chooses
         a password by the link sent there: neither their card nor another address opens it any more.
+
+        Nothing is done where another request, or a second click, has changed it since this one began.
         """
+        if user.pk and not User.objects.select_for_update().filter(pk=user.pk, password=user.password):
+            messages.warning(
+                self.request, "Le mot de passe vient déjà d’être changé\u00a0: il reste tel quel."
+            )
+            raise ImmediateHttpResponse(redirect("espace_security"))
         super().set_password(user, password)
         if user.pk and not has_verified_email(user, user.email):
             EmailAddress.objects.filter(user=user).exclude(email__iexact=user.email).delete()
@@ -178,7 +196,7 @@ class AccountAdapter(DefaultAccountAdapter):
         visitor = f"{user.pk}:{network_of(self.get_client_ip(request))}"
         if is_over_limit_for(visitor, "sign-ins", limit=SIGN_INS_A_DAY, seconds=DAY):
             return too_many_requests(request)
-        request.session[PROVED] = user.pk
+        request.session[PROVED] = _proof_of(user)
         address, said_at = request.session.pop(CLAIMED, (None, 0))
         if time.time() - said_at < CLAIMED_FOR:
             for claimed in EmailAddress.objects.filter(pk=address, user=user, verified=False):
@@ -192,7 +210,7 @@ class AccountAdapter(DefaultAccountAdapter):
         address, who truthfully answers that it is theirs.
         """
         user = email_address.user
-        if user.pk not in (request.user.pk, request.session.get(PROVED)):
+        if user.pk != request.user.pk and request.session.get(PROVED) != _proof_of(user):
             request.session[CLAIMED] = (email_address.pk, time.time())
             messages.warning(
                 request,
@@ -211,6 +229,10 @@ class AccountAdapter(DefaultAccountAdapter):
     def post_login(self, request, user, **kwargs):
         """Link the account to a person recorded since it was opened; end its oldest sessions."""
         response = super().post_login(request, user, **kwargs)
+        if not second_factors.still_opens(request):
+            logout(request)
+            messages.warning(request, "Ce compte vient de changer\u00a0: reconnectez-vous.")
+            return redirect("account_login")
         staff.end_oldest_sessions(user=user)
         account_linking.link_by_verified_address(user=user)
         return response

@@ -5,6 +5,7 @@ from cms.backoffice import audit
 audit.register(
     {
         "people.link_account": "Compte relié",
+        "people.detach_account": "Compte détaché",
         "people.note_rpps": "Numéro RPPS donné par Pro Santé Connect",
         "people.leave_psc": "Pro Santé Connect retiré par la personne",
         "people.grant_role": "Rôle confié",

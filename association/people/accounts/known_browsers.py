@@ -9,21 +9,21 @@ import secrets
 from django.conf import settings
 from django.core import signing
 
+from cms import cookie_names
+
 SALT = "maillage.known_browser"
 YEAR = 365 * 24 * 3600
 #: A shared computer remembers the last accounts opened in it.
 ACCOUNTS = 20
-
-
-def cookie_name():
-    """Browsers take a « __Secure- » cookie over HTTPS alone."""
-    return f"{'__Secure-' if settings.SESSION_COOKIE_SECURE else ''}known_browser"
+COOKIE = "known_browser"
 
 
 def read(request):
     """(the browser's number, the numbers of the accounts opened in it); ("", []) for an unknown one."""
     try:
-        browser, accounts = signing.loads(request.COOKIES.get(cookie_name(), ""), salt=SALT, max_age=YEAR)
+        browser, accounts = signing.loads(
+            request.COOKIES.get(cookie_names.of_some_pages(COOKIE), ""), salt=SALT, max_age=YEAR
+        )
     except signing.BadSignature:
         return "", []
     return browser, accounts
@@ -39,7 +39,7 @@ def remember(request, response, user):
     browser, accounts = read(request)
     accounts = [user.pk, *(pk for pk in accounts if pk != user.pk)][:ACCOUNTS]
     response.set_cookie(
-        cookie_name(),
+        cookie_names.of_some_pages(COOKIE),
         signing.dumps([browser or secrets.token_urlsafe(12), accounts], salt=SALT),
         max_age=YEAR,
         path="/compte/",

@@ -6,7 +6,10 @@ import time
 from urllib.parse import urlencode
 
 from allauth.account.adapter import get_adapter
-from allauth.account.internal.flows.login import get_authentication_records
+from allauth.account.internal.flows.login import (
+    AUTHENTICATION_METHODS_SESSION_KEY,
+    get_authentication_records,
+)
 from allauth.account.internal.flows.reauthentication import STATE_SESSION_KEY, is_reauthentication_required
 from allauth.account.signals import authentication_step_completed
 from allauth.core import context
@@ -42,7 +45,8 @@ ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/")
 PREFERENCES = "/admin/account/"
 
 #: Where a session gives the password or a code again, and how often it may before one is right.
-PROOFS, MOST_TRIES = re.compile(r"/compte/(.*reauthenticat|password/(change|set)/)"), 20
+PROOFS = re.compile(r"/compte/((second-facteur/(webauthn/)?)?reauthenticate|password/(change|set))/")
+MOST_TRIES = 20
 #: Characters of a form that waits in the session for the password, with the headers it came with.
 LONGEST_WAITING = 30_000
 
@@ -119,6 +123,14 @@ def follow_new_key(request, former):
 
 
 @receiver(authentication_step_completed)
+def keep_last_proofs(request, **kwargs):
+    """Keep in the session the last proof of each kind: allauth would add one at each sign-in, without end."""
+    records = request.session[AUTHENTICATION_METHODS_SESSION_KEY]
+    last = {(one["method"], one.get("type"), one.get("id")): one for one in records}
+    request.session[AUTHENTICATION_METHODS_SESSION_KEY] = sorted(last.values(), key=lambda one: one["at"])
+
+
+@receiver(authentication_step_completed)
 def renew_session_key(request, reauthenticated=False, **kwargs):
     """Give the session a new key after the user confirmed their identity (ASVS 7.2.4)."""
     former = request.session.session_key
@@ -173,8 +185,8 @@ class AsksWhoIsThere:
 
 
 def before_accounts_change(request):
-    """The same, before Wagtail changes accounts for a superuser, or the name of one's own: a card of
-    that name would then open it."""
+    """The same, before Wagtail changes accounts for a superuser, or the name of one's own: it is
+    printed on what the account signs."""
     if request.method in ("GET", "HEAD") or not request.path.startswith(BACK_OFFICE):
         return None
     changes_accounts = request.path.startswith(ACCOUNTS) and request.user.is_superuser

@@ -4,7 +4,6 @@ import re
 
 from allauth.usersessions.models import UserSession
 from django.contrib.sessions.models import Session
-from django.db.models import Q
 
 from association.people.models import Invitation
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
@@ -26,11 +25,11 @@ def sessions_of(subject):
 
 def end_sessions(rows, subject):
     """End the sessions of the account, and those begun without being signed in under its address."""
-    signs = (f"'_auth_user_id': '{subject.user_id}'", *subject.emails)
-    sign = re.compile(rf"(?<![\w.+-])({'|'.join(map(re.escape, signs))})(?![\w-]|\.\w)")
-    every = ((one.pk, str(one.get_decoded())) for one in Session.objects.iterator(chunk_size=200))
-    begun = [key for key, held in every if sign.search(held)]
-    Session.objects.filter(Q(pk__in=rows.values("pk")) | Q(pk__in=begun)).delete()
+    rows.delete()
+    if subject.emails:  # every session is read: not for each account that nobody ever confirmed
+        sign = re.compile(rf"(?<![\w.+-])({'|'.join(map(re.escape, subject.emails))})(?![\w-]|\.\w)")
+        every = ((one.pk, str(one.get_decoded())) for one in Session.objects.iterator(chunk_size=200))
+        Session.objects.filter(pk__in=[key for key, held in every if sign.search(held)]).delete()
 
 
 declare_table(

@@ -9,12 +9,15 @@ from allauth.core.internal.cryptokit import normalize_user_code
 from allauth.mfa import app_settings
 from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.models import Authenticator
+from allauth.socialaccount.models import SocialAccount
 from cryptography.fernet import InvalidToken
 from django.conf import settings
 from django.core.cache import cache
+from django.db import transaction
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 
+from association.people.models import User
 from cms.keys import cipher, data_keys
 
 #: Recovery codes alone are no second factor: they replace one that is lost.
@@ -64,6 +67,22 @@ def proved_in(request):
     records = get_authentication_records(request, request.user)
     given = {record.get("id") for record in records if record.get("method") == "mfa"}
     return bool(given) and Authenticator.objects.filter(user=request.user, pk__in=given - {None}).exists()
+
+
+@transaction.atomic
+def still_opens(request):
+    """Whether the card or factors of this sign-in still suffice. Call it once the session is listed.
+
+    Removing a key or a card, and setting up a first factor, end the sessions in the list: not a sign-in that
+    was under way.
+    """
+    user = User.objects.select_for_update().get(pk=request.user.pk)  # a removal under way holds it
+    records = get_authentication_records(request, user)
+    cards = [one["uid"] for one in records if one["method"] == "socialaccount"]
+    if cards and not SocialAccount.objects.filter(user=user, uid__in=cards).exists():
+        return False
+    is_asked = any(one["method"] == "mfa" for one in records) or second_factors(user).exists()
+    return not is_asked or proved_in(request)
 
 
 @receiver(post_save, sender=Authenticator)

@@ -14,7 +14,7 @@ from django.db.models.signals import m2m_changed
 from association.people.accounts import known_browsers, password_attempts
 from association.people.models import User
 from association.people.rules.browser_names import device
-from association.people.services import account_linking
+from association.people.services import staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.pages.rate_limits import HOUR
@@ -50,6 +50,12 @@ def factor_changed(kind, user, authenticator, **kwargs):
     journal.record(kind, user=user, factor=authenticator.type)
 
 
+def factor_removed(request, user, authenticator, **kwargs):
+    """It may have been stolen: the sessions that it opened elsewhere end with it."""
+    factor_changed(Kind.FACTOR_REMOVED, user, authenticator)
+    staff.end_sessions(user=user, but=request.session.session_key)
+
+
 def account_changed(kind, user, **kwargs):
     journal.record(kind, user=user)
 
@@ -58,9 +64,9 @@ def provider_added(sociallogin, **kwargs):
     journal.record(Kind.PROVIDER_CHANGED, user=sociallogin.user)
 
 
-def provider_removed(socialaccount, **kwargs):
+def provider_removed(request, socialaccount, **kwargs):
     journal.record(Kind.PROVIDER_CHANGED, user=socialaccount.user)
-    account_linking.note_card_removed(user=socialaccount.user)
+    staff.end_sessions(user=socialaccount.user, but=request.session.session_key)
 
 
 def groups_changed(instance, action, reverse, pk_set, **kwargs):
@@ -89,7 +95,7 @@ LISTENERS = [
     (account.email_removed, partial(account_changed, Kind.ADDRESS_CHANGED)),
     (mfa.authenticator_used, factor_used),
     (mfa.authenticator_added, partial(factor_changed, Kind.FACTOR_ADDED)),
-    (mfa.authenticator_removed, partial(factor_changed, Kind.FACTOR_REMOVED)),
+    (mfa.authenticator_removed, factor_removed),
     (mfa.authenticator_reset, partial(factor_changed, Kind.RECOVERY_RENEWED)),
     (social.social_account_added, provider_added),
     (social.social_account_removed, provider_removed),

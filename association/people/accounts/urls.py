@@ -9,16 +9,19 @@ from association.people.accounts.views import (
     EmailView,
     FirstAdministratorView,
     PasswordResetView,
+    RemoveKeyView,
     SecondFactorRequiredView,
     SessionsView,
 )
 
 CODES = "second-facteur/recovery-codes/"
+KEYS = "second-facteur/webauthn/keys/"
 
 urlpatterns = [
     path("email/", EmailView.as_view(), name="account_email"),
     path("password/reset/", PasswordResetView.as_view(), name="account_reset_password"),
     path("second-facteur/requis/", SecondFactorRequiredView.as_view(), name="second_factor_required"),
+    path(f"{KEYS}<int:pk>/remove/", RemoveKeyView.as_view(), name="mfa_remove_webauthn"),
     path(CODES, recovery_codes.index, name="mfa_view_recovery_codes"),
     path(f"{CODES}generate/", recovery_codes.generate, name="mfa_generate_recovery_codes"),
     path(f"{CODES}download/", recovery_codes.download, name="mfa_download_recovery_codes"),

@@ -4,6 +4,8 @@ from allauth.account.decorators import reauthentication_required
 from allauth.account.internal.flows.login import record_authentication
 from allauth.account.views import EmailView as AllauthEmailView
 from allauth.account.views import PasswordResetView as AllauthPasswordResetView
+from allauth.mfa.adapter import get_adapter as get_mfa_adapter
+from allauth.mfa.webauthn.views import RemoveWebAuthnView
 from allauth.usersessions.models import UserSession
 from django.contrib import messages
 from django.contrib.auth import login
@@ -154,3 +156,22 @@ def enter_back_office(request, user):
     response = redirect("wagtailadmin_home")
     security_events.signed_in(request, response, user)
     return response
+
+
+class RemoveKeyView(RemoveWebAuthnView):
+    """allauth's, which does not ask whether the key is the last second factor of who must have one."""
+
+    def get_object(self, queryset=None):
+        key = super().get_object(queryset)
+        if not get_mfa_adapter().can_delete_authenticator(key):
+            raise Refusal("C’est votre dernier second facteur\u00a0: ajoutez-en un autre d’abord.")
+        return key
+
+    def dispatch(self, request, *args, **kwargs):
+        try:
+            with transaction.atomic():  # two removals at once are judged one after the other
+                User.objects.select_for_update().filter(pk=request.user.pk).first()
+                return super().dispatch(request, *args, **kwargs)
+        except Refusal as refusal:
+            messages.error(request, str(refusal))
+            return redirect("mfa_list_webauthn")

@@ -6,7 +6,7 @@ from django.utils import timezone
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Consent, ConsentPurpose, Person
-from association.people.services import affiliations, consents, public_profiles
+from association.people.services import affiliations, consents, duplicates, public_profiles
 from association.records.dated import today
 from cms.backoffice.days import DayField
 from cms.backoffice.transitions import TransitionView
@@ -100,13 +100,13 @@ class RecogniseView(OnPerson):
         person = self.object
         work = (person.professions, person.specialties, person.affiliations.active())
         said = [person.formal_name, *(str(one) for rows in work for one in rows.all())]
-        namesakes = Person.objects.filter(name_key=person.name_key).exclude(pk=person.pk)[:3]
+        namesakes = Person.objects.filter(pk__in=duplicates.namesakes_of(person)[:3])
         return [
             f"Voici ce que cette personne dit d’elle\u00a0: {', '.join(said)}. Vérifiez-le d’abord.",
             *([f"Vérifiez aussi que {person.user.email} est bien son adresse."] if person.user_id else []),
             *(
-                f"La fiche {one.reference} porte déjà ce nom\u00a0: n’importe qui peut prendre celui d’un "
-                "collègue. Demandez-lui, à une adresse que le réseau connaît, si c’est bien son compte."
+                f"La fiche {one.reference} est déjà celle de {one}\u00a0: n’importe qui peut prendre le nom "
+                "d’un collègue. Demandez-lui, à une adresse que le réseau connaît, si c’est bien son compte."
                 for one in namesakes
             ),
             "Sa fiche publique, si elle en a demandé une, paraît sur le site, et elle en est prévenue.",

@@ -24,7 +24,8 @@ class NoteGoneView(TransitionView):
     done_message = "tout a pris fin."
     template_name = "backoffice/people/gone.html"
     outcome = [
-        "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne.",
+        "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne, sauf "
+        "si quelqu’un use de sa voix à une séance où elle était convoquée.",
         "Son compte est fermé si elle est décédée\u00a0; sinon, elle y garde ses certificats.",
     ]
 

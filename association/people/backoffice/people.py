@@ -9,6 +9,7 @@ from wagtail.admin.ui.tables import BooleanColumn, Column
 
 from association.people.backoffice import acts, contact_acts
 from association.people.backoffice.declarations import DeclareOnPaperView, reading_link
+from association.people.backoffice.detaching import DetachAccountView
 from association.people.backoffice.filters import PersonFilterSet
 from association.people.backoffice.gone import NoteGoneView, TakeBackView
 from association.people.backoffice.rpps_register import FromRegister, register_section
@@ -44,6 +45,7 @@ TRANSITIONS = (
     contact_acts.ConfirmProfileView,
     acts.RecordConsentView,
     DeclareOnPaperView,
+    DetachAccountView,
     NoteGoneView,
     TakeBackView,
 )

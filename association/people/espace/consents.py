@@ -14,6 +14,11 @@ from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 GIVEN_A_DAY, SHOWN = 20, 50
 
 
+def gives_too_many(request):
+    """Count a consent; whether its account is over the limit of the day."""
+    return account_is_over_limit(request, "consents", limit=GIVEN_A_DAY, seconds=DAY)
+
+
 class ConsentsView(SpacePage, TemplateView):
     title = "Mes consentements"
     template_name = "espace/consents.html"
@@ -29,7 +34,7 @@ class ConsentsView(SpacePage, TemplateView):
         purpose, answer = request.POST.get("purpose"), request.POST.get("given")
         if purpose not in ConsentPurpose.values or answer not in ("yes", "no"):
             return HttpResponseBadRequest("Réponse inconnue.")
-        if answer == "yes" and account_is_over_limit(request, "consents", limit=GIVEN_A_DAY, seconds=DAY):
+        if answer == "yes" and gives_too_many(request):
             return too_many_requests(request)
         record_consent(
             person=self.person,

@@ -20,7 +20,7 @@ from association.people.services.declarations import (
 )
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
-from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
+from cms.pages.rate_limits import too_many_requests
 
 #: Declarations of one account: made in a day; listed, the last ones.
 MADE_A_DAY, SHOWN = 10, 50
@@ -66,6 +66,7 @@ class DeclarationsView(SpacePage, TemplateView):
         return super().get_context_data(**kwargs) | {
             "readable": set(own_declarations(self.request.user).values_list("pk", flat=True)),
             "declarations": self.person.declarations.prefetch_related("links", "readings__reader")[:SHOWN],
+            "shown": SHOWN,
             "standing": declaration_status_of(self.person),
             "today": today(),
         }
@@ -117,7 +118,7 @@ class DeclareView(SpacePage, TemplateView):
         return self.declare(links, nothing, kept(links))
 
     def declare(self, links, nothing, rows):
-        if account_is_over_limit(self.request, "declarations", limit=MADE_A_DAY, seconds=DAY):
+        if self.person.declarations.filter(declared_on=today()).count() >= MADE_A_DAY:
             return too_many_requests(self.request)
         try:
             declare_interests(

@@ -21,6 +21,8 @@ from cms.cleaners import in_one_form
 from cms.pages.rate_limits import HOUR, account_is_over_limit, too_many_requests
 
 CONFIRMED_FOR = timedelta(days=365)
+#: Posts on a record, past ones included, beyond which its holder adds none: every page of it reads them.
+MOST_POSTS = 40
 FOUND_SHOWN = 20
 #: Of one's addresses: each change writes a message.
 CHANGES_AN_HOUR = 10
@@ -190,6 +192,8 @@ class BeginAffiliationView(ServiceFormView):
         return super().get_context_data(**kwargs) | {"lead": str(self.organisation)}
 
     def perform(self, data):
+        if self.person.affiliations.count() >= MOST_POSTS:
+            raise Refusal("Votre fiche a déjà beaucoup de lieux d’exercice\u00a0: écrivez au réseau.")
         affiliations.begin_affiliation(
             person=self.person,
             organisation=self.organisation,

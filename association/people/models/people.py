@@ -94,6 +94,8 @@ class Person(ClusterableModel):
         "à confirmer par le réseau", max_length=8, choices=ToConfirm, blank=True, default="", editable=False
     )
     profile_confirmed_on = models.DateField("fiche confirmée le", null=True, blank=True, editable=False)
+    #: When the record was last taken back from somebody else's account: the links sent before open no more.
+    handed_back_at = models.DateTimeField("reprise à un autre compte le", null=True, editable=False)
     gone_on = models.DateField("ne participe plus depuis le", null=True, blank=True, editable=False)
     gone_because = models.CharField("parce que", max_length=4, choices=Gone, blank=True, editable=False)
     #: What ended that day, to be given back if it was a mistake (services/gone.py).
@@ -124,8 +126,8 @@ class Person(ClusterableModel):
 
     def prepare_for_save(self):
         """Fill what is derived from the names; set-based writers call it too."""
-        self.search_text = folded(f"{self.last_name} {self.first_name} {self.rpps or ''}")
-        self.name_key = name_key(self.last_name, self.first_name)
+        self.search_text = folded(f"{self.last_name} {self.first_name} {self.rpps or ''}")[:250]
+        self.name_key = name_key(self.last_name, self.first_name)[:200]  # a ligature folds to several letters
 
     @property
     def formal_name(self):

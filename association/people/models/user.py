@@ -6,6 +6,9 @@ from django.db.models.functions import Lower
 
 from cms.cleaners import plain_address
 
+#: The columns that decide who may sign in, and with what rights.
+WHO_COMES_IN = ("email", "password", "is_active", "is_superuser")
+
 
 class UserManager(BaseUserManager):
     """Accounts are named by their e-mail address, in lower case."""
@@ -48,6 +51,33 @@ class User(AbstractUser):
 
     def __str__(self):
         return self.get_full_name() or self.email
+
+    def save(self, **options):
+        """Of the columns that say who may come in, write only those that were changed since the row was read.
+
+        Wagtail and allauth write a whole account back: a request begun before would undo its closing.
+        """
+        read = getattr(self, "_as_read", {})
+        if read and not self._state.adding and options.get("update_fields") is None:
+            untouched = {name for name, value in read.items() if getattr(self, name) == value}
+            columns = {field.attname for field in self._meta.concrete_fields if not field.primary_key}
+            options["update_fields"] = columns - untouched - self.get_deferred_fields()
+        super().save(**options)
+        self._note_as_read(options.get("update_fields"))
+
+    @classmethod
+    def from_db(cls, *row):
+        user = super().from_db(*row)
+        user._note_as_read()
+        return user
+
+    def refresh_from_db(self, using=None, fields=None, from_queryset=None):
+        super().refresh_from_db(using, fields, from_queryset)
+        self._note_as_read(fields)
+
+    def _note_as_read(self, names=None):
+        known = [name for name in WHO_COMES_IN if name in vars(self) and (names is None or name in names)]
+        self._as_read = getattr(self, "_as_read", {}) | {name: getattr(self, name) for name in known}
 
     def clean(self):
         super().clean()

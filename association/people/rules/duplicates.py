@@ -7,6 +7,9 @@ from association.merging.rules.spelling import distance, near
 #: Small words of French names: « de Lavaur » is also « Lavaur ».
 PARTICLES = frozenset(["d", "da", "de", "del", "des", "di", "du", "el", "la", "le", "les", "van", "von"])
 
+#: What is compared of a name: anybody may sign up under one made to take long.
+MOST_WORDS, LONGEST_WORD = 8, 30
+
 #: Below this, a pair is not worth a secretary's time.
 WORTH_A_LOOK = 50
 
@@ -81,7 +84,7 @@ def names_alike(first, second):
 
 
 def strong_words(name_key):
-    return [word for word in name_key.split() if word not in PARTICLES]
+    return [word[:LONGEST_WORD] for word in name_key.split() if word not in PARTICLES][:MOST_WORDS]
 
 
 def near_as_a_whole(ours, theirs):

@@ -24,7 +24,6 @@ logger = logging.getLogger(__name__)
 
 #: The identifier of Pro Santé Connect among the providers (cms.settings.identity).
 PSC = "psc"
-CARD_REMOVED = "people.leave_psc"
 
 
 @transaction.atomic
@@ -61,13 +60,13 @@ def tell_of_account(person):
     Staff may join the two by mistake, or on purpose: the person is the one who can tell.
     """
     for email in person.emails.sure().exclude(address__in=confirmed_addresses(person.user_id)):
-        write(
-            kind="people.account_notice",
-            to=email.address,
-            template="people/account_linked",
-            context={"person": person, "account": person.user.email},
-            recipient=person,
-        )
+        warn_about_account(person, email.address, "people/account_linked", account=person.user.email)
+
+
+def warn_about_account(person, address, template, **more):
+    """Write to an address about the account of a person, by a message that nobody can cancel."""
+    context = {"person": person, **more}
+    write(kind="people.account_notice", to=address, template=template, context=context, recipient=person)
 
 
 def vouched_rpps(user):
@@ -86,17 +85,6 @@ def _vouched_name(user):
     joined = SocialAccount.objects.get(user=user, provider=PSC)
     _, first_name, last_name = identity(joined.extra_data["userinfo"])
     return last_name, first_name
-
-
-def note_card_removed(*, user):
-    """Their card opens the account no more, until they join it again."""
-    if person := Person.objects.filter(user=user).first():
-        audit.record(person, CARD_REMOVED, user=user)
-
-
-def card_was_removed(person):
-    """Whether the person took Pro Santé Connect away from their account."""
-    return _acts_on(person, CARD_REMOVED).exists()
 
 
 def _acts_on(person, action):

@@ -8,7 +8,7 @@ from django.db.models import Q
 from association.merging.registry import Found
 from association.merging.rules.candidate_pairs import pairs
 from association.people.models import Affiliation, Person, PersonEmail
-from association.people.rules.duplicates import WORTH_A_LOOK, Signs, likeness, strong_words
+from association.people.rules.duplicates import WORTH_A_LOOK, Signs, likeness, names_alike, strong_words
 from association.people.rules.names import name_key
 from cms.cleaners import plain_address
 
@@ -23,9 +23,14 @@ SHOWN = 5
 
 
 def find_duplicates():
-    """The Found pairs of the whole table, in three queries."""
+    """The Found pairs of the whole table, in four queries.
+
+    Two accounts that nobody recognised are not compared: a stranger may open thousands.
+    """
     signs = signs_of(Person.objects.all())
-    for first, second in candidates(signs):
+    unrecognised = Person.objects.filter(to_confirm=Person.ToConfirm.IDENTITY).exclude(user=None)
+    strangers = set(unrecognised.values_list("pk", flat=True))
+    for first, second in {pair for pair in candidates(signs) if not strangers.issuperset(pair)}:
         score, reasons = likeness(signs[first], signs[second])
         if score >= WORTH_A_LOOK:
             yield Found(first, second, score, reasons)
@@ -39,12 +44,22 @@ def already_recorded(*, last_name, first_name="", email="", organisation=None):
         frozenset({organisation.pk} if organisation else ()),
     )
     alike = Q(pk__in=Person.objects.with_address(email).values("pk")) if email else Q()
-    for word in [one for one in strong_words(typed.name_key) if len(one) > 2] or typed.name_key.split():
-        alike |= Q(name_key__contains=word[:FIRST_LETTERS])
-    signs = signs_of(Person.objects.not_erased().filter(alike))
+    signs = signs_of(Person.objects.not_erased().filter(alike | _shares_a_word(typed.name_key)))
     scores = {key: likeness(typed, sign)[0] for key, sign in signs.items()}
     found = [key for key, score in scores.items() if score >= WORTH_A_LOOK]
     return sorted(found, key=lambda key: (-scores[key], key))[:SHOWN]
+
+
+def namesakes_of(person):
+    """The keys of the other people whose name is the same, or nearly; the oldest record first."""
+    others = Person.objects.not_erased().exclude(pk=person.pk).filter(_shares_a_word(person.name_key))
+    names = others.order_by("pk").values_list("pk", "name_key")
+    return [key for key, name in names if names_alike(person.name_key, name) not in (None, "part_of_name")]
+
+
+def _shares_a_word(name):
+    words = [one for one in strong_words(name) if len(one) > 2] or name.split()
+    return Q(*(Q(name_key__contains=word[:FIRST_LETTERS]) for word in words), _connector=Q.OR)
 
 
 def signs_of(people):
@@ -65,8 +80,9 @@ def signs_of(people):
 
 
 def candidates(signs):
-    """The pairs worth comparing, each once: a same name, a same address, or a same word of the name in
-    one organisation. A name many bear counts only with another sign."""
+    """The pairs worth comparing, some several times: a same name, a same address, or a same word of the name
+    in one organisation. A name many bear counts only with another sign.
+    """
     names, addresses, here = defaultdict(list), defaultdict(list), defaultdict(list)
     for key, sign in signs.items():
         words = strong_words(sign.name_key)
@@ -78,13 +94,9 @@ def candidates(signs):
                 if len(word) > 2:
                     here[organisation, word].append(key)
     blocks = chain.from_iterable(narrowed(block, signs) for block in here.values())
-    return set(
-        chain(
-            pairs(names.values(), COMMON_NAME),
-            pairs(addresses.values(), SHARED_ADDRESS),
-            pairs(blocks, SAME_WORD_HERE),
-        )
-    )
+    yield from pairs(names.values(), COMMON_NAME)
+    yield from pairs(addresses.values(), SHARED_ADDRESS)
+    yield from pairs(blocks, SAME_WORD_HERE)
 
 
 def narrowed(block, signs):

@@ -5,7 +5,9 @@ themselves, nor on somebody of higher rank (rules.staff_ranks). Acts on the staf
 administrators who end each other's role at once do not both succeed.
 """
 
+from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
+from allauth.socialaccount.models import SocialAccount
 from allauth.usersessions.models import UserSession
 from django.contrib.auth.models import Group
 from django.db import transaction
@@ -50,10 +52,15 @@ def standing_rank(user):
     return staff_ranks.rank_of(held, superuser=user.is_superuser)
 
 
+def is_staff(user):
+    """Whether an account works in the back office today."""
+    return rank_of(user) > staff_ranks.NOBODY
+
+
 def refuse_staff(user):
     """Raise Refusal while an account (None: there is none) works in the back office: its work is handed over
     first."""
-    if user is not None and rank_of(user) > staff_ranks.NOBODY:
+    if user is not None and is_staff(user):
         raise Refusal(
             "Cette personne travaille dans l’équipe du réseau\u00a0: confiez ses tâches à quelqu’un d’autre "
             "et fermez son compte d’abord."
@@ -164,7 +171,12 @@ def open_again(user, by):
 
 
 def end_sessions(*, user, but=None):
-    """Sign the account out everywhere, but for one session key. Returns the number of sessions ended."""
+    """Sign the account out everywhere, but for one session key. Returns the number of sessions ended.
+
+    The addresses added to it that wait for their confirmation go too: an intruder would come back by one.
+    """
+    waiting = EmailAddress.objects.filter(user=user, verified=False, primary=False)
+    waiting.exclude(email__iexact=user.email).delete()
     return _end(user, UserSession.objects.filter(user=user).exclude(session_key=but))
 
 
@@ -219,7 +231,9 @@ def lapsed_groups(user):
 
 @transaction.atomic
 def remove_second_factors(*, user, by):
-    """Take away the second factors of somebody who lost them, recovery codes included, and tell them.
+    """Take away the second factors of somebody who lost them, or to whom an intruder gave one, and tell them.
+
+    Recovery codes go too, and so does a card, which may be the intruder's.
 
     They are signed out everywhere, and set up another one when they next enter the back office.
     by: the colleague who recognised them; None for who administers the server. Raises Refusal for oneself,
@@ -228,7 +242,7 @@ def remove_second_factors(*, user, by):
     user, by = _alone(user, by)
     if by is not None:
         _refuse_acting(by, user)
-    if not Authenticator.objects.filter(user=user).delete()[0]:
+    if not sum(model.objects.filter(user=user).delete()[0] for model in (Authenticator, SocialAccount)):
         raise Refusal("Ce compte n’a pas de second facteur.")
     end_sessions(user=user)
     audit.record(user, "people.remove_second_factors", user=by)

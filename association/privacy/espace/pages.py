@@ -55,7 +55,8 @@ class DataPage(SpacePage):
             return too_many_requests(request)
         begun = time.monotonic()
         try:
-            return super().dispatch(request, *args, **kwargs)
+            response = super().dispatch(request, *args, **kwargs)
+            return response.render() if hasattr(response, "render") else response
         finally:
             ONE_AT_A_TIME.release()
             if (seconds := int(time.monotonic() - begun)) > 1:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from django.contrib.admin.utils import get_fields_from_path
-from django.db.models import Manager, Model
+from django.db.models import Manager, Model, TextField
 from django.utils import timezone
 from django.utils.text import capfirst
 
@@ -20,7 +20,7 @@ from cms.privacy.mentions import Mentions
 
 FORMAT, VERSION = "maillage-mes-donnees", 1
 #: Of one table, for who reads them by themselves: they may have made them in a loop.
-MOST_ROWS = 3000
+MOST_ROWS, MOST_LETTERS = 3000, 500_000
 #: Derived from other columns, for searches.
 DERIVED = ("search_text", "name_key")
 
@@ -50,18 +50,31 @@ def _rows(handling, subject):
     columns = handling.describe or _columns(handling)
     related = {*handling.related, *_records_read(handling.model_class, columns.values())}
     rows = handling.rows_of(subject).select_related(*(related or [None]))
-    rows = list(rows[: MOST_ROWS + 1] if subject.signed_in else rows)
-    if subject.signed_in and len(rows) > MOST_ROWS:
-        rows.pop()
-        yield {"Trop de lignes": f"En voici {MOST_ROWS}\u00a0: le réseau vous envoie les autres sur demande."}
+    # Thousands of decisions may each come with the minutes of their meeting, which only has to be named.
+    rows = rows.defer(*set(_long_texts(handling.model_class, related)) - set(columns.values()))
+    read, is_cut = _first_rows(rows, columns, bounded=subject.signed_in)
+    if is_cut:
+        yield {"Trop de lignes": f"En voici {len(read)}\u00a0: le réseau vous envoie les autres sur demande."}
     owner = replace(subject, quoted=False, user_id=None if handling.handled else subject.user_id)
-    theirs = rows and set(handling.rows_of(owner).values_list("pk", flat=True))
-    for row in rows:
-        said = {capfirst(str(label)): _value(row, path) for label, path in columns.items()}
-        if row.pk not in theirs:
+    theirs = read and set(handling.rows_of(owner).values_list("pk", flat=True))
+    for key, said in read:
+        if key in theirs:
+            yield said
+        else:
             dates = {label: one for label, one in said.items() if handling.handled and isinstance(one, date)}
-            said = dates | (Mentions(subject).naming_parts(said) or {}) or {"Vous cite": True}
-        yield said
+            yield dates | (Mentions(subject).naming_parts(said) or {}) or {"Vous cite": True}
+
+
+def _first_rows(rows, columns, bounded):
+    """([(key, {label: value})], whether some were left out). The others never enter the memory."""
+    read, letters = [], 0
+    for row in (rows[: MOST_ROWS + 1] if bounded else rows).iterator(chunk_size=50):
+        if bounded and (len(read) == MOST_ROWS or letters > MOST_LETTERS):
+            return read, True
+        said = {capfirst(str(label)): _value(row, path) for label, path in columns.items()}
+        letters += sum(len(str(value)) for value in said.values())
+        read.append((row.pk, said))
+    return read, False
 
 
 def overview_of(subject):
@@ -113,6 +126,15 @@ def _records_read(model, paths):
             fields = get_fields_from_path(model, path)
             if names := [one.name for one in fields if one.many_to_one or one.one_to_one]:
                 yield "__".join(names)
+
+
+def _long_texts(model, paths):
+    """The paths of the texts without a set length, in the records along these paths."""
+    for path in paths:
+        steps = get_fields_from_path(model, path)
+        for depth, step in enumerate(steps, start=1):
+            texts = (one for one in step.related_model._meta.concrete_fields if isinstance(one, TextField))
+            yield from ("__".join([*path.split("__")[:depth], one.name]) for one in texts)
 
 
 def _value(row, path):

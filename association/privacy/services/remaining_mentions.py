@@ -13,7 +13,7 @@ from wagtail.fields import StreamField
 
 from association.people.models import Person
 from cms.privacy.handling import Erasure, handlings
-from cms.privacy.mentions import Mentions, json_in
+from cms.privacy.mentions import FEW_ROWS, Mentions, json_in
 
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
 #: Rows told of each table: the first ones show what kind of text it is.
@@ -72,7 +72,7 @@ def _suspected(model, fields, mentions):
     columns = {f"text_{number}": Cast(field.name, TextField()) for number, field in enumerate(fields)}
     named = model._base_manager.annotate(**columns).filter(mentions.hinted(columns))
     rows = named.order_by("pk").values_list("pk", *columns)
-    for key, *texts in rows.iterator():
+    for key, *texts in rows.iterator(chunk_size=FEW_ROWS):
         yield key, *map(_read, texts)
 
 

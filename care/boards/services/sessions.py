@@ -22,6 +22,8 @@ from cms.french import french_date
 
 State = BoardSession.State
 AHEAD = timedelta(days=365)
+#: Boards whose sessions are in memory together: each may have one a day.
+PLANNED_AT_ONCE = 50
 #: How long a session lasts where its rhythm does not say.
 USUAL_LENGTH = timedelta(minutes=90)
 #: A mistyped year must not cancel a year of sessions; longer than this is a suspension.
@@ -74,7 +76,9 @@ def plan_all_sessions():
     """Keep a year of sessions ahead for every board, and pause those of a facility that has closed."""
     list(Entry.objects.select_for_update(of=("self",), no_key=True).order_by("pk").values_list("pk"))
     recent = Q(closed_on=None) | Q(closed_on__gt=today() - timedelta(days=7))
-    plan_sessions(list(TumorBoard.objects.filter(recent).select_related("organisation")))
+    boards = list(TumorBoard.objects.filter(recent).select_related("organisation"))
+    for first in range(0, len(boards), PLANNED_AT_ONCE):
+        plan_sessions(boards[first : first + PLANNED_AT_ONCE])
 
 
 def _planned(session, clauses):
@@ -162,21 +166,20 @@ def cancel_sessions(*, session, until=None, taken_by=None, user=None):
 
 @transaction.atomic
 def restore_sessions(*, session, until=None, user=None):
-    """Restore a session, and the next ones up to a day, included. Returns how many. Raises Refusal."""
+    """Undo what was done by hand to a session, and to the next ones up to a day, included: each is as the
+    rhythm says, or is no more. Returns how many. Raises Refusal.
+    """
+    board, session = _locked(session)
     end = moment((until or session.day) + timedelta(days=1))
-    following = session.board.sessions.filter(
-        by_hand=True, starts_at__gt=session.starts_at, starts_at__lt=end
-    )
+    following = board.sessions.filter(by_hand=True, starts_at__gt=session.starts_at, starts_at__lt=end)
     sessions = [session, *(following if until else ())]
     for one in sessions:
-        restore_session(session=one, user=user)
+        _restore(board, one, sessions, user)
+    plan_sessions([board])
     return len(sessions)
 
 
-@transaction.atomic
-def restore_session(*, session, user=None):
-    """Undo what was done by hand: the session is as the rhythm says, or is no more. Raises Refusal."""
-    board, session = _locked(session)
+def _restore(board, session, together, user):
     if not session.by_hand:
         raise Refusal("Cette séance suit déjà le rythme de la RCP.")
     day = session.planned_on
@@ -185,7 +188,8 @@ def restore_session(*, session, user=None):
         raise Refusal(
             f"Sa date d’origine, le {french_date(day)}, est passée\u00a0: ajoutez plutôt une séance."
         )
-    if day and any(other.is_held or other.by_hand for other in _others_on(board, session, day)):
+    in_its_place = set(_others_on(board, session, day)) - set(together) if day else ()
+    if any(other.is_held or other.by_hand for other in in_its_place):
         raise Refusal(f"Une autre séance a pris sa place le {french_date(day)}.")
     audit.record(board, "care.restore_session", user=user, changes={"session": [str(session), day]})
     if session.taken_by:
@@ -197,7 +201,6 @@ def restore_session(*, session, user=None):
         )
     session.by_hand, session.taken_by, session.updated_at = False, None, timezone.now()
     session.save()
-    plan_sessions([board])
 
 
 def _hold(board, session, starts_at, length):

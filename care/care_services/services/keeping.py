@@ -22,6 +22,8 @@ from cms.privacy.mentions import BLANK
 #: A request whose link nobody opened is forgotten after that.
 PROOF_AWAITED = timedelta(days=7)
 MOST_UNPROVEN = 5
+#: Entries of one address, beyond which it asks for none: its page shows them all.
+MOST_KEPT = 50
 WITHDRAWN = "Professionnel de ville retiré"
 
 
@@ -57,7 +59,11 @@ def ask_to_join(*, values):
     """
     address, values = values["keeper_email"], values | {"organisation": None, "awaits_proof": True}
     waiting = [values_of(one) for one in _unproven().filter(keeper_email__iexact=address)]
-    if len(waiting) < MOST_UNPROVEN and not any(one | values == one for one in waiting):
+    has_room = (
+        len(waiting) < MOST_UNPROVEN
+        and CareService.objects.filter(keeper_email__iexact=address).count() < MOST_KEPT
+    )
+    if has_room and not any(one | values == one for one in waiting):
         changes.open_entry(model=CareService, values=values, checked=False)
     _write_link(address, "join")
 

@@ -19,6 +19,8 @@ from cms.backoffice.errors import Refusal
 
 State = Change.State
 MOVED = "Ces modifications ont changé depuis que vous avez ouvert la page\u00a0: relisez-les."
+#: Entries of one directory that a facility has sent, and that were never validated.
+MOST_UNVALIDATED = 100
 
 
 def locked(entry):
@@ -46,18 +48,30 @@ def open_entry(*, model, values, checked, user=None):
     """Record a new entry of a directory, and ask for its opening if nothing lacks. Returns it.
 
     values: {field: value}, as entries/values.py writes them. checked: staff typed it themselves. Raises
-    Refusal where its organisation has a running entry of that name.
+    Refusal where its organisation has a running entry of that name or, unless staff typed it, too many that
+    were never validated.
     """
     organisations = Organisation.objects.select_for_update(of=("self",), no_key=True)
     organisation = organisations.get(pk=values["organisation"]) if values["organisation"] else None
     namesakes = model.objects.running().filter(organisation=organisation, title__iexact=values["title"])
     if organisation and namesakes.exists():
         raise Refusal(f"«\u00a0{values['title']}\u00a0» existe déjà pour {organisation}.")
+    if not checked:
+        _refuse_too_many_drafts(model, values["organisation"])
     entry = model(directory=model._meta.model_name, slug=new_slug(values["title"], organisation))
     _write(entry, values)
     audit.record(entry, "care.open", user=user)
     ask_for_opening(entry, checked, user)
     return entry
+
+
+def _refuse_too_many_drafts(model, organisation):
+    """organisation: its key; None for a professional in town."""
+    drafts = model.objects.filter(organisation=organisation, validated_on=None)
+    if organisation and drafts.count() >= MOST_UNVALIDATED:
+        raise Refusal(
+            f"Cet établissement a déjà {MOST_UNVALIDATED} fiches non validées\u00a0: écrivez au réseau."
+        )
 
 
 @transaction.atomic
@@ -66,7 +80,7 @@ def propose(*, entry, values, checked, user=None):
 
     checked: staff typed them themselves, so that what is practical is public at once. Asking for the value
     the public reads takes back what waited for that field, unless the authority has it. Raises Refusal for
-    a professional in town who has withdrawn.
+    a professional in town who has withdrawn, and for a draft moved to a facility that has too many.
     """
     entry = locked(entry)
     if entry.is_closed and entry.organisation_id is None:
@@ -78,6 +92,8 @@ def propose(*, entry, values, checked, user=None):
     }
     if not values:
         return entry
+    if entry.validated_on is None and not checked:
+        _refuse_too_many_drafts(type(entry), values.get("organisation"))
     # Anybody may have a link for a draft of their own, and would fill the log with its texts.
     audit.record(entry, "care.propose", user=user, changes=said if user or entry.validated_on else None)
     sent = {change.field: change.value for change in entry.changes.filter(state=State.SENT)}

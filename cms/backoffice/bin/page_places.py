@@ -39,14 +39,15 @@ def put_under(rows, model, key, above, user):
     path, address, depth = page["path"], page["url_path"], page["depth"]
     page["slug"] = _free_slug(parent, page["slug"])
     new_path, new_address = _free_path(parent, path), f"{parent.url_path}{page['slug']}/"
+    publishes = comes_back_published(parent, above, user)
     for fields in pages.values():
         fields["path"] = new_path + fields["path"][len(path) :]
         fields["url_path"] = new_address + fields["url_path"][len(address) :]
         fields["depth"] += parent.depth + 1 - depth
-        if fields["live"] and not comes_back_published(parent, above, user):
+        if fields["live"] and not publishes:
             fields["live"], fields["has_unpublished_changes"] = False, True
     for row in rows:
-        if row["model"] == REVISION and _is_past(row["fields"]["approved_go_live_at"]):
+        if row["model"] == REVISION and (not publishes or _is_past(row["fields"]["approved_go_live_at"])):
             row["fields"]["approved_go_live_at"] = None
     Page.objects.filter(pk=parent.pk).update(numchild=F("numchild") + 1)
 

@@ -1,11 +1,18 @@
 """Finds the records attached to others since an import created them: undoing it would lose them."""
 
+from django.db.models import Max
+
 
 def attached_since(model, pks, apart_from=()):
     """(primary key, kind of thing) of the rows that refer to these records.
 
     apart_from: models whose rows the import itself makes under the record, and checks itself.
     """
+    return ((pk, what) for pk, what, _ in last_attached(model, pks, apart_from))
+
+
+def last_attached(model, pks, apart_from=()):
+    """The same, each with the key of the last such row, as text: it tells whether another came since."""
     for relation in model._meta.related_objects:
         field = relation.field
         if relation.related_model in apart_from:
@@ -17,5 +24,5 @@ def attached_since(model, pks, apart_from=()):
         theirs = holder._base_manager.filter(**{f"{name}__in": pks})
         if holder is model:
             theirs = theirs.exclude(pk__in=pks)
-        for pk in theirs.order_by().values_list(f"{name}_id", flat=True).distinct():
-            yield pk, relation.related_model._meta.verbose_name
+        for pk, last in theirs.order_by().values_list(f"{name}_id").annotate(Max("pk")):
+            yield pk, str(relation.related_model._meta.verbose_name), str(last)

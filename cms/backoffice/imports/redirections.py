@@ -10,6 +10,10 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.checking import MAX_BYTES, check_file
 from cms.backoffice.imports.reading import read_table
 
+#: Wagtail shows them all on one page, the empty ones too.
+MOST_CELLS = 20_000
+TOO_LONG = "Ce fichier est trop long pour être lu d’un coup\u00a0: découpez-le."
+
 
 def read_by_our_reader(form, formats):
     """form: the one Wagtail takes the file by; formats: the classes that read it."""
@@ -24,8 +28,8 @@ def _check(file):
     """Refuse, in a sentence, a file that cannot be read: Wagtail would say the name of the error."""
     content = file.read(MAX_BYTES + 1)
     try:
-        if not check_file(file.name, content).is_small:  # Wagtail shows all of it on one page
-            raise Refusal("Ce fichier est trop long pour être lu d’un coup\u00a0: découpez-le.")
+        if not check_file(file.name, content).is_small:
+            raise Refusal(TOO_LONG)
         _dataset(content)
     except Refusal as refusal:
         raise ValidationError(str(refusal)) from None
@@ -33,4 +37,6 @@ def _check(file):
 
 def _dataset(content):
     table = read_table("xlsx" if content.startswith(b"PK") else "csv", content)
+    if len(table.lines) * len(table.headings) > MOST_CELLS:
+        raise Refusal(TOO_LONG)
     return Dataset([[line.cells[name] for name in table.headings] for line in table.lines], table.headings)

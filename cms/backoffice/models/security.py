@@ -30,6 +30,7 @@ class SecurityEvent(models.Model):
         ROLE_GIVEN = "role_given", "Rôle donné"
         ROLE_ENDED = "role_ended", "Rôle retiré"
         ACCOUNT_CLOSED = "account_closed", "Compte fermé"
+        ACCOUNT_DETACHED = "account_detached", "Compte détaché d’une fiche"
         ACCOUNT_REOPENED = "account_reopened", "Compte rouvert"
         ACCOUNT_EDITED = "account_edited", "Compte modifié par l’administration technique"
         EXPORTED = "exported", "Liste ou fichier emporté"

@@ -28,6 +28,7 @@ WORDS = {
     "new_browser": "Nouveau navigateur",
     "closed_account": "Compte fermé",
     "file": "Fichier",
+    "person": "Fiche n°",
     "account": "Compte effacé n°",
 }
 

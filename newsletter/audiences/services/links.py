@@ -57,7 +57,8 @@ def reader_of(token):
     who = merged_records.find_by_link(
         Person.objects.not_erased() if kind == "p" else Contact.objects.all(), key
     )
-    if who and who.pk != key and prints and not _reads(who, prints[0]):
+    is_doubtful = who and (who.pk != key or (kind == "p" and who.handed_back_at))
+    if is_doubtful and prints and not _reads(who, prints[0]):
         return None
     about = Letter.objects.filter(pk=letter).first()
     return (who, about) if who and about else None
@@ -66,7 +67,8 @@ def reader_of(token):
 def _reads(person, known):
     """Whether a letter went to an address of the person.
 
-    It was sent to a record joined to theirs since, which somebody else may have made up in their name.
+    It was sent to a record joined to theirs since, which somebody else may have made up in their name, or
+    while somebody else's account held it.
     """
     theirs = person.emails.trusted().values_list("address", flat=True)
     return any(known in _prints(address) for address in theirs)

@@ -9,7 +9,8 @@ PERSONAL = {
     "organisation": ("le nom de son organisation", "votre organisation"),
 }
 #: What we write at the foot of each letter.
-OURS = ("pourquoi", "preferences", "desabonnement")
+LINKS = ("preferences", "desabonnement")
+OURS = ("pourquoi", *LINKS)
 #: Few spaces, so that thousands of them are not read again from each.
 FIELD = re.compile(r"\[\[\s{0,9}([^\[\]]{0,40}?)\s{0,9}\]\]")
 
@@ -17,6 +18,16 @@ FIELD = re.compile(r"\[\[\s{0,9}([^\[\]]{0,40}?)\s{0,9}\]\]")
 def unknown(text):
     """The fields of a text that stand for nothing, in their order."""
     return [name for name in FIELD.findall(text) if name not in PERSONAL and name not in OURS]
+
+
+def misplaced_links(html):
+    """The personal links that are not a whole address: inside another, they would go to another site."""
+    return [
+        found[1]
+        for found in FIELD.finditer(html)
+        if found[1] in LINKS
+        and not (html.endswith(' href="', 0, found.start()) and html.startswith('"', found.end()))
+    ]
 
 
 def split(text):

@@ -34,6 +34,8 @@ NOBODY_IN_WORDS = re.compile(
     r"|5\.4\.1\s.{0,200}access denied",
     re.IGNORECASE | re.DOTALL,
 )
+#: RFC 3464 and RFC 6533.
+STATUS_PARTS = ("message/delivery-status", "message/global-delivery-status")
 MAIL_SERVER = re.compile(r"mailer-daemon|postmaster", re.IGNORECASE)
 #: A report of what was given up; and the sentence that qmail and Exim share.
 GIVEN_UP = re.compile(r"^Action:\s*failed|this is a permanent error", re.IGNORECASE | re.MULTILINE)
@@ -82,9 +84,7 @@ def read_return(message: Message):
     if message.get_content_type() != "multipart/report" and not MAIL_SERVER.search(str(message["From"])):
         return None
     # What is made for machines first: the words for people may quote anything.
-    reports = [
-        part.as_bytes().decode("latin-1") for name, part in parts.items() if name.endswith("delivery-status")
-    ]
+    reports = [parts[name].as_bytes().decode("latin-1") for name in STATUS_PARTS if name in parts]
     said = "\n".join([*reports, _words(parts.get("text/plain"))])
     if not GIVEN_UP.search(said):
         return None

@@ -3,11 +3,13 @@
 from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils import timezone
 
+from association.people.models import Person, PersonEmail
 from cms.backoffice import audit
 from cms.outbox.services import write
+from newsletter.audiences.models import Contact
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules.returns import Kind
 from newsletter.sending.rules.safeguards import FEWEST_REFUSED, is_refused_too_often
@@ -17,18 +19,30 @@ State = Delivery.State
 BETWEEN = timedelta(minutes=10)
 #: A full mailbox says nothing of us.
 COUNTED = (Kind.GONE, Kind.POLICY, Kind.COMPLAINT)
+#: Letters to those who put themselves on the list: anybody can open accounts whose server refuses everything.
+TO_STRANGERS = (
+    Q(contact__kind=Contact.Kind.READER)
+    | Q(person__to_confirm=Person.ToConfirm.IDENTITY)
+    | Q(person__source__in=PersonEmail.HEARSAY)
+)
 
 
 def watch(campaigns):
-    """Hold back those of these mailings, by their keys, that too many servers refuse or send back."""
-    for campaign in Campaign.objects.filter(pk__in=campaigns, state="sending").only("pk", "watched_from"):
+    """Hold back those of these mailings, by their keys, that too many servers refuse or send back.
+
+    The letter of a crisis is judged on the addresses that the network knows alone.
+    """
+    sending = Campaign.objects.filter(pk__in=campaigns, state="sending").only("pk", "watched_from")
+    for campaign in sending.annotate(in_crisis=F("issue__letter__for_crises")):
         settled = campaign.deliveries.filter(settled_at__gte=campaign.watched_from)
+        if campaign.in_crisis:
+            settled = settled.exclude(TO_STRANGERS)
         returned = settled.filter(returns__kind__in=COUNTED).distinct().count()
         refused = settled.filter(state=State.REJECTED).count() + returned
         if refused < FEWEST_REFUSED:
             continue
         accepted = settled.filter(state=State.ACCEPTED).count() - returned
-        if is_refused_too_often(accepted, refused, in_crisis=campaign.issue.letter.for_crises):
+        if is_refused_too_often(accepted, refused, in_crisis=campaign.in_crisis):
             hold(campaign, f"{refused} lettres sur {accepted + refused} ont été refusées ou sont revenues.")
 
 

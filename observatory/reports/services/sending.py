@@ -38,14 +38,17 @@ def path_of(sending, reader):
 
 
 def sending_of(token):
-    """The Sending of a token, or None: damaged, its edition is off the site, or its reader no longer speaks
-    for the member.
+    """The Sending of a token, with its `reader`, or None: damaged, its edition is off the site, or its reader
+    no longer speaks for the member.
     """
     key, link_key, *mark = carried_by(token, SALT) or (None, "")
     shown = Sending.objects.filter(to=To.MEMBER, edition__published_on__isnull=False)
     shown = shown.select_related("edition", "organisation").defer("edition__content")
     found = shown.filter(pk=key, link_key=link_key).first()
-    return found if found and marked_reader(SALT, key, mark, readers_for(found.organisation)) else None
+    if found is None:
+        return None
+    found.reader = marked_reader(SALT, key, mark, readers_for(found.organisation))
+    return found if found.reader else None
 
 
 def _reader_of(sending):

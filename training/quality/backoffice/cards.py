@@ -30,13 +30,14 @@ def needs_to_answer(user):
 
 @home_cards.register(permission="quality.change_complaint")
 def complaints_to_answer(user):
-    waiting = list(Complaint.objects.filter(answered_on=None).order_by("received_on"))
+    waiting = Complaint.objects.filter(answered_on=None).order_by("received_on")
+    oldest = list(waiting[:5])
     return home_cards.Card(
         "Réclamations sans réponse",
-        len(waiting),
+        waiting.count(),
         f"{reverse('complaint:index')}?waiting=yes",
-        [(str(one), one.get_backoffice_url()) for one in waiting[:5]],
-        pressing=any(one.is_late for one in waiting),
+        [(str(one), one.get_backoffice_url()) for one in oldest],
+        pressing=any(one.is_late for one in oldest),
     )
 
 

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from training.catalogue.models import Course
@@ -55,12 +56,14 @@ def sheet(record):
     return record.get_backoffice_url()
 
 
+def _count(records):
+    return records.count() if isinstance(records, QuerySet) else len(records)
+
+
 def lines(records, said, address=sheet):
     """[(sentence, address)] of the first few records, the last one telling how many others there are."""
-    records = list(records)
     found = [(said(one), address(one)) for one in records[:NAMED]]
-    if len(records) > NAMED:
+    if len(found) == NAMED and (others := _count(records) - NAMED):
         label, url = found[-1]
-        others = len(records) - NAMED
         found[-1] = (f"{label}, et {others} autre{'s' if others > 1 else ''}", url)
     return found

@@ -67,7 +67,7 @@ class ColleaguesView(RegisterView):
         mine = list(self.organisations)
         rows = Person.objects.none()
         for organisation in mine:
-            rows = rows | Person.objects.working_at(organisation)
+            rows = rows | Person.objects.known_to_work_at(organisation)
         return rows.distinct()
 
     def get_form_kwargs(self):

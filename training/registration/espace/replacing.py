@@ -45,7 +45,7 @@ class ReplaceView(SpacePage, FormView):
 
     def get_form_kwargs(self):
         signed_up = self.registration.session.registrations.holding().values("person")
-        people = Person.objects.working_at(self.registration.organisation)
+        people = Person.objects.known_to_work_at(self.registration.organisation)
         people = people.exclude(pk__in=signed_up.filter(person__isnull=False))
         return super().get_form_kwargs() | {"people": people}
 

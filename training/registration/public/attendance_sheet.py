@@ -17,6 +17,7 @@ from django.utils.cache import add_never_cache_headers
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
+from cms import cookie_names
 from cms.backoffice.errors import Refusal
 from cms.pages.personal_link_pages import LinkPage
 from training.registration.models import AttendanceMark
@@ -26,7 +27,7 @@ from training.registration.services.attendance_sheet_link import opened_by
 from training.registration.services.kept_presences import Tap, note_kept
 
 #: The link of the sheet that was opened on this telephone, for the pages of the badges.
-COOKIE = f"{'__Secure-' if settings.SESSION_COOKIE_SECURE else ''}sheet"
+COOKIE = cookie_names.of_some_pages("sheet")
 BADGES, KEPT = "/presence/code/", timedelta(days=7)
 How = AttendanceMark.How
 

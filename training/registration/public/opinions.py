@@ -73,6 +73,7 @@ class OpinionPage(LinkPage, FormView):
 
     def opens(self, token):
         self.asked = opinions.asked_by(token)
+        self.sent_to = self.asked and self.asked.registration.person
         return self.asked is not None
 
     def get_form_kwargs(self):

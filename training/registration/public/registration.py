@@ -11,14 +11,17 @@ from training.registration.public.certificates import download
 from training.registration.services.links import registration_of
 
 
-class RegistrationPage(LinkPage, RegistrationActs, TemplateView):
-    template_name = "registration/page.html"
+class RegistrationLink(LinkPage):
     over_template = "registration/page_gone.html"
 
     def opens(self, token):
         self.registration = registration_of(token)
         self.sent_to = self.registration and self.registration.person
         return self.registration is not None
+
+
+class RegistrationPage(RegistrationLink, RegistrationActs, TemplateView):
+    template_name = "registration/page.html"
 
     def get_context_data(self, **kwargs):
         address = reverse("registration_certificate", args=[self.kwargs["token"]])
@@ -28,16 +31,15 @@ class RegistrationPage(LinkPage, RegistrationActs, TemplateView):
         return redirect(self.request.path)
 
 
-def certificate(request, token):
-    """GET inscription/<token>/certificat.pdf"""
-    registration = registration_of(token)
-    found = registration and registration.certificates.filter(revoked_at=None).first()
-    if found is None:
-        raise Http404
-    return download(found)
+class CertificateFile(RegistrationLink, TemplateView):
+    def get(self, request, token):
+        found = self.registration.certificates.filter(revoked_at=None).first()
+        if found is None:
+            raise Http404
+        return download(found)
 
 
 urlpatterns = [
     path("<str:token>/", RegistrationPage.as_view(), name="registration_page"),
-    path("<str:token>/certificat.pdf", certificate, name="registration_certificate"),
+    path("<str:token>/certificat.pdf", CertificateFile.as_view(), name="registration_certificate"),
 ]

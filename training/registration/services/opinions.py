@@ -34,7 +34,7 @@ def token_of(asked):
 
 def asked_by(token):
     """The OpinionAsked of a link, or None: damaged, too old, or of somebody who was erased."""
-    rows = OpinionAsked.objects.select_related("registration__session__course")
+    rows = OpinionAsked.objects.select_related("registration__session__course", "registration__person")
     key = carried_by(token, SALT, ANSWERED_WITHIN)
     return rows.filter(pk=key, registration__person__isnull=False).first()
 

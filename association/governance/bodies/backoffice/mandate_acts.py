@@ -1,8 +1,14 @@
 """The acts on a mandate: what each page says will happen."""
 
 from association.governance.bodies.backoffice import seat_forms as forms
-from association.governance.bodies.backoffice.seat_acts import of_the_office, on_chart
+from association.governance.bodies.backoffice.seat_acts import (
+    TELL_THE_NEWCOMER,
+    WARNED,
+    of_the_office,
+    on_chart,
+)
 from association.governance.bodies.services.mandates import mandates
+from association.governance.bodies.services.seat_warnings import sitters_warned
 from association.governance.models import Mandate
 from association.people.backoffice import term_acts
 from association.records.dated import today
@@ -36,18 +42,26 @@ class ReplaceView(term_acts.RunningTermView):
             f"{self.object.person} cesse de siéger le jour choisi\u00a0; la suite commence ce jour-là.",
             "Sauf autre date, elle finit le mandat en cours.",
             *of_the_office(self.object.seat, self.object.kind),
-            "Aucun message n’est envoyé\u00a0: prévenez-les tous deux.",
+            WARNED,
+            TELL_THE_NEWCOMER,
         ]
 
     def perform(self, data):
         seat, kind = self.object.seat, self.object.kind
-        return mandates.designate(seat=seat, kind=kind, replace=True, user=self.request.user, **data)
+        with sitters_warned(seat):
+            return mandates.designate(seat=seat, kind=kind, replace=True, user=self.request.user, **data)
 
     def sheet_url(self, record):
         return on_chart(self.object.seat) if record != self.object else super().sheet_url(record)
 
 
-class EndView(term_acts.EndView):
+class WarnsWhoSits:
+    def perform(self, data):
+        with sitters_warned(self.object.seat):
+            return super().perform(data)
+
+
+class EndView(WarnsWhoSits, term_acts.EndView):
     terms = mandates
     form_class = forms.EndForm
 
@@ -55,16 +69,19 @@ class EndView(term_acts.EndView):
         said = [f"{self.object.person} siège jusqu’à la veille. La ligne reste dans l’histoire du siège."]
         if self.object.kind == Mandate.Kind.HOLDER:
             said.append("Sans autre titulaire, le siège est vacant et compte parmi les sièges à suivre.")
-        return said
+        return [*said, WARNED]
 
 
-class CorrectView(term_acts.CorrectView):
+class CorrectView(WarnsWhoSits, term_acts.CorrectView):
     terms = mandates
     form_class = forms.CorrectForm
     instead = "terminez le mandat ou remplacez la personne."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"seat": self.object.seat}
+
+    def consequences(self):
+        return [*super().consequences(), WARNED]
 
 
 TRANSITIONS = (ReplaceView, EndView, CorrectView)

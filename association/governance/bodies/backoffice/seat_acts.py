@@ -5,12 +5,15 @@ from django.urls import reverse
 from association.governance.bodies.backoffice import seat_forms as forms
 from association.governance.bodies.rules.seats import EXPIRING_WITHIN
 from association.governance.bodies.services.mandates import mandates
+from association.governance.bodies.services.seat_warnings import sitters_warned
 from association.governance.models import Mandate
 from association.records.dated import today
 from cms.backoffice.transitions import TransitionView
 from cms.french import french_date
 
 Kind = Mandate.Kind
+WARNED = "Qui a déjà un mandat sur ce siège, en cours ou à venir, est prévenu par e-mail de ce qui change."
+TELL_THE_NEWCOMER = "Qui y arrive ne reçoit aucun message\u00a0: prévenez cette personne."
 
 
 def on_chart(seat):
@@ -76,11 +79,13 @@ class SeatView(TransitionView):
             *of_the_office(seat, self.kind),
             "Son nom paraît sur le site si l’instance y est montrée, et les prochaines convocations lui sont "
             "adressées.",
-            "Aucun message n’est envoyé\u00a0: prévenez la personne.",
+            WARNED,
+            TELL_THE_NEWCOMER,
         ]
 
     def perform(self, data):
-        return mandates.designate(seat=self.object, kind=self.kind, user=self.request.user, **data)
+        with sitters_warned(self.object):
+            return mandates.designate(seat=self.object, kind=self.kind, user=self.request.user, **data)
 
     def sheet_url(self, record):
         """Back to the chart of the body, where the next seat to fill is."""
@@ -104,16 +109,20 @@ class CloseView(TransitionView):
     slug, label, icon = "supprimer", "Supprimer le siège", "circle-xmark"
     serious = True
     form_class = forms.CloseSeatForm
-    service, subject = staticmethod(mandates.close_seat), "seat"
     done_message = "le siège est supprimé."
     outcome = [
         "Le siège existe jusqu’à la veille. Qui l’occupe ce jour-là cesse d’y siéger.",
         "Son histoire reste\u00a0: la composition des jours passés ne change pas.",
+        WARNED,
     ]
 
     @classmethod
     def possible(cls, seat):
         return seat.end_on is None or seat.end_on > today()
+
+    def perform(self, data):
+        with sitters_warned(self.object):
+            return mandates.close_seat(seat=self.object, user=self.request.user, **data)
 
 
 TRANSITIONS = (HolderView, DeputyView, CloseView)

@@ -2,6 +2,7 @@
 
 from django.db import transaction
 
+from association.governance.bodies.services.seat_warnings import sitters_warned
 from association.governance.models import Mandate
 from association.people.models.reference import GENERAL_PRACTICE
 from association.records.term_services import TermService
@@ -36,6 +37,9 @@ class MandateService(TermService):
 
     def gives_way(self, other, row):
         return other.kind == row.kind
+
+    def warning(self, place):
+        return sitters_warned(place)
 
     def end_locked(self, row, on, user, reason=EndReason.REPLACED):
         row.end_reason = reason

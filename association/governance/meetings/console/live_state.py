@@ -8,7 +8,7 @@ from django.utils.functional import cached_property
 
 from association.governance.meetings.console import participants as rolls
 from association.governance.meetings.rules.meetings import OPENS_BEFORE, Act, State, objection
-from association.governance.meetings.services import officers
+from association.governance.meetings.services import attendance, officers
 from association.governance.meetings.services.meeting_state import is_over, possible
 from association.governance.meetings.services.quorum import live
 from association.governance.models import ItemKind, Meeting, Officer, Seat
@@ -202,6 +202,10 @@ class Sitting:
     @property
     def present(self):
         return [line for line in self.roll.lines if line.presence]
+
+    @cached_property
+    def undoable_arrivals(self):
+        return attendance.undoable_arrivals(self.meeting)
 
     @cached_property
     def colleges(self):

@@ -27,6 +27,11 @@ class State(TextChoices):
         """Those of a meeting that was held."""
         return frozenset({cls.CLOSED, cls.DRAFTED, cls.APPROVED})
 
+    @classmethod
+    def ended(cls):
+        """Those of a meeting that was held, or will not be."""
+        return cls.over() | {cls.CANCELLED}
+
 
 class ItemKind(TextChoices):
     INFORMATION = "information", "Information"

@@ -11,28 +11,34 @@ from association.governance.models import Answer, Meeting, Proxy
 from cms.backoffice.errors import Refusal
 
 Kind = Answer.Kind
+#: Answers of one member to one meeting, beyond which staff alone note another: each may write to others.
+MOST_ANSWERS = 50
 
 
 @transaction.atomic
-def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via, user=None):
+def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via, by=None, user=None):
     """Note what a member answers (an Answer.Kind). Returns the Answer.
 
-    deputy: the person who comes instead, for DEPUTY. holder: the participant who receives the proxy,
-    for PROXY; None for a blank one; instruction: how they should vote. The same answer twice is one. Any
-    other answer than PROXY takes a proxy back; ABSENT gives up the proxies received. Whoever is concerned is
-    told by e-mail: the deputy, the holder, those they replace, the givers. Raises Refusal once the meeting is
-    open or cancelled, for a member who is in the room already, and for what its rules do not allow.
+    deputy: the person who comes instead, for DEPUTY. holder: the participant who receives the proxy, for
+    PROXY; None for a blank one; instruction: how they should vote; by: as for proxies.give(). The same answer
+    twice is one. Any other answer than PROXY takes a proxy back; ABSENT gives up the proxies received.
+    Whoever is concerned is told by e-mail: the deputy, the holder, those they replace, the givers. Raises
+    Refusal once the meeting is open or cancelled, for a member who is in the room already, and for what its
+    rules do not allow.
     """
     meeting = locked(participant.meeting, Act.ANSWER)
     participant = meeting.participants.with_names().get(pk=participant.pk)
     _check(meeting, participant, kind, deputy)
     standing = participant.given.filter(ended_at=None).first()
+    takes_back = standing and kind != Kind.PROXY
+    if via != Answer.Via.STAFF and not takes_back and participant.answers.count() >= MOST_ANSWERS:
+        raise Refusal("Votre réponse a changé trop souvent\u00a0: demandez au réseau de la noter.")
     last = participant.answers.standing().order_by("pk").last()
     proxy = None
     if kind == Kind.PROXY:
-        proxy = proxies.give_locked(meeting, participant, holder, instruction, via, user)
+        proxy = proxies.give_locked(meeting, participant, holder, instruction, via, user, by)
     elif standing:
-        proxies.end_locked(meeting, participant, Proxy.End.REVOKED, user)
+        proxies.end_locked(meeting, participant, Proxy.End.REVOKED, user, by)
     same = last is not None and (last.kind, last.deputy_id) == (kind, deputy.pk if deputy else None)
     if same and proxy == standing:
         return last

@@ -1,14 +1,15 @@
 """Who is present at a meeting: arrivals and departures. Two secretaries may record the same one."""
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import OPENS_BEFORE, Act
 from association.governance.meetings.services import officers, proxies
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import may_speak_for
-from association.governance.models import Presence, Proxy
+from association.governance.meetings.services.vote_warnings import warn_of_act
+from association.governance.models import Elector, Presence, Proxy
 from cms.backoffice.errors import Refusal
 
 
@@ -16,9 +17,10 @@ from cms.backoffice.errors import Refusal
 def arrive(*, participant, person=None, remote=False, user=None):
     """Note that a member is in the room. Returns the Presence; the one already open if there is one.
 
-    person: who sits for it, the holder by default. The proxy it gave is void from now on. Raises
-    Refusal before the doors open (rules.meetings.OPENS_BEFORE), for a meeting over or cancelled, for a
-    person who may not sit for this member, and at a distance where the statutes do not allow it.
+    person: who sits for it, the holder by default. The proxy it gave is void from now on. Somebody whom
+    staff note is written to: they may not be there. Raises Refusal before the doors open
+    (rules.meetings.OPENS_BEFORE), for a meeting over or cancelled, for a person who may not sit for this
+    member, and at a distance where the statutes do not allow it.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
     now = timezone.now()
@@ -35,8 +37,15 @@ def arrive(*, participant, person=None, remote=False, user=None):
     made = Presence.objects.create(
         participant=participant, person=person, remote=remote, arrived_at=now, recorded_by=user
     )
-    proxies.end_locked(meeting, participant, Proxy.End.GIVER_CAME, user)
+    themselves = person if person and (user is None or user.pk == person.user_id) else None
+    lost_proxy = proxies.end_locked(meeting, participant, Proxy.End.GIVER_CAME, user, themselves)
     log(meeting, "governance.arrive", user, data={"presence": made.pk, "participant": participant.pk})
+    knows = themselves or lost_proxy or participant.guest
+    sits = person and person.formal_name
+    if knows:  # once, however often they come and go
+        warn_of_act(participant, person, f"sits{person and person.pk}", sits=sits)
+    else:
+        warn_of_act(participant, None, f"noted{made.pk}", sits=sits)
     return made
 
 
@@ -68,15 +77,14 @@ def undo_arrival(*, participant, user=None):
     room: the stamp stays, and so does what it counted; and once they voted.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
-    here = participant.presences.filter(left_at=None).first()
+    here = _in_the_room(meeting).filter(participant=participant).first()
     if here is None:
         return False
-    if meeting.stamps.filter(stamped_at__gte=here.arrived_at).exists():
+    if here.stamped:
         raise Refusal(
             f"Le quorum a été constaté avec {participant} dans la salle\u00a0: notez plutôt son départ."
         )
-    voted = participant.votes_to_cast.filter(voted=True)
-    if voted.filter(Q(ballot__closed_at=None) | Q(ballot__closed_at__gte=here.arrived_at)).exists():
+    if here.voted:
         raise Refusal(f"{participant} a pris part à un vote\u00a0: notez plutôt son départ.")
     proxies.reinstate(participant, ended_since=here.arrived_at)
     # One printed before waits for whoever will come.
@@ -84,6 +92,26 @@ def undo_arrival(*, participant, user=None):
     log(meeting, "governance.undo_arrival", user, data={"presence": here.pk, "participant": participant.pk})
     here.delete()
     return True
+
+
+def undoable_arrivals(meeting):
+    """The keys of the participants whose arrival undo_arrival() would take back, as a set."""
+    return set(_in_the_room(meeting).filter(stamped=False, voted=False).values_list("participant", flat=True))
+
+
+def _in_the_room(meeting):
+    """The open presences, with whether the quorum was `stamped` since each arrival, and whether it
+    `voted`.
+    """
+    since = OuterRef("arrived_at")
+    votes = Elector.objects.filter(
+        Q(ballot__closed_at=None) | Q(ballot__closed_at__gte=since),
+        caster=OuterRef("participant"),
+        voted=True,
+    )
+    return Presence.objects.filter(participant__meeting=meeting, left_at=None).annotate(
+        stamped=Exists(meeting.stamps.filter(stamped_at__gte=since)), voted=Exists(votes)
+    )
 
 
 def close_presences(meeting, at):

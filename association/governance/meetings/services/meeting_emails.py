@@ -29,8 +29,6 @@ WITHOUT_APPOINTMENT = (
 )  # fmt: skip
 #: Messages that carry the convocation on paper too.
 WITH_PDF = ("convocation", "meeting_changed")
-#: Nothing is written about a meeting that is over or cancelled.
-SILENT = Meeting.State.over() | {Meeting.State.CANCELLED}
 
 
 @dataclass(frozen=True)
@@ -116,7 +114,7 @@ def email_writer(meeting, kind, *, occasion, **context):
             },
             recipient=one.person,
             attachments=attached,
-            key=f"{_named(meeting)}{kind}:{one.participant.pk}:{one.person.pk}:{occasion}",
+            key=f"{key_prefix(meeting)}{kind}:{one.participant.pk}:{one.person.pk}:{occasion}",
         )
 
     return write_to
@@ -126,22 +124,24 @@ def messages_about(meeting):
     """The messages written about a meeting, the latest first, without their texts."""
     # By state and hour, as the outbox is indexed: the key alone would read every message ever sent.
     messages = Message.objects.filter(
-        state__in=State.values, created_at__gte=meeting.created_at, key__startswith=_named(meeting)
+        state__in=State.values, created_at__gte=meeting.created_at, key__startswith=key_prefix(meeting)
     )
-    if meeting.state in SILENT:
+    if meeting.state in Meeting.State.ended():  # nothing is written about it since
         messages = messages.filter(created_at__lte=meeting.updated_at + timedelta(days=1))
     return messages.defer("text", "html").order_by("-created_at", "-pk")
 
 
-def _named(meeting):
+def key_prefix(meeting):
     """How the keys of all the messages about a meeting begin."""
     return f"governance:{meeting.pk}:"
 
 
 def tell_member(line, kind, occasion, **context):
-    """Write to one member convened, about an answer or a proxy of another one."""
+    """Write to one member convened, about an answer or a proxy of another one. Returns the Person written
+    to, or None."""
     (one,) = recipients(line.meeting, [line])
     _tell(one, kind, occasion, **context)
+    return one.person if one.address else None
 
 
 def tell_deputy(answer, kind, deputy):

@@ -13,30 +13,32 @@ from association.governance.meetings.rules.simulation import COMES
 from association.governance.meetings.services.meeting_emails import tell_member
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.quorum import last_answers, situation
+from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Answer, Participant, Proxy
 from cms.backoffice.errors import Refusal
 from cms.french import counted
 
 
 @transaction.atomic
-def give(*, giver, holder=None, instruction=None, via, user=None):
+def give(*, giver, holder=None, instruction=None, via, by=None, user=None):
     """Give the vote of a member to another; without a holder, the proxy is blank. Returns the Proxy.
 
     giver, holder: participants of one meeting; instruction: how to vote, for the holder to read; via: an
-    Answer.Via. Given again to the same holder, it is the same proxy, whose instruction changes if there is a
-    new one; to another, the former one ends. Before the meeting opens it is an answer too: who
-    sent a proxy on paper is not reminded. Raises Refusal for whatever the rules of the meeting forbid
-    (rules.proxies.objection), and for a member who is in the room.
+    Answer.Via; by: the Person who gives it, None for staff: the holder is told where it is not them. Given
+    again to the same holder, it is the same proxy, whose instruction changes if there is a new one; to
+    another, the former one ends. Before the meeting opens it is an answer too: who sent a proxy on paper is
+    not reminded. Raises Refusal for whatever the rules of the meeting forbid (rules.proxies.objection), and
+    for a member who is in the room.
     """
     meeting = locked(giver.meeting, Act.GIVE_PROXY)
-    made = give_locked(meeting, giver, holder, instruction, via, user)
+    made = give_locked(meeting, giver, holder, instruction, via, user, by)
     answered = giver.answers.filter(kind=Answer.Kind.PROXY, answered_at__gte=made.given_at)
     if meeting.state == meeting.State.CONVENED and not answered.exists():
         Answer.objects.create(participant=giver, kind=Answer.Kind.PROXY, via=via, answered_by=user)
     return made
 
 
-def give_locked(meeting, giver, holder, instruction, via, user):
+def give_locked(meeting, giver, holder, instruction, via, user, by=None):
     """Like give(), when the caller has locked the meeting."""
     if holder is not None and holder.meeting_id != meeting.pk:
         raise Refusal("Le membre choisi n’est pas convoqué à cette séance.")
@@ -47,15 +49,19 @@ def give_locked(meeting, giver, holder, instruction, via, user):
     standing = giver.given.filter(ended_at=None).first()
     if standing is not None:
         if standing.holder_id == (holder.pk if holder else None):
-            if instruction is not None:
+            if instruction not in (None, standing.instruction):
                 standing.instruction = instruction
                 standing.save(update_fields=["instruction"])
+                log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
+                hour = f"{timezone.now():%Y%m%d%H}"  # one warning says it, however often it changes
+                warn_of_act(giver, by, f"reworded{standing.pk}:{hour}", reworded=standing)
             return standing
         _end([standing], Proxy.End.REPLACED)
     made = Proxy.objects.create(
         giver=giver, holder=holder, instruction=instruction or "", via=via, recorded_by=user
     )
     log(meeting, "governance.give_proxy", user, data={"proxy": made.pk})
+    warn_of_act(giver, by, f"given{made.pk}", given=made)
     return made
 
 
@@ -79,12 +85,16 @@ def take_back(*, giver, user=None):
     return end_locked(meeting, giver, Proxy.End.REVOKED, user)
 
 
-def end_locked(meeting, giver, why, user):
-    """End the proxy given by a member, when the caller has locked the meeting; whether there was one."""
+def end_locked(meeting, giver, why, user, by=None):
+    """End the proxy given by a member, when the caller has locked the meeting; whether there was one.
+
+    by: as for give().
+    """
     standing = list(giver.given.filter(ended_at=None))
     if standing:
         _end(standing, why)
         log(meeting, "governance.end_proxy", user, data={"proxy": standing[0].pk, "why": why})
+        warn_of_act(giver, by, f"ends{timezone.now().timestamp()}", ends=standing[0])
     return bool(standing)
 
 
@@ -115,7 +125,8 @@ def decline_locked(meeting, proxies, user):
     _end(rows, Proxy.End.DECLINED)
     for row in rows:
         log(meeting, "governance.end_proxy", user, data={"proxy": row.pk, "why": row.end})
-        tell_member(row.giver, "proxy_refused", row.pk, holder=row.holder)
+        told = tell_member(row.giver, "proxy_refused", row.pk, holder=row.holder)
+        warn_of_act(row.giver, told, f"declined{row.pk}", ends=row)
     return rows
 
 

@@ -1,20 +1,29 @@
 """« Voter » in Mon espace, for those present at a meeting."""
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils.functional import cached_property
 
-from association.governance.models import Elector, Participant
+from association.governance.models import Elector, Mandate, Participant
 from association.governance.votes.voting_pages import VotingPage
+from association.membership.models import Representative
 from association.people.espace.pages import SpacePage
 
 
 def sitting_now(user):
-    """The lines of the roll a person sits for at this moment, themselves."""
+    """The lines of the roll a person sits for at this moment, themselves.
+
+    A term that ends during the meeting lets them sit on; one that was never theirs (an import or a merge
+    that is undone) does not.
+    """
+    day = OuterRef("meeting__starts_at__date")
+    theirs = Q(person__user=user, start_on__lte=day) & (Q(end_on=None) | Q(end_on__gte=day))
+    represents = Representative.objects.filter(theirs, organisation=OuterRef("organisation"))
+    holds = Mandate.objects.filter(theirs, seat=OuterRef("seat"))
     by_name = Q(presences__person__user=user)
     by_right = Q(presences__person=None, person__user=user)
     arrived = {"presences__arrived_at__isnull": False, "presences__left_at": None}
     here = Participant.objects.filter(by_name | by_right, meeting__state="open", **arrived)
-    return here.distinct()
+    return here.filter(Q(guest=True) | Exists(represents) | Exists(holds)).distinct()
 
 
 def votes_wait(user):

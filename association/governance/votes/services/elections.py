@@ -5,6 +5,7 @@ from django.utils import timezone
 
 from association.governance.bodies.rules.seats import end_of_term
 from association.governance.bodies.services.mandates import mandates
+from association.governance.bodies.services.seat_warnings import sitters_warned
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import day_of
@@ -18,8 +19,8 @@ Kind = Mandate.Kind
 
 @transaction.atomic
 def proclaim(*, resolution, user=None):
-    """Give their seats to those elected, from the day of the meeting on; former holders leave. Returns the
-    Mandates.
+    """Give their seats to those elected, from the day of the meeting on; former holders leave, and are
+    written to. Returns the Mandates.
 
     Who sat on one of these seats keeps it, the others take them in their order; who leads the list that won
     them all has the first. A deputy leaves with the holder. Seats without anybody elected stay as they are.
@@ -35,8 +36,17 @@ def proclaim(*, resolution, user=None):
         raise Refusal("Personne n’est élu\u00a0: il n’y a rien à proclamer.")
     day = day_of(meeting)
     decision = f"{meeting.body}, {day_in_words(meeting.starts_at)}"[:200]
-    made, places = [], _places(row, day)
-    _leave_other_seats(row, places, day, user)
+    with sitters_warned(*row.seats.all()):
+        made = _seat_the_elected(row, day, decision, user)
+    row.state, row.decided_at = Resolution.State.PROCLAIMED, timezone.now()
+    row.save(update_fields=["state", "decided_at", "updated_at"])
+    log(meeting, "governance.proclaim", user, data={"mandates": [one.pk for one in made]})
+    return made
+
+
+def _seat_the_elected(resolution, day, decision, user):
+    made, places = [], _places(resolution, day)
+    _leave_other_seats(resolution, places, day, user)
     for candidate, seat in places:
         for deputy in seat.mandates.active(day).filter(kind=Kind.DEPUTY, start_on__lt=day):
             mandates.end(row=deputy, on=day, reason=Mandate.EndReason.TERM, user=user)
@@ -57,9 +67,6 @@ def proclaim(*, resolution, user=None):
             for kind, person in sitting
             if person is not None
         ]
-    row.state, row.decided_at = Resolution.State.PROCLAIMED, timezone.now()
-    row.save(update_fields=["state", "decided_at", "updated_at"])
-    log(meeting, "governance.proclaim", user, data={"mandates": [one.pk for one in made]})
     return made
 
 

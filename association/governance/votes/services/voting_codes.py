@@ -13,6 +13,7 @@ from association.governance.meetings.rules.meetings import SOURCES, Act
 from association.governance.meetings.services.badge_codes import LETTERS, letters_of
 from association.governance.meetings.services.meeting_emails import tell_member
 from association.governance.meetings.services.meeting_state import locked, log
+from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import VotingCode
 from cms.backoffice.errors import Refusal
 from cms.keys import signatures
@@ -94,7 +95,8 @@ def use(typed, telephone):
     if not found.used:
         found.used, found.telephone = True, telephone
         found.save(update_fields=["used", "telephone"])
-        tell_member(found.participant, "voting_code_used", found.pk)
+        told = tell_member(found.participant, "voting_code_used", found.pk)
+        warn_of_act(found.participant, told, f"code{found.pk}", code=True)
     return found
 
 

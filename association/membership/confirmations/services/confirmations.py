@@ -37,7 +37,8 @@ def token_of(confirmation, reader):
 
 
 def confirmation_of(token):
-    """The Confirmation of a link, or None: damaged, past its deadline, or its campaign closed.
+    """The Confirmation of a link, with its `reader`, or None: damaged, past its deadline, or its campaign
+    closed.
 
     A link answers while its reader speaks for the organisation: a representative of today, or the desk
     the network would write to today. That of a former holder is closed, and that sent to an address which
@@ -49,7 +50,8 @@ def confirmation_of(token):
     found = merged_records.find_by_link(Confirmation.objects.select_related("campaign", "organisation"), key)
     if found is None or not found.campaign.accepts_answers():
         return None
-    return found if marked_reader(SALT, key, mark, readers_for(found.organisation)) else None
+    found.reader = marked_reader(SALT, key, mark, readers_for(found.organisation))
+    return found if found.reader else None
 
 
 def members_to_ask(on=None):

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from association.membership.models import DuesSettings, Payment
 from cms.backoffice.days import DayField
+from cms.bank_accounts import refuse_iban
 
 
 class PaymentForm(forms.Form):
@@ -40,5 +41,6 @@ class DecisionForm(forms.Form):
     decision = forms.CharField(
         label="Décision",
         max_length=200,
+        validators=[refuse_iban],
         help_text="«\u00a0Assemblée générale du 12 juin 2026, résolution n°\u00a04\u00a0».",
     )

@@ -30,6 +30,11 @@ def marked_reader(salt, key, carried, readers):
     return None
 
 
+def as_person(reader):
+    """A reader who is a Person; None for a desk."""
+    return reader if isinstance(reader, Person) else None
+
+
 def readers_for(organisation):
     """Those who speak for an organisation today, then the desk that the network would write to."""
     rows = Representative.objects.speaking().filter(organisation=organisation).select_related("person")

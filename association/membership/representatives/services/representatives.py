@@ -5,6 +5,7 @@ from django.utils import timezone
 
 from association.membership.models import Membership, SigningLink
 from association.membership.representatives.models import Representative
+from association.membership.representatives.services.holder_warnings import holders_warned
 from association.people.models import Person
 from association.records.term_services import TermService
 from association.records.terms import HOLDER, Objection
@@ -55,8 +56,17 @@ class RepresentativeService(TermService):
     def gives_way(self, other, row):
         return row.kind == HOLDER
 
+    def warning(self, place):
+        return holders_warned([place.pk])
+
     def follow_up(self, row, user):
         revoke_stale([row.organisation_id])
+
+    def end_with_membership(self, *, organisation, on, user=None):
+        """End the terms of an organisation that is a member no more, and tell its holder. Returns the rows as
+        they were."""
+        with self.warning(organisation):
+            return self.end_all(organisation=organisation, on=on, user=user)
 
     def remarks(self, *, organisation, person, start_on):
         """What staff should know before they designate somebody: a list of French sentences."""

@@ -143,7 +143,8 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
 
     def consequences(self):
         return [
-            "À faire si votre collègue a perdu son téléphone ou sa clé, et ses codes de secours.",
+            "À faire si votre collègue a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
+            "intrus a ajouté les siens. Pro Santé Connect est détaché du compte aussi.",
             "Ses sessions se ferment, et un message l’en avertit.",
             "À sa prochaine connexion, son mot de passe suffit\u00a0: le site lui fait en choisir un autre.",
         ]
@@ -160,10 +161,12 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
 
 @sheet_buttons.register
 def let_back_in(record, user):
-    """On the page of a person who signs in with a second factor, which they may lose."""
+    """On the page of a person who signs in with a second factor or a card, which they may lose."""
     if not (isinstance(record, Person) and record.user and user.has_perm("people.manage_roleholding")):
         return []
-    if record.user == user or not second_factors(record.user).exists():
+    if record.user == user or not (
+        second_factors(record.user).exists() or record.user.socialaccount_set.exists()
+    ):
         return []
     url = reverse("staff_remove_factors", args=[record.user_id])
     return [Button("Retirer le second facteur", url=url, icon_name="cross", priority=60)]

@@ -32,14 +32,14 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         return session
 
     def pre_social_login(self, request, sociallogin):
-        """Find the account whose person has this RPPS number, or refuse what contradicts it."""
+        """Refuse a card that contradicts an account, or that would be a second one for the same person."""
         refuse_another_visit(sociallogin)
         number, _, _ = identity_of(sociallogin)
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             self._refuse_another_account(request, sociallogin)
             self._refuse_another_number(request, number)
         elif not sociallogin.is_existing:
-            self._find_account(request, sociallogin, number)
+            self._refuse_second_account(request, sociallogin, number)
 
     def _refuse_another_account(self, request, sociallogin):
         if request.user.pk is None or sociallogin.state.get("begun_by") != request.user.pk:
@@ -52,7 +52,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             messages.error(request, "Votre fiche porte un autre numéro RPPS : écrivez au réseau.")
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
 
-    def _find_account(self, request, sociallogin, number):
+    def _refuse_second_account(self, request, sociallogin, number):
         person = Person.objects.filter(rpps=number, user__isnull=False).select_related("user").first()
         if person is None:
             return
@@ -61,15 +61,14 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             if _has_the_name(person.user, sociallogin):
                 messages.info(request, ALREADY_THERE)
             return
-        if not _has_the_name(person.user, sociallogin) or account_linking.card_was_removed(person):
-            # One of the staff who typed their own number on a member's record would enter their account.
-            messages.error(
-                request,
-                "Un compte porte déjà ce numéro RPPS. Connectez-vous avec votre mot de passe, puis reliez "
-                "Pro Santé Connect dans « Sécurité » ; si ce compte n’est pas le vôtre, écrivez au réseau.",
-            )
-            raise ImmediateHttpResponse(redirect("account_login"))
-        sociallogin.connect(request, person.user)
+        # One of the staff who typed their own number on a member's record would enter their account.
+        messages.error(
+            request,
+            "Un compte porte déjà ce numéro RPPS. Connectez-vous avec votre mot de passe, puis reliez "
+            "Pro Santé Connect dans «\u00a0Sécurité\u00a0»\u00a0; si ce compte n’est pas le vôtre, écrivez "
+            "au réseau.",
+        )
+        raise ImmediateHttpResponse(redirect("account_login"))
 
     def populate_user(self, request, sociallogin, data):
         user = super().populate_user(request, sociallogin, data)
@@ -91,7 +90,7 @@ def identity_of(sociallogin):
 
 
 def _has_the_name(user, sociallogin):
-    """Whether an account, whose name only its holder changes, has the one Pro Santé Connect gives."""
+    """Whether an account has the name that Pro Santé Connect gives."""
     _, first_name, last_name = identity_of(sociallogin)
     return name_key(user.last_name, user.first_name) == name_key(last_name, first_name)
 

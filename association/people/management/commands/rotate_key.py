@@ -5,12 +5,21 @@ from django.core.management.base import BaseCommand
 from django.db import transaction
 
 from association.people.accounts.second_factors import Unreadable, renewed
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
 
 LEFT = (
     "{} second(s) facteur(s) ne se lisent avec aucune clé connue. Ajoutez la clé d’avant à "
     "DATA_KEY_FALLBACKS et recommencez ; si elle est perdue, « rotate_key --forget unreadable » les retire, "
     "et chacun en installe un autre."
 )
+
+
+def remove(factors):
+    """Delete second factors, with a line of the security journal for each account. Returns their number."""
+    for user in {factor.user for factor in factors.select_related("user")}:
+        journal.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)
+    return factors.delete()[0]
 
 
 class Command(BaseCommand):
@@ -27,9 +36,7 @@ class Command(BaseCommand):
     def handle(self, *, forget, **options):
         kept = Authenticator.objects.exclude(type=Authenticator.Type.WEBAUTHN)  # a passkey has no secret here
         if forget == "all":
-            self.stdout.write(
-                f"{kept.delete()[0]} second(s) facteur(s) retiré(s) : chacun en installe un autre."
-            )
+            self.stdout.write(f"{remove(kept)} second(s) facteur(s) retiré(s) : chacun en installe un autre.")
             return
         done, lost = 0, []
         for one in kept.select_for_update():
@@ -42,7 +49,7 @@ class Command(BaseCommand):
             done += 1
         self.stdout.write(f"{done} second(s) facteur(s) chiffré(s) avec la clé d’aujourd’hui.")
         if lost and forget:
-            Authenticator.objects.filter(pk__in=lost).delete()
+            remove(kept.filter(pk__in=lost))
             self.stdout.write(f"{len(lost)} retiré(s).")
         elif lost:
             self.stdout.write(LEFT.format(len(lost)))

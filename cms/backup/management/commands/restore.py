@@ -42,3 +42,7 @@ class Command(BaseCommand):
             "Les comptes, les rôles et les mots de passe sont ceux de ce jour-là\u00a0: dans "
             "«\u00a0Équipe\u00a0», refermez aussitôt ceux qui ont été fermés depuis."
         )
+        self.stdout.write(
+            "Les factures, avoirs, devis et reçus émis depuis sont perdus, et leurs numéros seront "
+            "redonnés\u00a0: refaites-les, dans l’ordre, avant d’en émettre d’autres."
+        )

@@ -1,0 +1,80 @@
+"""Warns those to whom a vote was entrusted that it was used.
+
+Staff can name anybody a representative for a moment, note anybody as gone, and merge records. So the warning
+goes where the convocation went, and not only to whoever holds the vote at that instant.
+"""
+
+from collections import defaultdict
+from functools import reduce
+from operator import or_
+
+from django.db.models import Q
+
+from association.governance.meetings.services.meeting_emails import facts_of, key_prefix, messages_about
+from association.governance.meetings.services.participants import speaking_for
+from association.governance.models import Participant
+from association.people.models import Person
+from association.people.models.interests import address_print
+from association.people.services.gone import last_address
+from cms.backoffice import merged_records
+from cms.outbox.services import write
+
+NO_ACT = dict.fromkeys(("given", "reworded", "ends", "code", "sits"))
+#: The messages that give somebody a link to answer by.
+CONVENING = ("convocation", "reminder", "meeting_changed")
+
+
+def warn_of_act(line, by, occasion, **what):
+    """Write to whoever was convened for a line, and to its holder, that its vote was used.
+
+    by: the Person who acted or is told already, None for staff. They are not written to, unless another
+    record was merged into theirs: its links open theirs since. occasion: one message leaves for each. what:
+    the proxy that is `given` or `reworded`, the one that `ends`, that a voting `code` is used, or the name of
+    who `sits`.
+    """
+    spared = by.pk if by and not merged_records.former_keys(by) else None
+    for address, person in _entrusted(line, but=spared).items():
+        reader = address_print(address)[:16]
+        # Once a record was taken back from somebody, a former address may be theirs: it learns no name.
+        is_doubtful = person.handed_back_at and address != _address_today(person)
+        write(
+            kind="governance.acted_for_you",
+            to=address,
+            template="governance/vote_used" if is_doubtful else "governance/acted_for_you",
+            context=facts_of(line.meeting) | NO_ACT | what | {"participant": line, "by": by},
+            recipient=person,
+            key=f"{key_prefix(line.meeting)}acted_for_you:{line.pk}:{reader}:{occasion}",
+        )
+
+
+def _entrusted(line, but):
+    """{address: Person} of those who were convened for a line and of its holder: where each was convened, and
+    where they are written to today. but: the key of a person to leave out."""
+    convened = _convocations(line)
+    holder = speaking_for(line.meeting, [line])[0].holder
+    found = {}
+    for key in {*convened, line.person_id, holder and holder.pk} - {None, but}:
+        if person := merged_records.find_by_link(Person.objects.not_erased(), key):
+            found |= dict.fromkeys({_address_today(person), *convened[key]} - {None}, person)
+    return found
+
+
+def _address_today(person):
+    return person.preferred_email or last_address(person)
+
+
+def _convocations(line):
+    """{key of a person: the addresses at which they were convened}, for a line and those merged into it."""
+    begins = key_prefix(line.meeting)
+    is_merged = line.organisation_id and merged_records.former_keys(line.organisation)
+    which = "" if is_merged else f"{line.pk}:"
+    sent = messages_about(line.meeting).filter(
+        reduce(or_, (Q(key__startswith=f"{begins}{kind}:{which}") for kind in CONVENING))
+    )
+    standing = set(line.meeting.participants.values_list("pk", flat=True)) if is_merged else {line.pk}
+    found = defaultdict(set)
+    for key, person, address in sent.values_list("key", "recipient_id", "address"):
+        was = int(key.removeprefix(begins).split(":")[1])
+        if line.pk == (was if was in standing else merged_records.current_key(Participant, was)):
+            found[person].add(address)
+    return found

@@ -1,0 +1,143 @@
+"""Merging people: which account stays, and who is told."""
+
+from django.contrib.contenttypes.models import ContentType
+from django.db.models import Q
+
+from association.merging.steps import (
+    Change,
+    Collision,
+    Obstacle,
+)
+from association.people.models import Person, PersonEmail, User
+from association.people.services import staff
+from association.people.services.account_detaching import hand_back
+from association.people.services.account_linking import tell_of_account, warn_about_account
+from association.people.services.address_proofs import proved_addresses
+from association.people.services.emails import tell_former_address
+from association.records.dated import today
+from cms.backoffice import merged_records
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
+from cms.outbox.models import Message
+
+
+def accounts(kept, absorbed, compared):
+    """Two accounts: one stays linked, the other is closed, which must take no role from anybody."""
+    if not (kept.user_id and absorbed.user_id):
+        return new_powers(kept, absorbed) if kept.user_id else new_powers(absorbed, kept)
+    closed = kept.user if compared["user"].taken == "absorbed" else absorbed.user
+    running = closed.role_holdings.filter(Q(end_on=None) | Q(end_on__gt=today()))
+    if closed.is_superuser or closed.groups.exists() or running.exists():
+        return [
+            Obstacle(
+                f"Le compte {closed.email} a un rôle dans l’équipe\u00a0: gardez-le, ou retirez-lui "
+                "son rôle d’abord."
+            )
+        ]
+    owner, other = (absorbed, kept) if closed == kept.user else (kept, absorbed)
+    steps = [
+        Collision(f"Le compte {closed.email} est fermé\u00a0: une personne n’en a qu’un."),
+        *new_powers(owner, other),
+    ]
+    if closed.is_active:
+        steps.append(Change.only(closed, is_active=False))
+    return steps
+
+
+def where_written(kept, absorbed):
+    """(the addresses one writes to, those of the accounts, when the kept record was last handed back)."""
+    both = (kept, absorbed)
+    written = {one.preferred_email for one in both} - {None}
+    return written, {one.user.email for one in both if one.user_id}, kept.handed_back_at
+
+
+def tell_of_merge(kept, before):
+    """Its account, who reads its address, and who holds a link sent to either record, do all that those of
+    the other record could: both are told. Not of records that were never written to: an import leaves
+    many.
+    """
+    written, signing_in, _ = before
+    if (address := kept.preferred_email) in written and _messages_to(kept).exists():
+        warn_about_account(kept, address, "people/links_joined")
+    if kept.user_id:
+        tell_of_account(kept)
+        for closed in signing_in - {kept.user.email}:
+            account = User.objects.get(email=closed)
+            staff.end_sessions(user=account)
+            journal.record(SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
+            warn_about_account(
+                kept, kept.user.email, "people/records_merged", account=kept.user.email, closed=closed
+            )
+    for address in written:
+        tell_former_address(kept, address)
+
+
+def _messages_to(person):
+    """The messages that went to a person, or to a record merged into theirs."""
+    return Message.objects.filter(
+        recipient_type=ContentType.objects.get_for_model(Person),
+        recipient_id__in=[person.pk, *merged_records.former_keys(person)],
+    )
+
+
+def unprove_added_addresses(kept):
+    """Have the addresses that a former account of the record added wait for a proof: they would open it."""
+    own = proved_addresses(kept.user) if kept.user_id else ()
+    added = kept.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
+    added.exclude(address__in=own).update(source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False)
+
+
+def after_separation(kept, absorbed, before, merged_at):
+    """Each record is taken back from the account of the other, and from the mailbox of the other where links
+    went there meanwhile. What came since stays with the kept one: whoever read it, and does no more, is told.
+    """
+    written, signing_in, handed_back_at = before
+    # The undo wrote the former date again, which would bring back the links that were ended since.
+    has_ended_links = handed_back_at and handed_back_at > merged_at
+    if signing_in - {kept.user_id and kept.user.email}:  # an account went back to the other record
+        unprove_added_addresses(kept)
+        kept = Person.objects.get(pk=kept.pk)
+    links = _messages_to(kept).filter(secret=True, created_at__gte=merged_at)
+    linked = set(links.values_list("address", flat=True))
+    for one in (kept, absorbed):
+        own = set(one.emails.trusted().values_list("address", flat=True))
+        if has_ended_links or signing_in - {one.user_id and one.user.email} or linked - own:
+            hand_back(one)
+    still = {kept.preferred_email, kept.user_id and kept.user.email}
+    for address in (written | signing_in) - still:
+        warn_about_account(kept, address, "people/records_separated")
+
+
+def new_powers(owner, other):
+    """An account gets all that the other record may do: said, unless they share an address it has proved.
+
+    Anybody may open an account under a colleague's name, and their record then looks like a duplicate:
+    that of somebody nobody recognised gets nothing, and no account is closed for it but a newcomer's.
+    """
+    proved = owner.emails.exclude(verified_at=None).values("address")
+    if owner.user_id is None or other.emails.trusted().filter(address__in=proved).exists():
+        return []
+    if other.user_id and not (other.is_unrecognised and other.source == Person.SIGNED_UP):
+        return [
+            Obstacle(
+                f"Le compte {other.user.email} serait fermé, et aucune adresse commune ne prouve que c’est "
+                f"la même personne. Écrivez aux deux adresses, celle-ci et {owner.user.email}\u00a0: si "
+                "chacune répond que l’autre est aussi la sienne, ajoutez la seconde à l’autre fiche, puis "
+                "fusionnez."
+            )
+        ]
+    if owner.is_unrecognised:
+        return [
+            Obstacle(
+                f"Personne n’a reconnu qui a ouvert le compte {owner.user.email}, et aucune adresse commune "
+                "ne prouve que c’est la même personne. Demandez-le-lui à une adresse que le réseau connaît, "
+                "confirmez son identité sur sa fiche, puis fusionnez."
+            )
+        ]
+    return [
+        Collision(
+            f"Le compte {owner.user.email} pourra tout lire et tout faire au nom des deux fiches. Aucune "
+            "adresse commune ne prouve que c’est la même personne\u00a0: demandez-le-lui à une adresse que "
+            "le réseau connaît."
+        )
+    ]

@@ -1,0 +1,80 @@
+"""Takes a record back from an account that is not its person's: after a wrong merge, or a shared mailbox."""
+
+from django.db import transaction
+from django.db.models import Count, Q
+from django.utils import timezone
+
+from association.people.models import Person, PersonEmail, PublicProfile
+from association.people.services import staff
+from association.people.services.account_linking import warn_about_account
+from association.people.services.address_proofs import proved_addresses
+from cms.backoffice import audit
+from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry, SecurityEvent
+from cms.backoffice.security import journal
+
+
+@transaction.atomic
+def detach_account(*, person, user, keep=None):
+    """Leave a person without an account. The account stays open, and is signed out. Returns the Person.
+
+    The record loses what would link the two again: its RPPS number, which may be a namesake's, and every
+    address but those to keep (PersonEmail rows, likely_theirs() by default); the account's go in any case.
+    Both are written to. Raises Refusal where there is no account, for one of the staff, and for somebody who
+    is gone, whom nothing could warn.
+    """
+    person = Person.objects.locked(person)
+    if (account := person.user) is None:
+        raise Refusal("Cette fiche n’a plus de compte.")
+    if person.is_gone():
+        raise Refusal(person.gone_in_words)
+    staff.refuse_staff(account)
+    kept = [email.pk for email in (likely_theirs(person) if keep is None else keep)]
+    going = addresses_of_account(person) | person.emails.exclude(pk__in=kept)
+    lost = list(going.values_list("address", flat=True))
+    changes = {"user": [account.email, None], "emails": [lost, None]}
+    if person.rpps:
+        changes["rpps"], person.rpps = [person.rpps, None], None
+    going.delete()
+    person.user = None
+    person.save()
+    staff.end_sessions(user=account)
+    journal.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
+    audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)
+    for address in {account.email, *lost}:
+        warn_about_account(person, address, "people/account_detached")
+    hand_back(person)
+    return person
+
+
+def addresses_of_account(person):
+    """The addresses of a record that its account has proved, as a query."""
+    return person.emails.filter(address__in=proved_addresses(person.user))
+
+
+def likely_theirs(person):
+    """The addresses of a record that its account cannot have brought, as a query: it may have left there one
+    that it holds no more."""
+    older = Q(verified_at__lt=person.user.date_joined)
+    recorded = Q(verified_at=None) & ~Q(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
+    return person.emails.filter(older | recorded).exclude(pk__in=addresses_of_account(person))
+
+
+def acts_of(person):
+    """[(what, how many times)] of all that the audit log knows was done by the account of a person or by
+    their links, the most frequent first.
+    """
+    by_them = Q(user=person.user) | Q(data__link=person.pk)
+    done = AuditEntry.objects.filter(by_them, action__in=audit.declared_actions)
+    counted = done.values_list("action").annotate(times=Count("pk")).order_by("-times", "action")
+    return [(audit.declared_actions[action], times) for action, times in counted]
+
+
+def hand_back(person):
+    """Once another's account or mailbox has left a record: its public profile leaves the site, the personal
+    links sent so far end, and its person is told.
+    """
+    Person.objects.filter(pk=person.pk).update(handed_back_at=timezone.now())
+    PublicProfile.objects.filter(person=person).update(published=False)
+    if address := Person.objects.get(pk=person.pk).preferred_email:
+        warn_about_account(person, address, "people/record_handed_back")

@@ -1,0 +1,35 @@
+"""Finds bank accounts in texts that are printed on quotes and calls: they would be taken for the
+network's.
+"""
+
+import re
+
+from django.core.exceptions import ValidationError
+from stdnum import iban
+
+from cms.cleaners import normalized
+
+IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
+#: A French account as a RIB writes it: bank, branch, account, key.
+RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d{11})\D{0,20}(\d{2})(?!\d)")
+
+
+def holds_iban(text):
+    """Whether a text holds an IBAN, whatever stands between its characters, or a RIB of figures alone."""
+    plain = normalized("NFKD", text).upper()
+    # Every RIB of figures whose key is right has an IBAN that begins so.
+    if any(iban.is_valid(f"FR76{''.join(parts)}") for parts in RIB.findall(plain)):
+        return True
+    compact = re.sub("[^A-Z0-9]", "", plain)
+    begins = [found.start() for found in IBAN_BEGINS.finditer(compact)]
+    return any(
+        iban.is_valid(compact[at : at + length], check_country=False)
+        for at in begins
+        for length in IBAN_LENGTHS
+    )
+
+
+def refuse_iban(text):
+    """Raise ValidationError for a text that holds the number of a bank account."""
+    if holds_iban(text):
+        raise ValidationError("N’écrivez pas d’IBAN ici\u00a0: il serait pris pour celui du réseau.")

@@ -1,0 +1,27 @@
+"""A bank account is not written where it would be taken for the network's."""
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from association.membership.models import DuesRate
+from cms.bank_accounts import holds_iban
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [
+        ("à régler sur FR76 3000 6000 0112 3456 7890 189", True),
+        ("RIB 30006 00001 12345678901 89", True),
+        ("Banque 30006, guichet 00001, compte 12345678901, clé 89", True),
+        ("30006000011234567890189", True),
+        ("30006 00001 12345678901 88", False),
+        ("SIRET 26310012500016, 31059 Toulouse, 05 61 77 22 33", False),
+    ],
+)
+def test_an_account_is_known_by_its_key(text, found):
+    assert holds_iban(text) is found
+
+
+def test_the_decision_printed_on_a_call_for_dues_holds_none():
+    with pytest.raises(ValidationError, match="IBAN"):
+        DuesRate(decision="AG du 12 juin, virement sur FR7630006000011234567890189").clean()

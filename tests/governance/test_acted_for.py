@@ -1,0 +1,199 @@
+"""Whoever is convened hears of it when somebody else uses their vote, however that person came to."""
+
+from datetime import timedelta
+
+import pytest
+
+from association.governance.meetings.services import answers, attendance, proxies
+from association.governance.votes.espace.voting import sitting_now
+from association.governance.votes.services import voting_codes
+from association.membership.models import Membership
+from association.membership.representatives.models import Representative
+from association.membership.representatives.services.holder_warnings import holders_warned
+from association.membership.services.memberships import dissolve
+from association.merging.services.merging import merge
+from association.people.models import Person
+from association.people.services.gone import note_gone, take_back
+from cms.outbox.models import Message
+from tests import factories
+from tests.governance.coming_in import link_of
+from tests.governance.making import assembly, deputy_of, its_hour_comes, line, opened
+from tests.outbox.reading import mailed
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def hers(site):
+    return line(assembly(), "Hôpitaux 1")
+
+
+def told(participant):
+    """The subjects of the warnings to whoever was convened for a line."""
+    sent = mailed(participant.person.emails.get().address)
+    return [one.subject for one in sent if one.kind == "governance.acted_for_you"]
+
+
+def test_her_own_proxy_tells_her_nothing_and_one_noted_by_staff_does(hers, client):
+    taker, other = (line(hers.meeting, name) for name in ("Hôpitaux 2", "Hôpitaux 3"))
+    client.post(link_of(hers.meeting, "Hôpitaux 1"), {"act": "answer", "kind": "proxy", "holder": taker.pk})
+    assert (hers.given.count(), told(hers)) == (1, [])
+    proxies.give(giver=hers, holder=other, via="staff")
+    assert told(hers)[0].startswith("Un pouvoir est donné pour Hôpitaux 1")
+
+
+def test_a_holder_put_in_her_place_without_a_word_gives_no_proxy_unnoticed(hers):
+    insider = factories.person(email="moi@exemple.invalid")
+    Representative.objects.filter(person=hers.person).update(person=insider)
+    type(hers).objects.filter(pk=hers.pk).update(person=insider)
+    proxies.give(
+        giver=line(hers.meeting, "Hôpitaux 1"),
+        holder=line(hers.meeting, "Hôpitaux 2"),
+        via="space",
+        by=insider,
+    )
+    assert len(told(hers)) == 1
+
+
+def test_she_hears_once_of_who_sits_for_her_and_not_of_herself(hers):
+    deputy = deputy_of(hers.organisation)
+    its_hour_comes(hers.meeting)
+    for person in (hers.person, deputy, deputy):
+        attendance.arrive(participant=hers, person=person)
+        attendance.leave(participant=hers)
+    assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Claude Second siège"]
+
+
+def test_she_hears_that_the_end_of_the_membership_ended_her_term(hers):
+    dissolve(membership=hers.organisation.memberships.get(), on=factories.today())
+    assert mailed(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
+
+
+def test_she_hears_that_staff_noted_her_in_the_room_and_ended_her_proxy(hers):
+    proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=hers.person)
+    its_hour_comes(hers.meeting)
+    attendance.arrive(participant=hers, user=factories.UserFactory())
+    assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Un pouvoir a pris fin"]
+
+
+def test_noting_her_as_gone_does_not_silence_the_warning(hers):
+    note_gone(person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today())
+    proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="staff")
+    assert len(told(hers)) == 1
+
+
+def test_noted_at_the_door_by_staff_she_is_written_to_whatever_was_answered(hers):
+    answers.answer(participant=hers, kind="present", via="link")
+    its_hour_comes(hers.meeting)
+    attendance.arrive(participant=hers, user=factories.UserFactory())
+    assert len(told(hers)) == 1
+
+
+def test_gone_she_hears_that_her_proxy_was_declined_and_that_her_code_was_entered(hers):
+    taker = line(hers.meeting, "Hôpitaux 2")
+    proxies.give(giver=hers, holder=taker, via="link", by=hers.person)
+    note_gone(person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today())
+    proxies.decline(holder=taker, giver=hers)
+    opened(hers.meeting)
+    attendance.arrive(participant=hers, person=deputy_of(hers.organisation))
+    voting_codes.use(voting_codes.issue(participant=hers), "un téléphone")
+    said = [subject.partition(" pour")[0] for subject in told(hers)]
+    assert sorted(said) == ["Claude Second siège", "Un pouvoir a pris fin", "Un téléphone vote"]
+
+
+def test_who_sits_votes_on_once_their_term_ends_but_not_once_it_was_never_theirs(hers):
+    account = factories.UserFactory()
+    deputy = deputy_of(hers.organisation, user=account)
+    opened(hers.meeting)
+    attendance.arrive(participant=hers, person=deputy)
+    terms = Representative.objects.filter(person=deputy)
+    terms.update(end_on=factories.today())
+    assert list(sitting_now(account)) == [hers]
+    terms.delete()
+    assert not sitting_now(account)
+
+
+def test_she_hears_that_the_instruction_of_her_proxy_was_changed(hers):
+    taker = line(hers.meeting, "Hôpitaux 2")
+    proxies.give(giver=hers, holder=taker, instruction="Pour", via="link", by=hers.person)
+    for _ in range(2):
+        proxies.give(giver=hers, holder=taker, instruction="Contre", via="staff")
+    assert [subject.partition(" pour")[0] for subject in told(hers)] == ["La consigne d’un pouvoir a changé"]
+
+
+@pytest.mark.parametrize("hers_is_kept", [True, False])
+def test_she_hears_of_a_proxy_given_by_the_link_of_a_record_merged_with_hers(hers, hers_is_kept):
+    address, both = hers.person.preferred_email, (factories.person(email="moi@exemple.invalid"), hers.person)
+    merge(
+        model="people.Person", kept_id=both[hers_is_kept].pk, absorbed_id=both[not hers_is_kept].pk, user=None
+    )
+    giver, by = line(hers.meeting, "Hôpitaux 1"), Person.objects.get(pk=both[hers_is_kept].pk)
+    proxies.give(giver=giver, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=by)
+    assert mailed(address)[-1].kind == "governance.acted_for_you"
+
+
+def test_she_hears_of_it_though_her_member_was_merged_into_another(hers):
+    his, address = line(hers.meeting, "Hôpitaux 4"), hers.person.preferred_email
+    note_gone(person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today())
+    merge(
+        model="organisations.Organisation",
+        kept_id=his.organisation_id,
+        absorbed_id=hers.organisation_id,
+        user=None,
+    )
+    proxies.give(giver=his, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=his.person)
+    assert mailed(address)[-1].kind == "governance.acted_for_you"
+
+
+def test_noted_again_by_staff_after_she_left_she_is_written_to_again(hers):
+    its_hour_comes(hers.meeting)
+    for _ in range(2):
+        attendance.arrive(participant=hers, user=factories.UserFactory())
+        attendance.leave(participant=hers)
+    assert len(told(hers)) == 2
+
+
+def test_where_she_was_convened_is_warned_without_names_once_her_record_was_handed_back(hers):
+    address = hers.person.preferred_email
+    hers.person.emails.update(address="autre@exemple.invalid")
+    Person.objects.filter(pk=hers.person_id).update(handed_back_at=factories.now())
+    proxies.give(giver=line(hers.meeting, "Hôpitaux 1"), holder=line(hers.meeting, "Hôpitaux 2"), via="staff")
+    warning = mailed(address)[-1]
+    assert warning.subject.startswith("Quelqu’un a agi pour Hôpitaux 1")
+    assert "Hôpitaux 2" not in warning.text
+
+
+def test_who_only_had_a_reminder_is_warned_too(hers):
+    insider, address = factories.person(email="moi@exemple.invalid"), hers.person.preferred_email
+    convocation = mailed(address)[-1]
+    Message.objects.filter(pk=convocation.pk).update(key=convocation.key.replace("convocation", "reminder"))
+    Representative.objects.filter(person=hers.person).update(person=insider)
+    type(hers).objects.filter(pk=hers.pk).update(person=insider)
+    giver = line(hers.meeting, "Hôpitaux 1")
+    proxies.give(giver=giver, holder=line(hers.meeting, "Hôpitaux 2"), via="space", by=insider)
+    assert mailed(address)[-1].kind == "governance.acted_for_you"
+
+
+def test_she_hears_of_a_deputy_who_comes_back_by_way_of_a_merge(hers):
+    shell = factories.OrganisationFactory()
+    insider = deputy_of(shell)
+    note_gone(person=insider, because=Person.Gone.LEFT, on=factories.today())
+    merge(model="organisations.Organisation", kept_id=hers.organisation_id, absorbed_id=shell.pk, user=None)
+    take_back(person=insider)
+    warning = mailed(hers.person.preferred_email)[-1]
+    assert (warning.kind, insider.last_name in warning.text) == ("membership.representatives_changed", True)
+
+
+def test_she_hears_of_any_merge_of_her_member(hers):
+    shell = factories.OrganisationFactory()
+    merge(model="organisations.Organisation", kept_id=shell.pk, absorbed_id=hers.organisation_id, user=None)
+    assert "réunie à une autre" in mailed(hers.person.preferred_email)[-1].subject
+
+
+def test_a_candidacy_beside_her_membership_does_not_silence_the_warning(hers):
+    hers.organisation.memberships.update(active_from=None)  # as when the rules want one more signature
+    ends = factories.today() + timedelta(days=1)
+    Membership.objects.create(organisation=hers.organisation, status="candidate", ended_on=ends)
+    with holders_warned([hers.organisation_id]):
+        deputy_of(hers.organisation)
+    assert mailed(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
