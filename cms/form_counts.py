@@ -8,6 +8,7 @@ more. The staff are not counted.
 import re
 import threading
 import time
+from uuid import uuid4
 
 from django.conf import settings
 from django.contrib.auth import SESSION_KEY
@@ -30,7 +31,8 @@ BATCH, LONG_FORM = 25, 2_000
 class FormCountMiddleware:
     def __init__(self, get_response):
         self.get_response = get_response
-        self.counts = LocMemCache(f"forms {id(self)}", {"TIMEOUT": DAY, "OPTIONS": {"MAX_ENTRIES": 50_000}})
+        # Caches of one name share their contents: this name is nobody else's, now or later.
+        self.counts = LocMemCache(f"forms {uuid4()}", {"TIMEOUT": DAY, "OPTIONS": {"MAX_ENTRIES": 50_000}})
         self.counting = threading.Lock()
 
     def __call__(self, request):
