@@ -1,4 +1,4 @@
-"""« Publier » on several pages at once: nothing leaves while one of them has something to complete."""
+"""« Publier » on several pages at once: nothing leaves while one of them is locked, or unfinished."""
 
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -8,16 +8,22 @@ from wagtail.admin import messages
 
 
 @hooks.register("before_bulk_action")
-def refuse_unfinished(request, action_type, pages, action):
+def refuse_locked_or_unfinished(request, action_type, pages, action):
     """Say which pages, each with a link to its form."""
     if action_type != "publish":
         return None
-    unfinished = [page for page in _to_publish(pages, action) if page.unfinished()]
-    if not unfinished:
-        return None
-    links = ((reverse("wagtailadmin_pages:edit", args=[page.pk]), page.title) for page in unfinished)
+    pages = list(_to_publish(pages, action))
+    if locked := [page for page in pages if page.locked and page.get_lock().for_user(request.user)]:
+        return _refusal(request, action, "Il reste à déverrouiller", locked)
+    if unfinished := [page for page in pages if page.unfinished()]:
+        return _refusal(request, action, "Il reste à compléter", unfinished)
+    return None
+
+
+def _refusal(request, action, why, pages):
+    links = ((reverse("wagtailadmin_pages:edit", args=[page.pk]), page.title) for page in pages)
     listed = format_html_join(", ", '<a href="{}">{}</a>', links)
-    messages.error(request, format_html("Rien n’est publié. Il reste à compléter\u00a0: {}.", listed))
+    messages.error(request, format_html("Rien n’est publié. {}\u00a0: {}.", why, listed))
     return redirect(action.next_url)
 
 

@@ -1,18 +1,17 @@
-"""The form of an image in the back office: reduces photographs, refuses what is damaged or has no title."""
+"""The form of an image in the back office: draws it again, refuses what is damaged or has no title."""
 
 import struct
-from io import BytesIO
 
-from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
-from PIL import ExifTags, Image, ImageOps, UnidentifiedImageError
+from PIL import Image, UnidentifiedImageError
 from wagtail.images.fields import WagtailImageField
 from wagtail.images.forms import BaseImageForm
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.bounded_reading import MEGABYTE, Busy, Room, read_within
 from cms.pages.image_turns import one_at_a_time
+from cms.pages.redrawing import MOST_A_SIDE, redrawn
 from cms.pages.rules.file_names import is_file_name
 
 DAMAGED = "Cette image est abîmée\u00a0: elle ne s’ouvre pas jusqu’au bout. Enregistrez-la de nouveau."
@@ -29,30 +28,21 @@ UNREADABLE = (
     TypeError,
     struct.error,
 )
-#: Pixels kept of the longest side of a photograph: the widest shown has 960, on screens that double them.
-LONGEST_SIDE = 2560
-#: Format of a photograph: (the one it is saved in, the pixels of the largest that is reduced). Some JPEG
-#: files are held whole in memory to be decoded, at 6 bytes a pixel; an AVIF always is, and takes more.
-REDUCED = {"JPEG": ("JPEG", 64_000_000), "MPO": ("JPEG", 64_000_000), "AVIF": ("AVIF", 25_000_000)}
 #: Bytes: a photograph heavier than the site takes is still reduced to what it does.
 LARGEST_TRIED = 60 * MEGABYTE
-FORMATS = ("AVIF", "GIF", "JPEG", "PNG", "WEBP")
 FOR_AN_IMAGE = Room(unzipped=0, memory=700 * MEGABYTE, seconds=12)
-#: Pixels: WebP stops at 16,383, and reducing a line of millions takes a gigabyte.
-MOST_A_SIDE = 16_000
 
 
-def try_and_reduce(upload):
-    """Decode an image in a bounded copy of the process: what it costs cannot be told from its head.
+def redraw(upload):
+    """Draw an image again in a bounded copy of the process: what it costs cannot be told from its head.
 
-    A large photograph is made as light as pages need, upright, without what the camera noted of the place;
-    in place, as Wagtail keeps the file while it waits for a title. Raises ValidationError for an image that
+    In place, as Wagtail keeps the file while it waits for a title. Raises ValidationError for an image that
     is damaged, or costs too much.
     """
     content = upload.read()
     upload.seek(0)
     try:
-        light = read_within(FOR_AN_IMAGE, lambda: _decoded(content))
+        light = read_within(FOR_AN_IMAGE, lambda: redrawn(content))
     except Busy as refusal:
         raise ValidationError(str(refusal)) from None
     except Refusal:
@@ -65,37 +55,6 @@ def try_and_reduce(upload):
         upload.seek(0)
 
 
-def _decoded(content):
-    """The bytes to keep of a large photograph, or of a scan in 1 or 16 bits; None for any other file."""
-    try:
-        image = Image.open(BytesIO(content), formats=FORMATS)
-    except (Image.DecompressionBombWarning, *UNREADABLE):
-        return None  # the field says what it is
-    light = BytesIO()
-    kind, most = REDUCED.get(image.format, (None, 0))
-    if max(image.size) <= LONGEST_SIDE or image.width * image.height > most:
-        if image.width * image.height <= settings.WAGTAILIMAGES_MAX_IMAGE_PIXELS:
-            image.load()
-            if image.mode == "I;16":  # grey, 16 bits a pixel
-                image.point(lambda grey: grey / 256).convert("L").save(light, "PNG")
-            elif image.mode == "1":  # black and white: with a transparent colour, it cannot be reduced
-                image.convert("L").save(light, "PNG")
-        return light.getvalue() or None
-    image.thumbnail((LONGEST_SIDE, LONGEST_SIDE))  # decodes no more of it than that
-    colours = image.info.get("icc_profile")
-    ImageOps.exif_transpose(image).save(light, kind, quality=85, speed=9, exif=b"", icc_profile=colours)
-    return light.getvalue()
-
-
-def _check_exif(file):
-    """Raise now what Pillow would raise at each size, for a photograph to turn whose EXIF is damaged."""
-    file.seek(0)
-    with Image.open(file) as image:
-        if (notes := image.getexif()).get(ExifTags.Base.Orientation, 1) != 1:
-            notes.tobytes()
-    file.seek(0)
-
-
 class DrawableImageField(WagtailImageField):
     """Wagtail's decodes an image to learn its size: a bomb takes all the memory, a torn file raises."""
 
@@ -104,7 +63,7 @@ class DrawableImageField(WagtailImageField):
         if isinstance(data, UploadedFile):
             if data.size > LARGEST_TRIED:
                 self.check_image_file_size(data)  # refuses it
-            try_and_reduce(data)
+            redraw(data)
         return super().to_python(data)
 
     def check_image_pixel_size(self, f):
@@ -117,7 +76,6 @@ class DrawableImageField(WagtailImageField):
             )
         try:
             super().check_image_pixel_size(f)
-            _check_exif(f)
         except UNREADABLE as exc:
             raise ValidationError(DAMAGED, code="invalid_image") from exc
 

@@ -1,6 +1,6 @@
 """One image is decoded at a time in each process.
 
-The largest takes 400 MB; several people may send some together, and anybody may ask for a missing size.
+One may take hundreds of MB; several people may send some together, and anybody may ask for a missing size.
 """
 
 import threading

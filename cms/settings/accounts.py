@@ -49,6 +49,8 @@ MFA_FORMS = {
     "edit_webauthn": "association.people.accounts.forms.EditWebAuthnForm",
 }
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
+# Whoever takes over a session cannot read them: new ones are logged, and their owner is written to.
+MFA_RECOVERY_CODES_SHOW_ONCE = True
 MFA_PASSKEY_LOGIN_ENABLED = True
 MFA_TOTP_ISSUER = "Maillage"
 # The code that has just changed, or is about to, is accepted: clocks differ, and typing takes time.

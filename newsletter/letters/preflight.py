@@ -14,7 +14,7 @@ from cms.editorial.models import OutsideAddress
 from cms.editorial.services.links import digest
 from newsletter.letters.email import composed
 from newsletter.letters.issue_content import parts_of, told_of_site
-from newsletter.letters.rules.fields import misplaced_links, unknown
+from newsletter.letters.rules.fields import in_addresses, repeated_links, unknown
 
 #: Gmail shows the first 102 kB and hides the rest.
 HEAVIEST = 100_000
@@ -43,12 +43,16 @@ def findings(issue, written=None, now=None):
     written = written or composed(issue, now)
     for name in unknown(f"{written.subject} {written.preheader} {written.text}"):
         found.append(Finding(f"«\u00a0[[{name}]]\u00a0» ne veut rien dire\u00a0: retirez-le."))
-    for name in dict.fromkeys(misplaced_links(written.html)):
+    for name in repeated_links(written.html, written.text):
         found.append(
             Finding(
                 f"«\u00a0[[{name}]]\u00a0» est un lien personnel, déjà au pied de la lettre\u00a0: "
                 "retirez-le."
             )
+        )
+    for name in in_addresses(written.html, written.text):
+        found.append(
+            Finding(f"«\u00a0[[{name}]]\u00a0» dirait à un autre site qui lit\u00a0: retirez-le du lien.")
         )
     weight = len(written.html.encode())
     if weight > HEAVIEST:

@@ -69,7 +69,7 @@ def test_recovery_codes_that_cannot_be_read_are_drawn_again(site, change_key):
     give_recovery_codes(user)
     change_key(kept=False)
     client.post("/compte/reauthenticate/", {"password": "un mot de passe de test", "next": CODES})
-    for path in (CODES, f"{CODES}download/"):
+    for path in (f"{CODES}download/", CODES):
         assert client.get(path).headers["Location"] == f"{CODES}generate/"
     assert client.get(f"{CODES}generate/").status_code == 200
     assert client.post(f"{CODES}generate/").status_code == 302

@@ -76,3 +76,15 @@ def test_the_codes_are_downloaded_one_a_line_once_the_password_is_given_again(cl
     answer = client.get(f"{CODES}download/")
     assert answer.headers["Content-Disposition"].startswith("attachment")
     assert answer.text.split() == codes
+
+
+def test_the_codes_are_shown_once(client, site):
+    """Whoever takes over the session later has to draw new ones, of which their owner is told."""
+    sign_in(client, user := factories.UserFactory())
+    give_application(user)
+    codes = give_recovery_codes(user)
+    reauthenticate(client)
+    assert f'href="data:text/plain,{"%0A".join(codes)}"' in client.get(CODES).text
+    again = client.get(CODES).text
+    assert "créez-en d’autres" in again and codes[0] not in again
+    assert client.get(f"{CODES}download/").status_code == 403

@@ -13,6 +13,7 @@ from wagtail.models import Collection, GroupPagePermission, Page
 from association.people.models import User
 from cms.pages.models import HomePage, NewsIndexPage, NewsPage
 from tests import factories
+from tests.accounts.doing import reauthenticate
 from tests.images import image_file
 
 pytestmark = pytest.mark.django_db
@@ -118,3 +119,24 @@ def test_what_is_refused_is_named_only_if_the_list_showed_it(client, news):
     assert [row["item"].title for row in client.get(url, asked).context["items_with_no_access"]] == [
         published.title
     ]
+
+
+@pytest.mark.parametrize("ticked", ["the page", "its section"])
+def test_a_draft_that_a_colleague_locked_is_not_published_among_others(client, superuser, news, ticked):
+    draft = NewsPage.objects.first()
+    Page.objects.filter(pk=draft.pk).update(live=False, locked=True, locked_by=factories.UserFactory())
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
+    url += f"?id={(draft if ticked == 'the page' else news).pk}&next=/admin/"
+    assert "à déverrouiller" in client.post(url, {"include_descendants": "on"}, follow=True).text
+    assert not Page.objects.get(pk=draft.pk).live
+
+
+def test_a_superuser_gives_themselves_no_role(client, superuser):
+    """It would outlive their demotion."""
+    reauthenticate(client)
+    role, edit = Group.objects.first(), reverse("wagtailusers_users:edit", args=[superuser.pk])
+    together = reverse("wagtail_bulk_action", args=["people", "user", "assign_role"])
+    sent = {"email": superuser.email, "first_name": "A", "last_name": "B", "groups": role.pk, "role": role.pk}
+    for url in (edit, f"{together}?id={superuser.pk}"):
+        assert client.post(url, sent).url == reverse("wagtailadmin_account")
+    assert not superuser.groups.exists()

@@ -3,7 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from association.membership.models import DuesRate
+from association.membership.models import College, DuesRate
 from cms.bank_accounts import holds_iban
 
 
@@ -25,3 +25,8 @@ def test_an_account_is_known_by_its_key(text, found):
 def test_the_decision_printed_on_a_call_for_dues_holds_none():
     with pytest.raises(ValidationError, match="IBAN"):
         DuesRate(decision="AG du 12 juin, virement sur FR7630006000011234567890189").clean()
+
+
+def test_nor_does_the_name_of_a_college():
+    with pytest.raises(ValidationError, match="IBAN"):
+        College(name="Hôpitaux, à régler sur FR7630006000011234567890189").clean()

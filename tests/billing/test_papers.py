@@ -65,10 +65,13 @@ def test_the_whole_chain_from_the_screens(staff_client, session):
     assert [one.attachments.get().name for one in mailed("direction@exemple.invalid")] == [
         f"{one.full_number}.pdf" for one in (quote, agreement, invoice)
     ]
-    client.post(
-        reverse("paper:payer", args=[invoice.pk]),
-        {"amount": "360", "received_on": factories.today().isoformat(), "means": "transfer"},
-    )
+    pay = reverse("paper:payer", args=[invoice.pk])
+    half = {"amount": "180", "received_on": factories.today().isoformat(), "means": "transfer"}
+    for _ in range(2):  # each half with a double click
+        form = half | {"owed": client.get(pay).context["form"]["owed"].value()}
+        assert client.post(pay, form).status_code == 302
+        said = client.post(pay, form, follow=True).text
+        assert "peut-être déjà enregistré" in said or "n’est pas possible" in said
     listed = client.get(reverse("registration:session", args=[session.pk])).text
     assert "180,00\u00a0€, facture payée" in listed
     assert client.get(reverse("paper:pdf", args=[invoice.pk])).content.startswith(b"%PDF")

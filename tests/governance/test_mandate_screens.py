@@ -166,6 +166,18 @@ def test_the_words_of_a_seat_are_edited_and_its_college_stays_once_somebody_sat(
     )
 
 
+def test_who_sits_is_told_when_the_seat_loses_its_vote(secretary, board):
+    hers = seat(board, "Siège 1")
+    mandate(hers, factories.person(email="elle@chu.invalid"))
+    url = reverse("seat:edit", args=[hers.pk])
+    data = edit_data(secretary, url, label="Siège 1 bis", start_on="03/01/2022", order=1)
+    assert secretary.post(url, data).status_code == 302
+    assert not mailed("elle@chu.invalid")
+    data = edit_data(secretary, url, start_on="03/01/2022", order=1)
+    secretary.post(url, data | {"votes": ""})
+    assert ["il ne vote plus" in one.text for one in mailed("elle@chu.invalid")] == [True]
+
+
 def test_a_title_is_given_to_one_seat_of_a_body(secretary, board):
     gone, there = seat(board, "Siège 1", end_on=date(2025, 1, 1)), seat(board, "Siège 2")
     data = {"body": board.pk, "label": "Siège 1", "votes": "on", "start_on": "01/02/2025", "order": 3}

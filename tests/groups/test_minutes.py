@@ -135,6 +135,17 @@ def test_decisions_replace_those_written_before_in_order():
         record_decisions(meeting=meeting, decisions=[("Une", "by force")])
 
 
+def test_the_log_keeps_the_lines_that_changed_up_to_five_thousand_characters():
+    meeting = held("Durand")
+    for summary in ("Accueil.\nBudget.", "Accueil.\nBudget voté.", "Anne Martin " * 4_000):
+        write_summary(meeting=meeting, summary=summary)
+    _, mended, long = (
+        one.values["summary"] for one in AuditEntry.objects.filter(action="groups.summary").order_by("pk")
+    )
+    assert mended == ["Budget.", "Budget voté."]
+    assert (long[0], len(long[1])) == ("Accueil.\nBudget voté.", 5_000)
+
+
 def test_a_meeting_in_preparation_has_decided_nothing():
     meeting = factories.group_meeting()
     with pytest.raises(Refusal, match="pas encore convoquée"):

@@ -1,11 +1,16 @@
 """A membership recorded by mistake is deleted; one under which somebody signed, paid or voted stays."""
 
+from contextlib import nullcontext
+from datetime import date
+
 import pytest
 from django.urls import reverse
 
 from association.governance.models import Participant
 from association.membership.models import Membership
+from association.membership.services.deletion import delete_mistake
 from cms.backoffice.bin.services import restore
+from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, DeletedRecord
 from cms.backoffice.roles import Role
 from tests import factories
@@ -39,3 +44,14 @@ def test_only_what_never_served_is_deleted(staff_client):
     assert AuditEntry.objects.get(action="wagtail.delete").label == str(mistake.organisation)
     restore(record=DeletedRecord.objects.get(), user=None)
     assert Membership.objects.get(pk=mistake.pk).events.exists()
+
+
+@pytest.mark.parametrize(("ended_on", "comes_back"), [(date(2024, 1, 10), True), (date(2024, 1, 11), False)])
+def test_the_bin_gives_no_day_two_memberships(ended_on, comes_back):
+    mistake = factories.candidate()  # of 10 January 2024
+    delete_mistake(membership=mistake, user=None)
+    former = Membership.objects.create(organisation=mistake.organisation, ended_on=ended_on)
+    former.events.create(kind="application", on=date(2020, 1, 1))
+    with nullcontext() if comes_back else pytest.raises(Refusal, match="les mêmes jours"):
+        restore(record=DeletedRecord.objects.get(), user=None)
+    assert DeletedRecord.objects.exists() is not comes_back

@@ -71,17 +71,22 @@ def test_a_name_is_only_a_name(issue):
     assert Attributes(written.html).scripts == 0
 
 
+@pytest.mark.parametrize("part", ["html", "text"])
 @pytest.mark.parametrize(
-    "text",
+    ("added", "said"),
     [
-        '<a href="https://ailleurs.invalid/?[[preferences]]">Lire</a>',
-        "https://ailleurs.invalid/[[ desabonnement ]]",
+        ('<a href="https://ailleurs.invalid/?[[preferences]]">Lire</a>', ["lien personnel"]),
+        ("https://ailleurs.invalid/[[ desabonnement ]]", ["lien personnel"]),
+        ('<a href="https://ailleurs.invalid/?a b=[[nom]]">Lire</a>', ["qui lit"]),
+        ("ailleurs.invalid/?[[ organisation ]]", ["qui lit"]),
+        ('<a href="https://ailleurs.invalid/">[[nom]]</a>, à [[organisation]].', []),
     ],
 )
-def test_the_personal_link_of_a_reader_goes_to_no_other_site(issue, text):
+def test_nothing_personal_goes_to_another_site_by_a_link(issue, part, added, said):
     written = composed(issue)
-    stopping = [one.text for one in findings(issue, replace(written, html=written.html + text)) if one.stops]
-    assert ["lien personnel" in one for one in stopping] == [True]
+    written = replace(written, **{part: getattr(written, part) + added})
+    stopping = [one.text for one in findings(issue, written) if one.stops]
+    assert all(words in one for words, one in zip(said, stopping, strict=True))
 
 
 def test_a_page_unpublished_since_stops_the_letter(issue, news):

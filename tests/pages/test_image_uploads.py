@@ -2,6 +2,7 @@
 
 import gc
 from io import BytesIO
+from pathlib import Path
 
 import PIL.Image
 import pytest
@@ -58,7 +59,7 @@ def test_an_image_that_is_too_heavy_is_refused(officer, media, settings):
 def test_a_large_photograph_is_reduced_and_no_longer_says_where_it_was_taken(officer, media):
     assert add(officer, "hall.jpg", photograph()).status_code == 302
     image = Image.objects.get()
-    assert (image.width, image.height) == (1707, 2560)
+    assert (image.width, image.height) == (2000, 3000)
     assert image.file_size == image.file.size
     with image.file.open() as stored, PIL.Image.open(stored) as kept:
         assert not kept.getexif()
@@ -85,15 +86,46 @@ def test_a_drawing_in_black_and_white_with_a_transparent_colour_can_be_shown(off
     assert officer.get(reverse("wagtailimages:index")).status_code == 200
 
 
+def shown(officer, name, image, **options):
+    """The middle pixel of what the public is sent of an image."""
+    image.save(sent := BytesIO(), PIL.Image.registered_extensions()[Path(name).suffix], **options)
+    assert add(officer, name, sent.getvalue()).status_code == 302
+    with Image.objects.get().get_rendition("width-20|format-png").file.open() as file:
+        return PIL.Image.open(file).convert("RGBA").getpixel((10, 10))
+
+
+@pytest.mark.parametrize("profile", [b"torn", b"\0" * 3_000_000], ids=["damaged", "huge"])
+def test_a_poster_from_the_printer_is_shown_without_its_profile(officer, media, profile):
+    black = PIL.Image.new("CMYK", (40, 40), (0, 0, 0, 255))
+    assert shown(officer, "affiche.jpg", black, icc_profile=profile) == (0, 0, 0, 255)
+    assert Image.objects.get().file_size < 2_000
+
+
+@pytest.mark.parametrize("name", ["logo.png", "logo.gif", "logo.webp"])
+def test_a_logo_stays_transparent(officer, media, name):
+    assert shown(officer, name, PIL.Image.new("RGBA", (40, 40)))[3] == 0
+
+
+def test_an_image_that_moves_is_shown_still(officer, media):
+    red, blue = (PIL.Image.new("RGB", (40, 40), colour) for colour in ("red", "blue"))
+    assert shown(officer, "logo.png", red, save_all=True, append_images=[blue]) == (255, 0, 0, 255)
+
+
+def test_a_tall_diagram_keeps_its_width(officer, media):
+    assert add(officer, "arbre.png", png(960, 5000)).status_code == 302
+    assert Image.objects.values_list("width", "height").get() == (960, 5000)
+
+
 def test_the_preferences_take_no_portrait(officer):
     assert 'type="file"' not in officer.get("/admin/account/").text
 
 
-def test_a_large_avif_is_reduced_too(officer, media, monkeypatch):
+@pytest.mark.parametrize("kind", ["avif", "gif", "png", "webp"])
+def test_a_large_image_is_reduced_whatever_its_format(officer, media, monkeypatch, kind):
     """Its page in the back office encodes it again: a gigabyte for 24 million pixels."""
-    monkeypatch.setattr("cms.pages.image_form.LONGEST_SIDE", 30)
-    PIL.Image.new("RGB", (60, 40)).save(sent := BytesIO(), "AVIF")
-    assert add(officer, "hall.avif", sent.getvalue()).status_code == 302
+    monkeypatch.setattr("cms.pages.redrawing.KEPT_PIXELS", 600)
+    PIL.Image.new("RGB", (60, 40)).save(sent := BytesIO(), kind)
+    assert add(officer, f"hall.{kind}", sent.getvalue()).status_code == 302
     assert Image.objects.values_list("width", "height").get() == (30, 20)
 
 
@@ -118,7 +150,7 @@ def test_the_name_of_a_file_is_no_title(officer, media):
         {f"{name}-{field}": value for field, value in fields.items()},
     )
     image = Image.objects.get()
-    assert (image.title, image.height) == ("Le hall de la clinique", 2560)
+    assert (image.title, image.height) == ("Le hall de la clinique", 3000)
     gc.collect()
 
 
@@ -148,7 +180,7 @@ def test_a_photograph_too_large_for_the_memory_is_not_decoded(officer, media, mo
     content = bytearray(photograph(40, 40))
     frame = content.index(b"\xff\xc0")  # start of frame: length, precision, height, width
     content[frame + 5 : frame + 9] = (9_000).to_bytes(2) * 2
-    monkeypatch.setattr(PIL.Image.Image, "thumbnail", lambda *args: pytest.fail("decoded"))
+    monkeypatch.setattr(PIL.Image.Image, "resize", lambda *args: pytest.fail("decoded"))
     assert "pixels" in add(officer, "photo.jpg", bytes(content)).content.decode()
 
 

@@ -1,10 +1,11 @@
 """After a wrong merge, the record is taken back from the namesake's account."""
 
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 import time_machine
-from django.urls import reverse
+from django.urls import resolve, reverse
 from django.utils import timezone
 
 from association.merging.registry import mergeable
@@ -174,3 +175,21 @@ def test_an_address_that_she_proved_herself_stays_hers(wrong_merge):
     PersonEmail.objects.filter(address=HERS).update(verified_at=timezone.now() - timedelta(days=1))
     detach_account(person=Person.objects.get(pk=wrong_merge.kept_id), user=None)
     assert told(HERS)[-1] == HANDED_BACK
+
+
+@pytest.mark.parametrize(
+    ("page", "sent"),
+    [
+        ("espace_public_profile", {"published": "on"}),
+        ("espace_consents", {"purpose": "public_profile", "given": "yes"}),
+    ],
+)
+def test_his_form_that_was_under_way_writes_nothing_on_her_record(wrong_merge, rf, page, sent):
+    hers = Person.objects.get(pk=wrong_merge.kept_id)
+    request = rf.post(reverse(page), sent)
+    request.user, request._messages = hers.user, Mock()
+    assert request.user.person == hers
+    detach_account(person=Person.objects.get(pk=hers.pk), user=None)
+    consents = hers.consents.count()
+    assert resolve(request.path).func(request).url == reverse("espace_home")
+    assert (published_profiles().count(), hers.consents.count()) == (0, consents)

@@ -1,6 +1,7 @@
 """Notes and decisions of a meeting."""
 
 from django.db import transaction
+from django.utils.text import Truncator
 
 from association.groups.models import Decision
 from association.groups.rules.meetings import Act, fingerprint
@@ -14,6 +15,8 @@ CHANGED = (
     "et votre texte est toujours là\u00a0: comparez-le à ce qui est noté maintenant, complétez-le, puis "
     "enregistrez de nouveau."
 )
+#: Characters that the audit log keeps of what one act removed, and of what it added: erasure reads them all.
+LOGGED = 5_000
 
 
 class ChangedMeanwhile(Refusal):
@@ -62,7 +65,7 @@ def record_decisions(*, meeting, decisions, user=None):
         for order, (text, how) in enumerate(wanted, 1)
     )
     _save(meeting)
-    changes = {"decisions": [[text for text, _ in before], [text for text, _ in wanted]]}
+    changes = {"decisions": _difference([text for text, _ in before], [text for text, _ in wanted])}
     audit.record(meeting, "groups.decisions", user=user, data={"group": meeting.group_id}, changes=changes)
     return made
 
@@ -84,9 +87,17 @@ def write_summary(*, meeting, summary, user=None):
         "groups.summary",
         user=user,
         data={"group": meeting.group_id},
-        changes={"summary": [before, meeting.summary]},
+        changes={"summary": _difference(before.splitlines(), meeting.summary.splitlines())},
     )
     return meeting
+
+
+def _difference(before, after):
+    """[the lines that went, the lines that came], each as one text, for the audit log."""
+    return [
+        Truncator("\n".join(line for line in lines if line not in others)).chars(LOGGED)
+        for lines, others in ((before, set(after)), (after, set(before)))
+    ]
 
 
 def _save(meeting, *fields):

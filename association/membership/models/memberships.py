@@ -1,5 +1,7 @@
 """Memberships: what happened to them (events), and in which college they stood when (periods)."""
 
+from datetime import date
+
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -68,6 +70,14 @@ class Membership(models.Model):
 
     def get_backoffice_url(self):
         return reverse("membership:inspect", args=[self.pk])
+
+    def objection_to_restoring(self):
+        """For the bin: an organisation has one membership on any day."""
+        begun = self.events.values_list("on", flat=True).first() or date.min
+        others = self.organisation.memberships.exclude(pk=self.pk).exclude(ended_on__lte=begun)
+        if others.filter(events__on__lt=self.ended_on or date.max).exists():
+            return "Une autre adhésion de cette organisation couvre déjà les mêmes jours."
+        return ""
 
 
 class CollegePeriod(models.Model):

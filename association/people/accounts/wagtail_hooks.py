@@ -59,6 +59,21 @@ def note_closed_or_opened_together(request, action_type, objects, action):
             note_edited_by_hand(request, user)
 
 
+@hooks.register("before_edit_user")
+def refuse_own_account(request, user):
+    """A superuser about to be demoted would give themselves a role there."""
+    if user.pk != request.user.pk:
+        return None
+    messages.warning(request, "On ne change pas ses propres droits\u00a0: demandez à un collègue.")
+    return redirect("wagtailadmin_account")
+
+
+@hooks.register("before_bulk_action")
+def refuse_own_role(request, action_type, objects, action):
+    gives_oneself = action_type == "assign_role" and request.user in objects
+    return refuse_own_account(request, request.user) if gives_oneself else None
+
+
 @hooks.register("before_delete_user")
 def keep_account(request, user):
     """What an account did must name somebody: it is closed, or goes when the person is erased."""

@@ -5,7 +5,7 @@ from django.http import HttpResponseBadRequest
 from django.shortcuts import redirect
 from django.views.generic import TemplateView
 
-from association.people.espace.pages import SpacePage
+from association.people.espace.pages import OwnRecordPage
 from association.people.models import Consent, ConsentPurpose, PublicProfile
 from association.people.services.consents import consents_of, record_consent
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
@@ -19,10 +19,9 @@ def gives_too_many(request):
     return account_is_over_limit(request, "consents", limit=GIVEN_A_DAY, seconds=DAY)
 
 
-class ConsentsView(SpacePage, TemplateView):
+class ConsentsView(OwnRecordPage, TemplateView):
     title = "Mes consentements"
     template_name = "espace/consents.html"
-    needs_person = True
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {

@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.views.generic import TemplateView
 
-from association.people.espace.pages import SpacePage
+from association.people.espace.pages import OwnRecordPage, SpacePage
 from association.people.espace.registry import Card, register_card
 from association.people.interest_link_forms import kept, links_from, links_sent, with_one_more
 from association.people.models import InterestDeclaration
@@ -87,12 +87,11 @@ class DeclarationView(SpacePage, TemplateView):
         }
 
 
-class DeclareView(SpacePage, TemplateView):
+class DeclareView(OwnRecordPage, TemplateView):
     """A new declaration, from the last one: nothing to declare, or links, one after the other."""
 
     title = "Déclarer mes intérêts"
     template_name = "espace/declare.html"
-    needs_person = True
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)

@@ -2,10 +2,12 @@
 
 from django.contrib import messages
 from django.contrib.auth.mixins import LoginRequiredMixin
+from django.db import transaction
 from django.shortcuts import redirect
 from django.utils.cache import add_never_cache_headers
 
 from association.people.espace import registry
+from association.people.models import Person
 
 
 def person_of(user):
@@ -47,3 +49,20 @@ class SpacePage(LoginRequiredMixin):
                 {"label": entry.label, "url": entry.url, "current": entry.url == current} for entry in entries
             ],
         }
+
+
+class OwnRecordPage(SpacePage):
+    """A page that changes the record itself: only while the record is still that account's.
+
+    Staff may detach the account, or erase the person, while a form is under way.
+    """
+
+    needs_person = True
+
+    def dispatch(self, request, *args, **kwargs):
+        if request.method != "POST" or self.person is None:
+            return super().dispatch(request, *args, **kwargs)
+        with transaction.atomic():
+            if not Person.objects.select_for_update().filter(pk=self.person.pk, user=request.user):
+                return redirect("espace_home")
+            return super().dispatch(request, *args, **kwargs)

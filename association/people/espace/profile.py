@@ -11,7 +11,7 @@ from django.views.generic import FormView, TemplateView, View
 
 from association.organisations.models import Organisation
 from association.people.espace.forms import AffiliationForm, EmailForm, EndForm, ProfileForm
-from association.people.espace.pages import SpacePage
+from association.people.espace.pages import OwnRecordPage
 from association.people.espace.registry import Card, register_card
 from association.people.services import address_proofs, affiliations, own_record
 from association.people.services.public_profiles import published_profiles
@@ -50,9 +50,8 @@ def confirm_card(request):
     )
 
 
-class ProfilePage(SpacePage):
+class ProfilePage(OwnRecordPage):
     title = "Mon profil"
-    needs_person = True
 
     def get_success_url(self):
         return reverse("espace_profile")

@@ -7,7 +7,7 @@ from django.views.generic import FormView
 
 from association.people.espace.consents import gives_too_many
 from association.people.espace.forms import PublicProfileForm
-from association.people.espace.pages import SpacePage
+from association.people.espace.pages import OwnRecordPage
 from association.people.models import ConsentPurpose, PublicProfile
 from association.people.public_profile import public_lines
 from association.people.services.consents import has_given
@@ -15,11 +15,10 @@ from association.people.services.public_profiles import SHOWN, set_public_profil
 from cms.pages.rate_limits import too_many_requests
 
 
-class PublicProfileView(SpacePage, FormView):
+class PublicProfileView(OwnRecordPage, FormView):
     title = "Ma fiche publique"
     template_name = "espace/public_profile.html"
     form_class = PublicProfileForm
-    needs_person = True
 
     @property
     def profile(self):

@@ -55,7 +55,8 @@ def _copy_file(kept, row, field, name):
 def restore(*, record, user):
     """Bring back what a DeletedRecord holds, where it was, published if it was. Returns it.
 
-    Raises Refusal where that is not possible any more; the bin then keeps it.
+    Raises Refusal where that is not possible any more; the bin then keeps it. A record with rules that no
+    constraint holds says so by objection_to_restoring(): a sentence, or "".
     """
     kept = DeletedRecord.objects.select_for_update().filter(pk=record.pk).first()
     if kept is None:
@@ -67,7 +68,10 @@ def restore(*, record, user):
     _bring_files_back(kept)
     restoring.write_again(kept.rows, (model._meta.label_lower, kept.object_id))
     restoring.fill_again(kept.emptied)
-    back = _announce(model._base_manager.get(pk=key))
+    back = model._base_manager.get(pk=key)
+    if why := hasattr(back, "objection_to_restoring") and back.objection_to_restoring():
+        raise Refusal(why)
+    back = _announce(back)
     _index_again(kept.used_by)
     log(back, "backoffice.restore", user=user)
     kept.delete()

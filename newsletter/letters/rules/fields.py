@@ -13,6 +13,7 @@ LINKS = ("preferences", "desabonnement")
 OURS = ("pourquoi", *LINKS)
 #: Few spaces, so that thousands of them are not read again from each.
 FIELD = re.compile(r"\[\[\s{0,9}([^\[\]]{0,40}?)\s{0,9}\]\]")
+ADDRESS = re.compile(r'href="[^"]*|(?:://|www\.|\.[a-z]{2,24}[/?])[^\s<>"]*', re.IGNORECASE)
 
 
 def unknown(text):
@@ -20,14 +21,19 @@ def unknown(text):
     return [name for name in FIELD.findall(text) if name not in PERSONAL and name not in OURS]
 
 
-def misplaced_links(html):
-    """The personal links that are not a whole address: inside another, they would go to another site."""
-    return [
-        found[1]
-        for found in FIELD.finditer(html)
-        if found[1] in LINKS
-        and not (html.endswith(' href="', 0, found.start()) and html.startswith('"', found.end()))
-    ]
+def repeated_links(*parts):
+    """The personal links that stand elsewhere than at the foot of these parts of a letter, once each.
+
+    Inside another address, they would go to another site.
+    """
+    return [name for name in LINKS if any(FIELD.findall(part).count(name) > 1 for part in parts)]
+
+
+def in_addresses(*parts):
+    """The fields that stand inside an address: its site would learn who reads."""
+    addresses = (address for part in parts for address in ADDRESS.findall(FIELD.sub(r"[[\1]]", part)))
+    found = {name for address in addresses for name in FIELD.findall(address)}
+    return sorted(found - set(LINKS))
 
 
 def split(text):

@@ -36,7 +36,7 @@ class PayView(OnPaper):
         return paper.kind == PaperKind.INVOICE and paper.balance.outstanding > 0
 
     def get_initial(self):
-        return super().get_initial() | {"amount": self.object.balance.outstanding}
+        return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.balance.outstanding)
 
     def consequences(self):
         return [f"Il reste {euros(self.object.balance.outstanding)} à recevoir\u00a0; davantage est refusé."]

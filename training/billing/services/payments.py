@@ -2,6 +2,7 @@
 
 from django.db import transaction
 
+from association.membership.dues.services.payments import refuse_changed
 from association.membership.models import Payment
 from association.records.dated import today
 from cms.backoffice import audit
@@ -12,17 +13,21 @@ from training.billing.rules.balance import may_receive
 
 
 @transaction.atomic
-def record_payment(*, paper, amount, received_on, means=Payment.Means.TRANSFER, reference="", user=None):
+def record_payment(
+    *, paper, amount, received_on, means=Payment.Means.TRANSFER, reference="", owed=None, user=None
+):
     """Record money received for an invoice. Returns the PaperPayment.
 
-    amount: euros, at most what is owed. Raises Refusal otherwise, and for a day to come.
+    amount: euros, at most what is owed. Raises Refusal otherwise, for a day to come, and as
+    refuse_changed() does.
     """
     invoice = _locked(paper)
     if received_on > today():
         raise Refusal("Cette date est dans l’avenir.")
     if not may_receive(invoice.balance, amount):
-        owed = max(invoice.balance.outstanding, 0)
-        raise Refusal(f"Il reste {euros(owed)} à recevoir\u00a0: un paiement est un montant jusque-là.")
+        left = max(invoice.balance.outstanding, 0)
+        raise Refusal(f"Il reste {euros(left)} à recevoir\u00a0: un paiement est un montant jusque-là.")
+    refuse_changed(owed, invoice.balance.outstanding)
     payment = PaperPayment.objects.create(
         invoice=invoice,
         amount=amount,

@@ -13,6 +13,7 @@ from association.governance.bodies.backoffice.seat_acts import TRANSITIONS
 from association.governance.bodies.backoffice.seat_filters import SeatFilterSet
 from association.governance.bodies.rules.seats import Standing
 from association.governance.bodies.services.mandates import may_sit
+from association.governance.bodies.services.seat_warnings import warn_of_vote
 from association.governance.models import Body, Mandate, Seat
 from association.records.dated import today
 from cms.backoffice.days import DayField
@@ -55,6 +56,7 @@ class SeatForm(WagtailAdminModelForm):
         if self.instance.pk:
             self.first = self.instance.mandates.order_by("start_on").first()
         if self.first:
+            self.fields["votes"].help_text = "Si cela change, qui a un mandat sur ce siège reçoit un e-mail."
             for name in SETTLED:
                 self.fields[name].disabled = True
                 self.fields[name].help_text = "Ne change plus\u00a0: quelqu’un a déjà occupé ce siège."
@@ -110,7 +112,11 @@ class SeatCreateView(SavedOnce, RecordCreateView):
 
 
 class SeatEditView(SavedOnce, RecordEditView):
-    pass
+    def save_instance(self):
+        seat = super().save_instance()
+        if "votes" in self.form.changed_data:
+            warn_of_vote(seat)
+        return seat
 
 
 class SeatIndexView(RecordIndexView):

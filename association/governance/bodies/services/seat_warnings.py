@@ -18,18 +18,23 @@ def sitters_warned(*seats):
         yield
         for seat, rows in before.items():
             if to_come(rows) != to_come(terms := _not_over(seat)):
-                for person in dict.fromkeys(row.person for row in rows if row.person.preferred_email):
-                    _warn(person, seat, terms)
+                _warn(rows, "governance/seat_changed", seat=seat, terms=terms)
 
 
-def _warn(person, seat, terms):
-    write(
-        kind="governance.seat_changed",
-        to=person.preferred_email,
-        template="governance/seat_changed",
-        context={"person": person, "seat": seat, "terms": terms},
-        recipient=person,
-    )
+def warn_of_vote(seat):
+    """Tell whoever has a mandate that is not over that their seat votes now, or no more."""
+    _warn(_not_over(seat), "governance/seat_vote_changed", seat=seat)
+
+
+def _warn(mandates, template, **context):
+    for person in dict.fromkeys(row.person for row in mandates if row.person.preferred_email):
+        write(
+            kind="governance.seat_changed",
+            to=person.preferred_email,
+            template=template,
+            context=context | {"person": person},
+            recipient=person,
+        )
 
 
 def _not_over(seat):

@@ -46,7 +46,7 @@ class PayView(OnDue):
         return due.state in OWED
 
     def get_initial(self):
-        return super().get_initial() | {"amount": self.object.outstanding}
+        return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.outstanding)
 
     def consequences(self):
         return [

@@ -23,6 +23,8 @@ class PaymentForm(forms.Form):
     reference = forms.CharField(
         label="Référence", max_length=100, required=False, help_text="Du virement, ou numéro du chèque."
     )
+    #: What was left to pay when the form was opened.
+    owed = forms.DecimalField(widget=forms.HiddenInput, required=False)
 
 
 class WhyForm(forms.Form):

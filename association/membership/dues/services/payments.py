@@ -14,18 +14,19 @@ from cms.french import ZERO, euros
 
 @transaction.atomic
 def record_payment(
-    *, due, amount, received_on, means=Payment.Means.TRANSFER, reference="", user=None, today=None
+    *, due, amount, received_on, means=Payment.Means.TRANSFER, reference="", owed=None, user=None, today=None
 ):
     """Record money received on a due, with its receipt. Returns the Payment.
 
     amount: euros, to the cent, above 0 and at most what is still owed. Raises Refusal otherwise, for an
-    exempted due, and for a day to come.
+    exempted due, for a day to come, and as refuse_changed() does.
     """
     today = today or timezone.localdate()
     due = locked(due)
     if received_on > today:
         raise Refusal("Cette date est dans l’avenir.")
     _refuse(objection_to_payment(due.account, amount), due)
+    refuse_changed(owed, due.outstanding)
     payment = Payment.objects.create(
         due=due,
         amount=amount,
@@ -39,6 +40,18 @@ def record_payment(
     changes = {"amount": [None, amount], "received_on": [None, received_on]}
     audit.record(due, "membership.record_payment", user=user, data=data, changes=changes)
     return payment
+
+
+def refuse_changed(seen, outstanding):
+    """Raise Refusal where what is left to pay is not what its typist saw (None: nobody did). Euros.
+
+    A part of the sum sent twice, by two clicks or by two colleagues, would be recorded twice.
+    """
+    if seen not in (None, outstanding):
+        raise Refusal(
+            "Ce qui reste à payer vient de changer\u00a0: ce paiement est peut-être déjà enregistré. "
+            "Retournez à la fiche pour le vérifier."
+        )
 
 
 @transaction.atomic
