@@ -8,7 +8,7 @@ from django.db.models import Q
 
 from association.governance.meetings.personal_data import WHY
 from association.governance.models import Answer, Mandate, Meeting
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from cms.privacy.handling import Erasure, declare_table, until
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
@@ -24,7 +24,7 @@ def end_mandates(rows, subject):
     """They end today: a seat is not held by nobody. What was to begin does not."""
     Mentions(subject).blank(rows, "decision")
     rows.filter(start_on__gte=today()).delete()
-    running = rows.filter(Q(end_on=None) | Q(end_on__gt=today()))
+    running = rows.filter(ends_after(today()))
     running.update(end_on=today(), end_reason=Mandate.EndReason.OTHER)
 
 

@@ -4,10 +4,8 @@ What a group did stays when somebody is erased: their roles and presences are th
 names nobody, so that figures of past years stay true.
 """
 
-from django.db.models import Q
-
 from association.groups.models import GroupDocument, GroupMeeting
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from cms.backoffice.removed_rows import declare_removable
 from cms.privacy.handling import Erasure, declare_table, until
 
@@ -25,7 +23,7 @@ MINUTES = {
 def end_roles(rows, subject):
     """They end today, and say no more than the role; what was to begin does not."""
     rows.filter(start_on__gte=today()).delete()
-    rows.filter(Q(end_on=None) | Q(end_on__gt=today())).update(end_on=today())
+    rows.filter(ends_after(today())).update(end_on=today())
     rows.update(decision="", source="")
 
 

@@ -1,7 +1,6 @@
 """Merging people: which account stays, and who is told."""
 
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import Q
 
 from association.merging.steps import (
     Change,
@@ -14,7 +13,7 @@ from association.people.services.account_detaching import hand_back
 from association.people.services.account_linking import tell_of_account, warn_about_account
 from association.people.services.address_proofs import proved_addresses
 from association.people.services.emails import tell_former_address
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from cms.backoffice import merged_records
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
@@ -26,7 +25,7 @@ def accounts(kept, absorbed, compared):
     if not (kept.user_id and absorbed.user_id):
         return new_powers(kept, absorbed) if kept.user_id else new_powers(absorbed, kept)
     closed = kept.user if compared["user"].taken == "absorbed" else absorbed.user
-    running = closed.role_holdings.filter(Q(end_on=None) | Q(end_on__gt=today()))
+    running = closed.role_holdings.filter(ends_after(today()))
     if closed.is_superuser or closed.groups.exists() or running.exists():
         return [
             Obstacle(

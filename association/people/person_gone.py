@@ -2,14 +2,12 @@
 
 from contextlib import suppress
 
-from django.db.models import Q
-
 from association.merging.services.columns import given_back, values_of
 from association.people.endings import Ending, register
 from association.people.models import Affiliation, Person
 from association.people.services import staff
 from association.people.services.affiliations import end_affiliation
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from cms.french import counted
 from cms.outbox import kinds
 from cms.outbox.models import Message, State
@@ -20,7 +18,7 @@ class Posts(Ending):
     code = "posts"
 
     def held_by(self, person):
-        rows = person.affiliations.filter(Q(end_on=None) | Q(end_on__gt=today()))
+        rows = person.affiliations.filter(ends_after(today()))
         return rows.select_related("organisation")
 
     def lines(self, person):

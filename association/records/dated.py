@@ -15,6 +15,11 @@ def covers(on=None, start="start_on", end="end_on"):
     return Q(**{f"{start}__lte": on}) & (Q(**{f"{end}__isnull": True}) | Q(**{f"{end}__gt": on}))
 
 
+def ends_after(day):
+    """The condition that a dated row is not over on a day: it holds then, or begins later."""
+    return Q(end_on=None) | Q(end_on__gt=day)
+
+
 class DatedQuerySet(models.QuerySet):
     """Rows with start_on and end_on."""
 

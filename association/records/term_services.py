@@ -4,9 +4,8 @@ from contextlib import nullcontext
 from copy import copy
 
 from django.db import transaction
-from django.db.models import Q
 
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from association.records.terms import Objection, making_way, objection
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -108,7 +107,7 @@ class TermService:
         return self._running_after(today(), person=person)
 
     def _running_after(self, day, **whose):
-        rows = self.model.objects.filter(Q(end_on=None) | Q(end_on__gt=day), **whose)
+        rows = self.model.objects.filter(ends_after(day), **whose)
         return rows.select_related(self.within).order_by("pk")
 
     @transaction.atomic

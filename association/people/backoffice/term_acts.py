@@ -56,13 +56,22 @@ class DesignateView(ActView):
         return super().get_initial() | {name: key for name, key in chosen.items() if key.isdecimal()}
 
     def perform(self, data):
-        return self.terms.designate(user=self.request.user, **data)
+        with self.terms.warning(data[self.terms.within]):
+            return self.terms.designate(user=self.request.user, **data)
 
 
-class RunningTermView(TransitionView):
-    """An act on a term that is not over."""
+class TermView(TransitionView):
+    """An act on a term; whoever must know of it is told."""
 
     terms = None
+
+    def act(self, service, data):
+        with self.terms.warning(getattr(self.object, self.terms.within)):
+            return service(row=self.object, user=self.request.user, **data)
+
+
+class RunningTermView(TermView):
+    """An act on a term that is not over."""
 
     @classmethod
     def possible(cls, row):
@@ -82,7 +91,7 @@ class ReplaceView(RunningTermView):
         return super().get_form_kwargs() | {"known": {within: getattr(self.object, within)}}
 
     def perform(self, data):
-        return self.terms.replace(row=self.object, user=self.request.user, **data)
+        return self.act(self.terms.replace, data)
 
 
 class EndView(RunningTermView):
@@ -91,13 +100,12 @@ class EndView(RunningTermView):
     done_message = "la fin est enregistrée."
 
     def perform(self, data):
-        return self.terms.end(row=self.object, user=self.request.user, **data)
+        return self.act(self.terms.end, data)
 
 
-class CorrectView(TransitionView):
+class CorrectView(TermView):
     """instead: what to do where it is no mistake but a change."""
 
-    terms = None
     slug, label, icon = "corriger", "Corriger", "edit"
     done_message = "la correction est enregistrée."
     instead = ""
@@ -112,4 +120,4 @@ class CorrectView(TransitionView):
         ]
 
     def perform(self, data):
-        return self.terms.correct(row=self.object, user=self.request.user, **data)
+        return self.act(self.terms.correct, data)

@@ -1,10 +1,9 @@
 """Posts of people: begun, changed, ended, confirmed each year."""
 
 from django.db import transaction
-from django.db.models import Q
 
 from association.people.models import Affiliation, Person
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 
@@ -153,7 +152,7 @@ def confirm_affiliations(*, person, on=None, how="space", user=None):
 def _refuse_overlap(person, organisation, function, start_on, end_on, *, but=None):
     """The same post is not held twice on one day."""
     same = person.affiliations.filter(organisation=organisation, function=function)
-    same = same.filter(Q(end_on=None) | Q(end_on__gt=start_on))
+    same = same.filter(ends_after(start_on))
     if end_on:
         same = same.filter(start_on__lt=end_on)
     if but is not None:

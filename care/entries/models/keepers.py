@@ -8,7 +8,7 @@ from django.db.models import Q
 
 from association.organisations.models import Organisation
 from association.people.models import Person
-from association.records.dated import Dated, ends_after_it_starts
+from association.records.dated import Dated, ends_after, ends_after_it_starts
 
 #: The type of the coordination centres, among those of organisations.
 CENTRE = "3c"
@@ -52,7 +52,7 @@ class CentreAttachment(Dated):
         if not (self.facility_id and self.start_on):
             return
         others = CentreAttachment.objects.filter(facility=self.facility_id).exclude(pk=self.pk)
-        running = others.filter(Q(end_on=None) | Q(end_on__gt=self.start_on))
+        running = others.filter(ends_after(self.start_on))
         if other := running.filter(start_on__lt=self.end_on or date.max).first():
             raise ValidationError(
                 f"À ces dates, cet établissement est déjà rattaché à «\u00a0{other.centre}\u00a0»\u00a0: "

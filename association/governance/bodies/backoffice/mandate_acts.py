@@ -55,13 +55,7 @@ class ReplaceView(term_acts.RunningTermView):
         return on_chart(self.object.seat) if record != self.object else super().sheet_url(record)
 
 
-class WarnsWhoSits:
-    def perform(self, data):
-        with sitters_warned(self.object.seat):
-            return super().perform(data)
-
-
-class EndView(WarnsWhoSits, term_acts.EndView):
+class EndView(term_acts.EndView):
     terms = mandates
     form_class = forms.EndForm
 
@@ -72,7 +66,7 @@ class EndView(WarnsWhoSits, term_acts.EndView):
         return [*said, WARNED]
 
 
-class CorrectView(WarnsWhoSits, term_acts.CorrectView):
+class CorrectView(term_acts.CorrectView):
     terms = mandates
     form_class = forms.CorrectForm
     instead = "terminez le mandat ou remplacez la personne."

@@ -3,9 +3,8 @@
 from contextlib import contextmanager
 
 from django.db import transaction
-from django.db.models import Q
 
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from association.records.term_services import to_come
 from cms.outbox.services import write
 
@@ -38,5 +37,5 @@ def _warn(mandates, template, **context):
 
 
 def _not_over(seat):
-    rows = seat.mandates.filter(Q(end_on=None) | Q(end_on__gt=today())).order_by("start_on", "kind")
+    rows = seat.mandates.filter(ends_after(today())).order_by("start_on", "kind")
     return list(rows.select_related("person").prefetch_related("person__emails"))

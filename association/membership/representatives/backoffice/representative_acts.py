@@ -2,7 +2,6 @@
 
 from association.membership.representatives.backoffice import representative_forms as forms
 from association.membership.representatives.models import Representative
-from association.membership.representatives.services.holder_warnings import holders_warned
 from association.membership.representatives.services.representatives import representatives
 from association.people.backoffice import term_acts
 
@@ -10,14 +9,7 @@ IN_SPACE = "voit cette organisation dans son espace et peut proposer des modific
 WARNED = "Le titulaire en place aujourd’hui, s’il y en a un, en est prévenu par e-mail."
 
 
-class WarnsTheHolder:
-    def perform(self, data):
-        organisation = data.get("organisation") or self.object.organisation
-        with holders_warned([organisation.pk]):
-            return super().perform(data)
-
-
-class DesignateView(WarnsTheHolder, term_acts.DesignateView):
+class DesignateView(term_acts.DesignateView):
     model, terms = Representative, representatives
     label = "Désigner un représentant"
     form_class = forms.DesignateForm
@@ -32,7 +24,7 @@ class DesignateView(WarnsTheHolder, term_acts.DesignateView):
         ]
 
 
-class ReplaceView(WarnsTheHolder, term_acts.ReplaceView):
+class ReplaceView(term_acts.ReplaceView):
     terms = representatives
     label = "Remplacer le titulaire"
     form_class = forms.ReplaceForm
@@ -47,7 +39,7 @@ class ReplaceView(WarnsTheHolder, term_acts.ReplaceView):
         ]
 
 
-class EndView(WarnsTheHolder, term_acts.EndView):
+class EndView(term_acts.EndView):
     terms = representatives
     form_class = forms.EndForm
 
@@ -62,7 +54,7 @@ class EndView(WarnsTheHolder, term_acts.EndView):
         return [*said, WARNED]
 
 
-class CorrectView(WarnsTheHolder, term_acts.CorrectView):
+class CorrectView(term_acts.CorrectView):
     terms = representatives
     form_class = forms.CorrectForm
     instead = "remplacez le titulaire ou terminez la ligne."

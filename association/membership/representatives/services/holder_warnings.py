@@ -4,12 +4,12 @@ from collections import defaultdict
 from contextlib import contextmanager
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef
 
 from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import EventKind
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from association.records.term_services import to_come
 from cms.outbox.services import write
 
@@ -60,9 +60,7 @@ def terms_not_over(organisations):
     Each says whether it `speaks` today, and whether its organisation ever `was_member`: admitted, whatever it
     signed.
     """
-    rows = Representative.objects.filter(
-        Q(end_on=None) | Q(end_on__gt=today()), organisation__in=organisations
-    )
+    rows = Representative.objects.filter(ends_after(today()), organisation__in=organisations)
     rows = rows.annotate(speaks=Exists(Representative.objects.speaking().filter(pk=OuterRef("pk"))))
     joined = Membership.objects.filter(
         organisation=OuterRef("organisation"), events__kind=EventKind.ADMISSION
