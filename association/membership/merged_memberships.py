@@ -3,6 +3,7 @@
 from operator import attrgetter
 
 from association.membership.models import (
+    Application,
     CollegePeriod,
     Due,
     Membership,
@@ -73,6 +74,9 @@ def _joined(relation, holds, other):
     theirs = [row for row in rows if row.membership_id == other.pk]
     if model in STORY:
         return [Drop(row) for row in theirs]
+    if model is Application and other.status == Status.CANDIDATE:
+        # Anybody may apply under any name, and its contact would be asked to sign.
+        return [Change.only(row, membership_id=None) for row in theirs]
     once = ONCE.get(model, lambda row: relation.one_to_one or row.pk)
     twins = {once(row): row for row in rows if row.membership_id == holds.pk}
     steps = []

@@ -96,6 +96,7 @@ def after_separation(kept, absorbed, before, merged_at):
     if signing_in - {kept.user_id and kept.user.email}:  # an account went back to the other record
         unprove_added_addresses(kept)
         kept = Person.objects.get(pk=kept.pk)
+    _note_reopened([kept.user_id, absorbed.user_id])
     links = _messages_to(kept).filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))
     for one in (kept, absorbed):
@@ -105,6 +106,15 @@ def after_separation(kept, absorbed, before, merged_at):
     still = {kept.preferred_email, kept.user_id and kept.user.email}
     for address in (written | signing_in) - still:
         warn_about_account(kept, address, "people/records_separated")
+
+
+def _note_reopened(keys):
+    """Write in the security journal which of these accounts is open, though it last said it was closed."""
+    kinds = (SecurityEvent.Kind.ACCOUNT_CLOSED, SecurityEvent.Kind.ACCOUNT_REOPENED)
+    for account in User.objects.filter(pk__in=keys, is_active=True):
+        last = SecurityEvent.objects.filter(user=account, kind__in=kinds).order_by("pk").last()
+        if last and last.kind == SecurityEvent.Kind.ACCOUNT_CLOSED:
+            journal.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=account)
 
 
 def new_powers(owner, other):

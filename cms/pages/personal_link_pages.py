@@ -8,6 +8,12 @@ from cms.backoffice.audit import ByLink
 from cms.keys import signed_at
 
 
+def was_taken_back(token, sent_to):
+    """Whether a link was made before the record of its Person (or None) was taken back from somebody else."""
+    since = sent_to and sent_to.handed_back_at
+    return bool(since) and signed_at(token) < int(since.timestamp())
+
+
 class LinkPage:
     """Base of these pages: never cached nor indexed. Combine it with one of Django's template views.
 
@@ -25,7 +31,7 @@ class LinkPage:
         raise NotImplementedError
 
     def dispatch(self, request, *args, **kwargs):
-        if self.opens(kwargs["token"]) and not self.was_taken_back(kwargs["token"]):
+        if self.opens(kwargs["token"]) and not was_taken_back(kwargs["token"], self.sent_to):
             with self.logged(request):
                 response = super().dispatch(request, *args, **kwargs)
         else:
@@ -35,10 +41,6 @@ class LinkPage:
         response["X-Robots-Tag"] = "noindex, noarchive"
         add_never_cache_headers(response)
         return response
-
-    def was_taken_back(self, token):
-        since = self.sent_to and self.sent_to.handed_back_at
-        return bool(since) and signed_at(token) < int(since.timestamp())
 
     def logged(self, request):
         """Log the acts done through the link; reading is not logged."""

@@ -9,8 +9,9 @@ from django.test import Client
 
 from association.people.models import User
 from cms.settings.databases import with_room
-from tests.accounts.doing import PASSWORD, is_signed_in, sign_in
+from tests.accounts.doing import CHOSEN, PASSWORD, is_signed_in, sign_in
 from tests.factories import UserFactory
+from tests.outbox.reading import link_in, mailed
 from tests.scratch import ALIAS, copied_database, environment, python
 
 PER_ACCOUNT = 5
@@ -79,7 +80,20 @@ def test_an_attacker_with_many_addresses_is_stopped_but_not_the_browser_that_cam
 
 
 @pytest.mark.django_db
-def test_nor_is_that_browser_kept_out_by_somebody_of_the_same_building(site):
+def test_whoever_goes_on_does_not_keep_out_the_browser_where_she_chose_a_new_password(site, settings):
+    settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {"login_failed_anywhere": "3/h/key"}
+    user, hers = UserFactory(), Client(REMOTE_ADDR="198.51.100.4")
+    hers.post("/compte/password/reset/", {"email": user.email})
+    form = hers.get(link_in(mailed(user.email)[-1], "/compte/password/reset/key/"), follow=True)
+    hers.post(form.request["PATH_INFO"], {"password1": CHOSEN, "password2": CHOSEN})
+    wrong(Client(REMOTE_ADDR="203.0.113.7"), user, 3)
+    assert "Trop de tentatives" in sign_in(Client(REMOTE_ADDR="203.0.113.99"), user, CHOSEN).text
+    sign_in(hers, user, CHOSEN)
+    assert is_signed_in(hers)
+
+
+@pytest.mark.django_db
+def test_nor_is_a_known_browser_kept_out_by_somebody_of_the_same_building(site):
     """A hospital, or the room of an assembly, has one address for everybody."""
     user, known = UserFactory(), Client()
     sign_in(known, user)

@@ -197,3 +197,12 @@ def test_a_candidacy_beside_her_membership_does_not_silence_the_warning(hers):
     with holders_warned([hers.organisation_id]):
         deputy_of(hers.organisation)
     assert mailed(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
+
+
+def test_she_hears_that_her_proxy_holds_again_once_her_arrival_is_undone(hers):
+    proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="staff")
+    its_hour_comes(hers.meeting)
+    attendance.arrive(participant=hers)
+    before = len(told(hers))
+    attendance.undo_arrival(participant=hers)
+    assert [one.startswith("Un pouvoir est donné") for one in told(hers)[before:]] == [True]

@@ -6,11 +6,12 @@ from decimal import Decimal
 import pytest
 
 from association.membership.dues.services.payments import record_payment
-from association.membership.models import Due
+from association.membership.models import Application, Due, Representative
 from association.membership.services.memberships import resign
 from association.merging.services.undoing import undo
 from cms.backoffice.errors import Refusal
 from tests import factories
+from tests.membership.joining import accepted, confirmed
 from tests.merging.test_services import absorb, organisations
 
 pytestmark = pytest.mark.django_db
@@ -71,3 +72,17 @@ def test_an_ended_membership_follows():
     resign(membership=ended, on=date(2025, 1, 1))
     absorb(kept, absorbed)
     assert kept.memberships.count() == 2
+
+
+def test_who_applied_under_the_name_of_a_candidate_neither_signs_nor_speaks_for_it(client, site):
+    real = factories.candidate()
+    holder = factories.representative(organisation=real.organisation)
+    application, _ = confirmed(client)
+    accepted(application, college=application.college, on=factories.today())
+    application.refresh_from_db()
+    false = application.membership.organisation
+    made = absorb(real.organisation, false, membership="kept", name="kept")
+    assert list(Representative.objects.all()) == [holder]
+    assert Application.objects.get().membership is None
+    undo(merge=made, user=None)
+    assert Application.objects.get().membership.organisation == false

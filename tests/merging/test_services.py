@@ -18,7 +18,7 @@ from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail, PublicProfile, User
 from association.people.services.staff import grant_role
 from cms.backoffice.errors import Refusal
-from cms.backoffice.models import AuditEntry
+from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from cms.outbox.services import store
@@ -68,6 +68,7 @@ def test_of_two_accounts_the_other_is_closed_and_opened_again_by_undoing(twice, 
     assert not closed.is_active
     undo(merge=made, user=None)
     assert User.objects.get(pk=closed.pk).is_active
+    assert SecurityEvent.objects.get(kind="account_reopened").user == closed
     assert [Person.objects.get(pk=person.pk).user for person in twice] == accounts
 
 

@@ -88,6 +88,15 @@ def test_the_trainer_s_telephone_reads_a_badge_and_notes_who_is_there(client, se
     assert AttendanceMark.objects.get().registration == registration
 
 
+def test_a_telephone_whose_link_was_taken_back_reads_no_badge(client, session):
+    registration = attendance.expected(session)[0]
+    with during(session):
+        client.get(sheet(session))
+        Person.objects.update(handed_back_at=factories.now() + timedelta(minutes=1))
+        assert str(registration.person) not in client.get(badge(registration)).text
+        assert client.post(badge(registration)).status_code == 404
+
+
 def test_the_sheet_of_a_session_closes_a_week_after(client, session):
     address = sheet(session)
     with after(session, days=6):

@@ -46,12 +46,17 @@ def representatives(sides):
 
 
 def _of_applicants(sides):
-    """The mandates of the one that only applies, where the other is admitted: anybody may take its name."""
+    """The mandates of the one that only applies: anybody may take the name of the other.
+
+    Of two candidates, those of the one that applied online, where the other has representatives.
+    """
     running = Membership.objects.open().filter(organisation__in=[sides.kept.pk, sides.absorbed.pk])
     statuses = dict(running.values_list("organisation", "status"))
-    if set(statuses.values()) <= {Status.CANDIDATE}:
-        return []
     every = (*sides.kept_rows, *sides.absorbed_rows)
+    if set(statuses.values()) <= {Status.CANDIDATE}:
+        online = set(running.filter(application__isnull=False).values_list("organisation", flat=True))
+        theirs = [row for row in every if row.organisation_id in online]
+        return theirs if len(theirs) < len(every) else []
     return [row for row in every if statuses.get(row.organisation_id) == Status.CANDIDATE]
 
 

@@ -16,6 +16,8 @@ from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 
 LIMIT = {"app": "allauth.account", "action": "login_failed_anywhere"}
+#: In a session: the account whose password was reset there.
+RESET_HERE = "password_reset_of"
 
 
 def account_of(email):
@@ -36,7 +38,11 @@ def count_from_address(request):
 
 
 def reset_attempts(request, user):
-    """Restart the count of an account, once its owner has signed in."""
+    """Restart the count of an account, once its owner has chosen a new password by the link.
+
+    Their session counts apart from then on: whoever kept them out would fill the count again in seconds.
+    """
+    request.session[RESET_HERE] = user.pk
     ratelimit.clear(request, key=f"account:{user.pk}", **LIMIT)
 
 
@@ -54,4 +60,4 @@ def _counted_as(request, email):
         return f"nobody:{User.objects.normalize_email(email)}"
     if known_browsers.knows(request, user):
         return f"browser:{known_browsers.read(request)[0]}:{user.pk}"
-    return f"account:{user.pk}"
+    return f"reset:{user.pk}" if request.session.get(RESET_HERE) == user.pk else f"account:{user.pk}"

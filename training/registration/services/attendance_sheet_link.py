@@ -13,6 +13,7 @@ from cms.backoffice import merged_records
 from cms.keys import carried_by
 from cms.outbox.models import Message
 from cms.outbox.services import write
+from cms.pages.personal_link_pages import was_taken_back
 from training.catalogue.models import CourseSession
 
 SALT = "registration.personal_sheet"
@@ -33,14 +34,14 @@ def sheet_opens(session):
 
 
 def opened_by(token):
-    """(CourseSession, Person) of a link, or None: damaged, a week after the session is over, or sent to
-    somebody who does not run it any more."""
+    """(CourseSession, Person) of a link, or None: damaged, a week after the session is over, taken back, or
+    sent to somebody who does not run it any more."""
     session_key, person_key = carried_by(token, SALT) or (None, None)
     session = CourseSession.objects.select_related("course").filter(pk=session_key).first()
     if session is None or not sheet_opens(session):
         return None
     person = merged_records.find_by_link(Person.objects.not_erased(), person_key)
-    return (session, person) if person in trainers_of(session) else None
+    return (session, person) if person in trainers_of(session) and not was_taken_back(token, person) else None
 
 
 def trainers_of(session):

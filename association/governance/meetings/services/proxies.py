@@ -104,6 +104,7 @@ def reinstate(giver, *, ended_since):
     if lost and not giver.given.filter(ended_at=None).exists():
         lost.ended_at, lost.end = None, ""
         lost.save(update_fields=["ended_at", "end"])
+        warn_of_act(giver, None, f"again{timezone.now().timestamp()}", given=lost)
 
 
 @transaction.atomic
