@@ -7,8 +7,10 @@ and gunicorn makes them even for a visitor who has hung up.
 import time
 from collections import deque
 
+from django.conf import settings
 from django.http import HttpResponse
 
+from cms import cookie_names
 from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
@@ -19,6 +21,8 @@ SHARE, LATELY = 5, 20
 REMEMBERED = 5_000
 #: A whole assembly votes from one address, by forms of so many bytes at most.
 VOTES, LONGEST_VOTE = ("/espace/instances/voter/", "/vote/"), 4_000
+#: The cookie of a telephone that was shown the vote of a meeting it sits in, and the seconds it lasts.
+VOTER, VOTER_FOR = "voter", 3 * 3600
 #: What nginx asks before it takes a form of the back office.
 ASKED_BY_NGINX = "/peut-envoyer/"
 BUSY = "Le site est très demandé. Rechargez la page dans un instant."
@@ -51,5 +55,12 @@ def is_always_served(request):
     if request.method != "POST":
         return request.path == ASKED_BY_NGINX
     if request.path in VOTES:
-        return int(request.headers.get("Content-Length") or 0) <= LONGEST_VOTE
+        is_voter = request.get_signed_cookie(cookie_names.of_host(VOTER), None, max_age=VOTER_FOR)
+        return bool(is_voter) and int(request.headers.get("Content-Length") or 0) <= LONGEST_VOTE
     return "X-Sent-By-Staff" in request.headers  # nginx has asked; they work from one address too
+
+
+def let_vote(response):
+    """Have the votes of the telephone that gets this response served however busy the site is."""
+    options = {"secure": settings.SESSION_COOKIE_SECURE, "httponly": True, "samesite": "Lax"}
+    response.set_signed_cookie(cookie_names.of_host(VOTER), "1", max_age=VOTER_FOR, **options)

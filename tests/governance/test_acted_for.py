@@ -206,3 +206,13 @@ def test_she_hears_that_her_proxy_holds_again_once_her_arrival_is_undone(hers):
     before = len(told(hers))
     attendance.undo_arrival(participant=hers)
     assert [one.startswith("Un pouvoir est donné") for one in told(hers)[before:]] == [True]
+
+
+def test_only_the_telephone_of_who_sits_is_served_when_the_site_is_busy(hers, client):
+    Person.objects.filter(pk=hers.person_id).update(user=(account := factories.UserFactory()))
+    client.force_login(account)
+    its_hour_comes(hers.meeting)
+    assert "voter" not in client.get("/espace/instances/voter/").cookies
+    attendance.arrive(participant=hers)
+    opened(hers.meeting)
+    assert "voter" in client.get("/espace/instances/voter/").cookies

@@ -33,7 +33,7 @@ from cms.backoffice.imports import workbook_size
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.cleaners import MOST_MARKS, in_one_form, normalized, without_accents
-from cms.overload import OverloadMiddleware
+from cms.overload import OverloadMiddleware, let_vote
 from cms.privacy import mentions
 from cms.privacy.subjects import Subject
 from cms.settings.databases import database_from
@@ -226,11 +226,22 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         heavy = "2001:db8:1::2"
         assert [status(heavy, 5), status(heavy, 5, "POST"), status("192.0.2.2", 80)] == [503] * 3
         assert [status("192.0.2.2", 5), status(heavy, 0)] == [200] * 2
+        for stranger in ({}, {"Cookie": "voter=1"}):
+            assert status(heavy, 5, "POST", "/vote/", said=stranger) == 503
+        let_vote(shown := HttpResponse())
+        rf.cookies = shown.cookies
         assert [status(heavy, 5, "POST", "/vote/"), status(heavy, 5, path="/peut-envoyer/")] == [200] * 2
         assert [status(heavy, 5, "POST", path, "a" * 9000) for path in ("/vote/", "/admin/")] == [503] * 2
         assert status(heavy, 5, "POST", "/admin/", said={"X-Sent-By-Staff": "1"}) == 200
         clock.shift(30)
         assert status(heavy, 5) == 200
+
+
+def test_messages_that_nobody_reads_do_not_pile_up(client, site):
+    client.force_login(factories.person(user=factories.UserFactory()).user)
+    for _ in range(40):
+        client.post("/espace/profil/confirmer/")
+    assert client.get("/espace/profil/").text.count("votre profil est confirmé") == 30
 
 
 def test_a_form_has_so_much_text_in_all_unless_staff_send_it(site, staff):

@@ -22,6 +22,7 @@ from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import voting
 from cms.backoffice.errors import Refusal
 from cms.backoffice.record_numbers import record_number
+from cms.overload import let_vote
 
 #: The choice of nobody, or of neither.
 BLANK = "blanc"
@@ -58,7 +59,10 @@ class VotingPage(TemplateView):
         """Asked by the page itself what is new, it says nothing where nothing is."""
         if request.GET.get("vu") == self.state:
             return HttpResponse(status=204)
-        return super().get(request, *args, **kwargs)
+        response = super().get(request, *args, **kwargs)
+        if self.casters:
+            let_vote(response)
+        return response
 
     def post(self, request, *args, **kwargs):
         response = HttpResponseRedirect(request.path)
