@@ -1,33 +1,19 @@
 """The form of an image in the back office: draws it again, refuses what is damaged or has no title."""
 
-import struct
-
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
-from PIL import Image, UnidentifiedImageError
+from PIL import Image
 from wagtail.images.fields import WagtailImageField
 from wagtail.images.forms import BaseImageForm
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.bounded_reading import MEGABYTE, Busy, Room, read_within
 from cms.pages.image_turns import one_at_a_time
-from cms.pages.redrawing import MOST_A_SIDE, redrawn
+from cms.pages.redrawing import MOST_A_SIDE, UNREADABLE, redrawn
 from cms.pages.rules.file_names import is_file_name
 
 DAMAGED = "Cette image est abîmée\u00a0: elle ne s’ouvre pas jusqu’au bout. Enregistrez-la de nouveau."
 TOO_COSTLY = "Cette image est trop lourde à lire\u00a0: réduisez-la, ou enregistrez-la de nouveau."
-#: What Pillow raises for a file it cannot read to its end, or would not.
-UNREADABLE = (
-    Image.DecompressionBombError,
-    UnidentifiedImageError,
-    OSError,
-    SyntaxError,
-    ValueError,
-    EOFError,
-    RuntimeError,
-    TypeError,
-    struct.error,
-)
 #: Bytes: a photograph heavier than the site takes is still reduced to what it does.
 LARGEST_TRIED = 60 * MEGABYTE
 FOR_AN_IMAGE = Room(unzipped=0, memory=700 * MEGABYTE, seconds=12)

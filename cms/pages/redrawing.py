@@ -1,11 +1,24 @@
 """Draws an image again as one that is cheap to resize: upright, in plain colours, of a bounded size."""
 
+import struct
 from contextlib import suppress
 from io import BytesIO
 
 from django.conf import settings
-from PIL import Image, ImageCms, ImageOps
+from PIL import Image, ImageCms, ImageOps, UnidentifiedImageError
 
+#: What Pillow raises for a file it cannot read to its end, or would not.
+UNREADABLE = (
+    Image.DecompressionBombError,
+    UnidentifiedImageError,
+    OSError,
+    SyntaxError,
+    ValueError,
+    EOFError,
+    RuntimeError,
+    TypeError,
+    struct.error,
+)
 FORMATS = ("AVIF", "GIF", "JPEG", "PNG", "WEBP")
 #: Pixels that are kept: 3,000 by 2,000. The widest shown has 960, on screens that double them.
 KEPT_PIXELS = 6_000_000
@@ -20,10 +33,9 @@ def redrawn(content):
 
     None for a file that does not open, or has too many pixels. Raises what Pillow does for a damaged one.
     """
-    image = None
-    with suppress(Exception):  # whoever asks says what it is
+    try:
         image = Image.open(BytesIO(content), formats=FORMATS)
-    if image is None:
+    except (Image.DecompressionBombWarning, *UNREADABLE):
         return None
     kind = "JPEG" if image.format == "MPO" else image.format
     pixels = image.width * image.height
