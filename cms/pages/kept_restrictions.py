@@ -1,34 +1,23 @@
-"""A page inherits its restriction: moving it, or detaching an alias, takes the right to lift one.
+"""Moving a page that inherits a restriction, or detaching such an alias, takes the right to lift one.
 
-Wagtail asks it only to move a page that is online already.
+Wagtail asks only the right to edit, unless the page to move is online.
 """
 
 from django.core.exceptions import PermissionDenied
 from wagtail import hooks
-from wagtail.models import Page, Revision
+from wagtail.models import Page
 
 
 @hooks.register("before_convert_alias_page")
-def refuse_converting(request, page):
-    if page.live:
-        _need_the_right(request, page)
-
-
 @hooks.register("before_move_page")
-def refuse_moving(request, page, destination):
-    """What is approved for a later day would appear there without anybody's say."""
-    scheduled = Revision.page_revisions.exclude(approved_go_live_at=None).values_list("object_id", flat=True)
-    if page.get_descendants(inclusive=True).filter(pk__in=list(scheduled)).exists():
-        _need_the_right(request, page)
+def keep_restriction(request, page, destination=None):
+    inherits = page.get_view_restrictions().exclude(page=page).exists()
+    if inherits and not page.permissions_for_user(request.user).can_set_view_restrictions():
+        raise PermissionDenied
 
 
 @hooks.register("before_bulk_action")
-def refuse_moving_several(request, action_type, objects, action):
+def keep_restrictions(request, action_type, objects, action):
     if action_type == "move" and issubclass(action.model, Page):
         for page in objects:
-            refuse_moving(request, page, None)
-
-
-def _need_the_right(request, page):
-    if not page.permissions_for_user(request.user).can_set_view_restrictions():
-        raise PermissionDenied
+            keep_restriction(request, page)

@@ -74,15 +74,16 @@ def test_an_ended_membership_follows():
     assert kept.memberships.count() == 2
 
 
-def test_who_applied_under_the_name_of_a_candidate_neither_signs_nor_speaks_for_it(client, site):
+@pytest.mark.parametrize("holders", [0, 1])
+def test_who_applied_under_the_name_of_a_candidate_neither_signs_nor_speaks_for_it(client, site, holders):
     real = factories.candidate()
-    holder = factories.representative(organisation=real.organisation)
+    its_own = [factories.representative(organisation=real.organisation) for _ in range(holders)]
     application, _ = confirmed(client)
     accepted(application, college=application.college, on=factories.today())
     application.refresh_from_db()
     false = application.membership.organisation
     made = absorb(real.organisation, false, membership="kept", name="kept")
-    assert list(Representative.objects.all()) == [holder]
+    assert list(Representative.objects.all()) == its_own
     assert Application.objects.get().membership is None
     undo(merge=made, user=None)
     assert Application.objects.get().membership.organisation == false

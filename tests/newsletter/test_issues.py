@@ -78,6 +78,8 @@ def test_a_name_is_only_a_name(issue):
         ('<a href="https://ailleurs.invalid/?[[preferences]]">Lire</a>', ["lien personnel"]),
         ("https://ailleurs.invalid/[[ desabonnement ]]", ["lien personnel"]),
         ('<a href="https://ailleurs.invalid/?a b=[[nom]]">Lire</a>', ["qui lit"]),
+        ('href=" <a href="https://ailleurs.invalid/?q= [[nom]]">Lire</a>', ["qui lit"]),
+        ("ailleurs.invalid:443/[[nom]]", ["qui lit"]),
         ("ailleurs.invalid/?[[ organisation ]]", ["qui lit"]),
         ('<a href="https://ailleurs.invalid/">[[nom]]</a>, à [[organisation]].', []),
     ],

@@ -48,7 +48,8 @@ def representatives(sides):
 def _of_applicants(sides):
     """The mandates of the one that only applies: anybody may take the name of the other.
 
-    Of two candidates, those of the one that applied online, where the other has representatives.
+    Of two candidates, those of one that applied online: where its membership gives way, or where staff
+    entered the other with its representatives.
     """
     running = Membership.objects.open().filter(organisation__in=[sides.kept.pk, sides.absorbed.pk])
     statuses = dict(running.values_list("organisation", "status"))
@@ -56,7 +57,12 @@ def _of_applicants(sides):
     if set(statuses.values()) <= {Status.CANDIDATE}:
         online = set(running.filter(application__isnull=False).values_list("organisation", flat=True))
         theirs = [row for row in every if row.organisation_id in online]
-        return theirs if len(theirs) < len(every) else []
+        if len(theirs) < len(every):
+            return theirs
+        if len(statuses) < 2:
+            return []
+        gives_way = sides.kept if sides.compared["membership"].taken == "absorbed" else sides.absorbed
+        return [row for row in theirs if row.organisation_id == gives_way.pk]
     return [row for row in every if statuses.get(row.organisation_id) == Status.CANDIDATE]
 
 

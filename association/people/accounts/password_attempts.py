@@ -16,7 +16,7 @@ from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 
 LIMIT = {"app": "allauth.account", "action": "login_failed_anywhere"}
-#: In a session: the account whose password was reset there.
+#: In a session: a print of the password that was chosen there by a link.
 RESET_HERE = "password_reset_of"
 
 
@@ -42,7 +42,7 @@ def reset_attempts(request, user):
 
     Their session counts apart from then on: whoever kept them out would fill the count again in seconds.
     """
-    request.session[RESET_HERE] = user.pk
+    request.session[RESET_HERE] = user.get_session_auth_hash()
     ratelimit.clear(request, key=f"account:{user.pk}", **LIMIT)
 
 
@@ -60,4 +60,5 @@ def _counted_as(request, email):
         return f"nobody:{User.objects.normalize_email(email)}"
     if known_browsers.knows(request, user):
         return f"browser:{known_browsers.read(request)[0]}:{user.pk}"
-    return f"reset:{user.pk}" if request.session.get(RESET_HERE) == user.pk else f"account:{user.pk}"
+    was_reset_here = request.session.get(RESET_HERE) == user.get_session_auth_hash()
+    return f"reset:{user.pk}" if was_reset_here else f"account:{user.pk}"

@@ -13,7 +13,7 @@ LINKS = ("preferences", "desabonnement")
 OURS = ("pourquoi", *LINKS)
 #: Few spaces, so that thousands of them are not read again from each.
 FIELD = re.compile(r"\[\[\s{0,9}([^\[\]]{0,40}?)\s{0,9}\]\]")
-ADDRESS = re.compile(r'href="[^"]*|(?:://|www\.|\.[a-z]{2,24}[/?])[^\s<>"]*', re.IGNORECASE)
+ADDRESS = re.compile(r'<a\s[^>]*|(?:://|www\.|\.[a-z]{2,24}[/?:#])[^\s<>"]*', re.IGNORECASE)
 
 
 def unknown(text):
