@@ -190,9 +190,17 @@ function undo() {
 async function sign(form, button) {
   const body = new FormData(form);
   body.set(button.name, button.value);
+  // After what is under way: its touches are part of what is signed, and its answer is an older page.
+  while (sending) {
+    await new Promise((resume) => setTimeout(resume, 100));
+  }
   await leaveNow();
+  sending = true;
   signing = kept().length > 0 || !(await ask(body));
+  sending = false;
   show();
+  clearTimeout(next);
+  next = setTimeout(send, AGAIN);
 }
 
 // A browser that keeps nothing stops here: each touch then loads the page.

@@ -72,10 +72,26 @@ def test_the_place_of_who_leaves_goes_to_the_next_in_line(session, open_page, so
     assert [file.name for file in confirmed.attachments.all()] == ["rendez-vous.ics"]
 
 
+#: Where the address ends by « lent », what the page first asks is answered a second after a form is sent.
+SLOW_FIRST_ANSWER = """
+if (location.search.endsWith("lent")) {
+  const ask = window.fetch.bind(window);
+  const late = new Promise((done) => addEventListener("submit", () => setTimeout(done, 1000)));
+  window.fetch = async (...asked) => {
+    window.fetch = ask;
+    const [answer] = await Promise.all([ask(...asked), late]);
+    document.documentElement.dataset.answered = "";
+    return answer;
+  };
+}
+"""
+
+
 def test_a_day_of_training_leaves_its_proofs(session, enter, open_page, sound, tmp_path):
     type(session).objects.update(capacity=5)
     came, _ = signed_up(session, professional(1), professional(2))
     trainer = open_page()
+    trainer.add_init_script(SLOW_FIRST_ANSWER)
     sheet = reverse("training_sheet", args=[sheet_token(session, *trainers_of(session))])
     for slot in session.slots.all():
         with time_machine.travel(slot.starts_at + timedelta(minutes=5)):
@@ -84,11 +100,16 @@ def test_a_day_of_training_leaves_its_proofs(session, enter, open_page, sound, t
             trainer.goto(reverse("training_badge", args=[attendance.badge_code(came)]))
             trainer.get_by_role("button", name="Noter sa présence").click()
             expect(trainer.get_by_text("présence notée")).to_be_visible()
-            trainer.get_by_role("button", name=re.compile("^Absent")).last.click()
+            with trainer.expect_response(
+                lambda answer: answer.request.method == "POST" and "/presence/" in answer.url
+            ):
+                trainer.get_by_role("button", name=re.compile("^Absent")).last.click()
             expect(trainer.get_by_text("Vous signerez ces présences à la fin")).to_be_visible()
         with time_machine.travel(slot.ends_at + timedelta(minutes=5)):
-            trainer.goto(f"{sheet}?demi-journee={slot.pk}")
+            trainer.goto(f"{sheet}?demi-journee={slot.pk}&lent")
             trainer.get_by_role("button", name="Je certifie ces présences").click()
+            trainer.wait_for_selector("html[data-answered]")
+            trainer.wait_for_timeout(300)  # a late answer would show the sheet unsigned again
             expect(trainer.get_by_text("Cette demi-journée est signée")).to_be_visible()
 
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
