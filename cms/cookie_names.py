@@ -11,3 +11,8 @@ def of_host(name):
 def of_some_pages(name):
     """The name of a cookie that has a path, which browsers take over HTTPS alone."""
     return f"__Secure-{name}" if settings.SESSION_COOKIE_SECURE else name
+
+
+def safe_options():
+    """For set_cookie(): HTTPS alone where the site has it, no script, no form of another site."""
+    return {"secure": settings.SESSION_COOKIE_SECURE, "httponly": True, "samesite": "Lax"}

@@ -7,7 +7,6 @@ and gunicorn makes them even for a visitor who has hung up.
 import time
 from collections import deque
 
-from django.conf import settings
 from django.http import HttpResponse
 
 from cms import cookie_names
@@ -62,5 +61,6 @@ def is_always_served(request):
 
 def let_vote(response):
     """Have the votes of the telephone that gets this response served however busy the site is."""
-    options = {"secure": settings.SESSION_COOKIE_SECURE, "httponly": True, "samesite": "Lax"}
-    response.set_signed_cookie(cookie_names.of_host(VOTER), "1", max_age=VOTER_FOR, **options)
+    response.set_signed_cookie(
+        cookie_names.of_host(VOTER), "1", max_age=VOTER_FOR, **cookie_names.safe_options()
+    )

@@ -6,7 +6,6 @@ lets a known one sign in while somebody else is trying passwords. Only the pages
 
 import secrets
 
-from django.conf import settings
 from django.core import signing
 
 from cms import cookie_names
@@ -43,7 +42,5 @@ def remember(request, response, user):
         signing.dumps([browser or secrets.token_urlsafe(12), accounts], salt=SALT),
         max_age=YEAR,
         path="/compte/",
-        secure=settings.SESSION_COOKIE_SECURE,
-        httponly=True,
-        samesite="Lax",
+        **cookie_names.safe_options(),
     )

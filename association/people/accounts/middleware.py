@@ -26,6 +26,7 @@ from django.urls import reverse
 
 from association.people.accounts import second_factors
 from association.people.services import staff
+from cms import cookie_names
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.keys import is_one_of, signatures
@@ -224,8 +225,7 @@ class WaitingFormMiddleware:
         if request.method == "POST" and len(str(request.session.get(STATE_SESSION_KEY))) > LONGEST_WAITING:
             del request.session[STATE_SESSION_KEY]
         if (after := self.print_of_waiting(request)) not in (None, before):
-            secure = settings.SESSION_COOKIE_SECURE
-            response.set_cookie(self.cookie, after, secure=secure, httponly=True, samesite="Lax")
+            response.set_cookie(self.cookie, after, **cookie_names.safe_options())
         return response
 
     @staticmethod

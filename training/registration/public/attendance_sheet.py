@@ -7,7 +7,6 @@ addresses: the camera of any telephone reads them, and they note somebody only w
 import re
 from datetime import timedelta
 
-from django.conf import settings
 from django.contrib import messages
 from django.http import Http404
 from django.shortcuts import redirect
@@ -76,8 +75,7 @@ class SheetPage(LinkPage, TemplateView):
     def dispatch(self, request, *args, **kwargs):
         response = super().dispatch(request, *args, **kwargs)
         if self.token:
-            options = {"secure": settings.SESSION_COOKIE_SECURE, "httponly": True, "samesite": "Lax"}
-            response.set_cookie(COOKIE, self.token, max_age=KEPT, path=BADGES, **options)
+            response.set_cookie(COOKIE, self.token, max_age=KEPT, path=BADGES, **cookie_names.safe_options())
         return response
 
     @property
