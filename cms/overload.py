@@ -36,7 +36,7 @@ class OverloadMiddleware:
         since = request.headers.get("X-Request-Start", "").replace(".", "", 1)  # by nginx, to the millisecond
         if not (since.isascii() and since.isdecimal() and len(since) < 20) or is_always_served(request):
             return self.get_response(request)
-        visitor = network_of(request.headers.get("X-Forwarded-For", ""), WIDEST_PREFIX)
+        visitor = voter_of(request) or network_of(request.headers.get("X-Forwarded-For", ""), WIDEST_PREFIX)
         begun = time.time()
         waited = begun - int(since) / 1000
         if waited > GIVEN_UP_AFTER or (waited > BUSY_AFTER and self.seconds_taken(visitor) > SHARE):
@@ -53,14 +53,22 @@ class OverloadMiddleware:
 def is_always_served(request):
     if request.method != "POST":
         return request.path == ASKED_BY_NGINX
-    if request.path in VOTES:
-        is_voter = request.get_signed_cookie(cookie_names.of_host(VOTER), None, max_age=VOTER_FOR)
-        return bool(is_voter) and int(request.headers.get("Content-Length") or 0) <= LONGEST_VOTE
     return "X-Sent-By-Staff" in request.headers  # nginx has asked; they work from one address too
 
 
-def let_vote(response):
-    """Have the votes of the telephone that gets this response served however busy the site is."""
+def voter_of(request):
+    """Who sends this vote, by `let_vote`; None for any other request."""
+    is_short = int(request.headers.get("Content-Length") or 0) <= LONGEST_VOTE
+    if request.method == "POST" and request.path in VOTES and is_short:
+        return request.get_signed_cookie(cookie_names.of_host(VOTER), None, max_age=VOTER_FOR)
+    return None
+
+
+def let_vote(response, number):
+    """Count the votes of the telephone that gets this response apart from the work of its address.
+
+    number: the voter's line of the roll. Whoever copies the cookie shares that voter's seconds.
+    """
     response.set_signed_cookie(
-        cookie_names.of_host(VOTER), "1", max_age=VOTER_FOR, **cookie_names.safe_options()
+        cookie_names.of_host(VOTER), str(number), max_age=VOTER_FOR, **cookie_names.safe_options()
     )

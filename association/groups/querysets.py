@@ -5,7 +5,7 @@ from django.db.models import Count, Exists, OuterRef, Prefetch, Subquery
 from django.db.models.functions import Coalesce, TruncDate
 
 from association.people.models import Affiliation
-from association.records.dated import DatedQuerySet, covers, today
+from association.records.dated import DatedQuerySet, covers, ends_after, today
 
 
 class WorkingGroupQuerySet(models.QuerySet):
@@ -104,7 +104,7 @@ class InviteeQuerySet(models.QuerySet):
         on = on or today()
         belonging = roles.objects.active(OuterRef("meeting_day")).of_insiders()
         belonging = belonging.filter(
-            models.Q(end_on__isnull=True) | models.Q(end_on__gt=on),
+            ends_after(on),
             group=OuterRef("meeting__group"),
             person=OuterRef("person"),
         )

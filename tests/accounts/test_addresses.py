@@ -12,10 +12,13 @@ from allauth.account.models import EmailAddress
 from allauth.core.context import request_context
 from django.core.cache import cache
 from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import PersonEmail
+from association.people.models import ConsentPurpose, PersonEmail
+from association.people.services import account_linking
 from association.privacy.services.subjects import subject_of
+from cms.backoffice import audit
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import PASSWORD, confirm, is_signed_in, reauthenticate, sign_in
@@ -195,6 +198,19 @@ def test_an_address_is_not_removed_as_it_becomes_the_main_one(anne, user, locks)
         before = [(EmailAddress, "set_as_primary"), (EmailAddress, "remove")]
         at_once(partial(make_primary, anne), remove, before=before)
     assert len(ran) == (1 if locks else 2)
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+def test_a_form_of_mon_espace_and_a_sign_in_of_the_same_account_both_end(anne, user):
+    account_linking.link_by_verified_address(user=user)
+    signs_in = partial(account_linking.link_by_verified_address, user=user)
+    answer = {"purpose": ConsentPurpose.PUBLIC_PROFILE, "given": "yes"}
+    consents = partial(anne.post, reverse("espace_consents"), answer)
+    # One holds the account, the other the person.
+    before = [(account_linking, "_of_account"), (audit, "record")]
+    assert at_once(signs_in, consents, before=before, patience=5) == ["done", "done"]
+    assert user.person.consents.get().given
 
 
 def test_saving_one_s_preferences_signs_nobody_out(client, staff):

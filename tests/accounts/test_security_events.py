@@ -117,6 +117,16 @@ def test_roles_and_accounts_say_who_acted(client, site, staff):
     assert kinds_of(colleague)[-1] == Kind.REFUSED
 
 
+def test_the_other_administrators_hear_of_a_new_one(site, staff):
+    giver, other = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.NETWORK_ADMINISTRATOR)
+    team.grant_role(user=UserFactory(), role=Role.TRAINING_MANAGER, by=giver)
+    team.grant_role(user=UserFactory(email="moi@exemple.invalid"), role=Role.NETWORK_ADMINISTRATOR, by=giver)
+    told = Message.objects.get(kind="backoffice.security_alert")
+    assert told.address == other.email
+    assert link_in(told, "/admin/equipe/")
+    assert "(moi@exemple.invalid), sans date de fin" in " ".join(told.text.split())
+
+
 def test_a_role_that_ends_by_itself_is_noted_too(staff):
     user = staff(Role.TRAINING_MANAGER)
     user.role_holdings.all().delete()

@@ -70,6 +70,9 @@ def test_who_left_is_not_among_the_others_who_are_for(secretary):
     attendance.leave(participant=line(meeting, "Hôpitaux 4"))
     call = f"{at(meeting, 'roll_call')}?scrutin={ballot.pk}"
     assert "Hôpitaux 4 a quitté la salle" in read(secretary.get(call))
+    hers = ballot.electors.get(participant=line(meeting, "Hôpitaux 4")).pk
+    assert re.search(rf'name="pour" value="{hers}"[^>]* disabled', secretary.get(call).text)
+    assert "notez d’abord son retour" in read(secretary.post(call, {"pour": hers}, headers=HTMX))
     secretary.post(call, {"autres": "1"})
     assert "Adoptée : 3 voix pour, à l’unanimité" in read(secretary.post(call, {"fin": "1"}, headers=HTMX))
 

@@ -228,11 +228,15 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         assert [status("192.0.2.2", 5), status(heavy, 0)] == [200] * 2
         for stranger in ({}, {"Cookie": "voter=1"}):
             assert status(heavy, 5, "POST", "/vote/", said=stranger) == 503
-        let_vote(shown := HttpResponse())
+        let_vote(shown := HttpResponse(), 7)
         rf.cookies = shown.cookies
         assert [status(heavy, 5, "POST", "/vote/"), status(heavy, 5, path="/peut-envoyer/")] == [200] * 2
         assert [status(heavy, 5, "POST", path, "a" * 9000) for path in ("/vote/", "/admin/")] == [503] * 2
         assert status(heavy, 5, "POST", "/admin/", said={"X-Sent-By-Staff": "1"}) == 200
+        copied = [status(f"192.0.2.{n}", 5, "POST", "/vote/") for n in range(10, 16)]
+        assert copied == [200] * 5 + [503], "one voter has one share, from wherever they send"
+        let_vote(shown, 8)
+        assert status(heavy, 5, "POST", "/vote/") == 200
         clock.shift(30)
         assert status(heavy, 5) == 200
 

@@ -61,7 +61,7 @@ class VotingPage(TemplateView):
             return HttpResponse(status=204)
         response = super().get(request, *args, **kwargs)
         if self.casters:
-            let_vote(response)
+            let_vote(response, min(one.pk for one in self.casters))
         return response
 
     def post(self, request, *args, **kwargs):

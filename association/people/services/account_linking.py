@@ -35,7 +35,8 @@ def link_by_verified_address(*, user):
     already has another account or another RPPS number, nothing is linked: staff see the account
     among those without a person.
     """
-    user = User.objects.select_for_update().get(pk=user.pk)
+    # no_key: a form of Mon espace that holds the person may still write a row that names the account.
+    user = User.objects.select_for_update(no_key=True).get(pk=user.pk)
     addresses = [address.lower() for address in confirmed_addresses(user)]
     if not user.is_active:
         return None

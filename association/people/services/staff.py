@@ -19,7 +19,7 @@ from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
-from cms.backoffice.security import journal
+from cms.backoffice.security import alerts, journal
 from cms.outbox.services import write
 
 ROLE_BY_GROUP = {role.label: role.value for role in Role}
@@ -93,8 +93,22 @@ def grant_role(*, user, role, by, start_on=None, end_on=None):
         user=user, role=role, start_on=start_on, end_on=end_on, granted_by=by
     )
     audit.record(user, "people.grant_role", user=by, data={"role": role, "holding": holding.pk})
+    if by is not None and role == Role.NETWORK_ADMINISTRATOR:
+        _tell_of_administrator(holding)
     sync_groups(user=user)
     return holding
+
+
+def _tell_of_administrator(holding):
+    """Write to the other administrators: the new one may be a second mailbox of who gave the role."""
+    others = alerts.administrators().exclude(pk__in=[holding.user_id, holding.granted_by_id])
+    for address in others.values_list("email", flat=True):
+        write(
+            kind="backoffice.security_alert",
+            to=address,
+            template="security/new_administrator",
+            context={"holding": holding},
+        )
 
 
 @transaction.atomic

@@ -5,6 +5,7 @@ from collections import defaultdict
 from django.db.models import Count, OuterRef, Q, Subquery, Sum
 from django.db.models.functions import Coalesce
 
+from association.records.dated import ends_after
 from care.models import CentreAttachment, TumorBoard
 from observatory.activity.rules import fortnights
 from observatory.activity.rules.verdicts import LEAST_COVERAGE
@@ -30,7 +31,7 @@ def _sums(year):
     """A row for each board and the 3C it had on the day of the meeting: last year keeps last year's 3C."""
     then = CentreAttachment.objects.filter(
         Q(facility=OuterRef("board__organisation")) | Q(facility=OuterRef("board__organisation__parent")),
-        Q(end_on=None) | Q(end_on__gt=OuterRef("on")),
+        ends_after(OuterRef("on")),
         start_on__lte=OuterRef("on"),
     )
     sums = {"lines": Count("pk")}

@@ -32,7 +32,6 @@ class RollCallView(OnBallot):
         waiting = list(roll_call.to_call(self.subject).values_list("pk", flat=True))
         colleges = {}
         for line in lines:
-            line["gone"] = not line["answer"] and line["pk"] not in waiting
             colleges.setdefault(line["college"], []).append(line)
         return super().get_context_data(**kwargs) | {
             "colleges": colleges,
@@ -53,6 +52,7 @@ class RollCallView(OnBallot):
         ]
         rows = self.subject.electors.select_related("participant__college", *sides)
         by_phone = set(roll_call.cast_by_phone(self.subject).values_list("pk", flat=True))
+        gone = set(roll_call.gone(self.subject).values_list("pk", flat=True))
         return [
             {
                 "pk": row.pk,
@@ -61,6 +61,7 @@ class RollCallView(OnBallot):
                 "cast_by": member_in_words(row.caster) if row.caster_id != row.participant_id else "",
                 "answer": roll_call.answer_of(row),
                 "by_phone": row.pk in by_phone,
+                "gone": row.pk in gone,
             }
             for row in rows
         ]

@@ -27,8 +27,16 @@ def cast_by_phone(ballot):
 
 def to_call(ballot):
     """The electors who did not answer yet, and whose vote somebody in the room casts."""
-    here = Presence.objects.filter(left_at=None).values("participant")
-    return ballot.electors.filter(voted=False, declines=False, caster__in=here)
+    return ballot.electors.filter(voted=False, declines=False, caster__in=_in_the_room())
+
+
+def gone(ballot):
+    """The electors who did not vote, and whose vote nobody in the room casts."""
+    return ballot.electors.filter(voted=False).exclude(caster__in=_in_the_room())
+
+
+def _in_the_room():
+    return Presence.objects.filter(left_at=None).values("participant")
 
 
 @transaction.atomic
@@ -37,8 +45,8 @@ def note_answer(*, ballot, answer, elector=None, user=None):
 
     answer: a key of ANSWERS; elector: its number, by default all those left to_call().
 
-    Raises Refusal for a vote that is not by name, once it is closed, where it is nobody's, and for one cast
-    from a telephone.
+    Raises Refusal for a vote that is not by name, once it is closed, where it is nobody's, for one cast
+    from a telephone, and for a first vote of somebody who left the room.
     """
     row = held(ballot)
     if not row.by_name or not row.running:
@@ -46,6 +54,8 @@ def note_answer(*, ballot, answer, elector=None, user=None):
     lines = row.electors.filter(pk=elector) if elector else to_call(row)
     if elector and cast_by_phone(row).filter(pk=elector).exists():
         raise Refusal("Ce membre a voté depuis son téléphone\u00a0: lui seul peut changer son vote.")
+    if elector and gone(row).filter(pk=elector).exists():
+        raise Refusal("Ce membre a quitté la salle\u00a0: notez d’abord son retour.")
     choice = ANSWERS[answer]
     data = {"ballot": row.pk, "elector": elector, "choice": answer}
     if replaced := lines.filter(voted=True).first():
