@@ -18,7 +18,7 @@ from tests.outbox.reading import mailed
 from tests.queries import queries_of
 from tests.registration.writing import professional
 from training.billing.documents import paper_pdf
-from training.billing.models import Paper, PaperPayment
+from training.billing.models import Fee, Paper, PaperPayment
 from training.billing.services.fees import correct_fee, fees_to_invoice
 from training.billing.services.issuing import agree, credit, issue, issue_all
 from training.billing.services.payers import payers_of
@@ -230,3 +230,18 @@ def test_an_address_that_looks_like_that_of_the_hospital_receives_none_of_its_pa
         said = {"payer": "employer", "siret": hospital.siret, "billing_email": address}
         register(session=session, person=professional(rank + 1), fee=said)
     assert [len(payer.fees) for payer in payers_of(session)] == [1, 1]
+
+
+def test_who_types_the_words_and_the_number_of_a_hospital_is_not_counted_with_its_staff(session):
+    hospital, _ = employer()
+    sent_by(hospital, session, 2)
+    [theirs] = payers_of(session)
+    hospital.siret = None
+    hospital.save()
+    Fee.objects.update(siret="", order_number="")
+    typed = {"payer": "employer", "billed_to": "\n".join(theirs.lines), "order_number": str(hospital.pk)}
+    register(session=session, person=professional(7, last_name="Aaa"), fee=typed)
+    found = {payer.organisation: payer for payer in payers_of(session)}
+    assert {who: len(payer.fees) for who, payer in found.items()} == {hospital: 2, None: 1}
+    said = issue_all(session=session, payers=[found[None].key], kind="quote")
+    assert f"faute d’adresse e-mail\u00a0: {Paper.objects.get().full_number}." in said

@@ -16,7 +16,7 @@ from association.people.models import Person
 from association.people.services.gone import note_gone, take_back
 from cms.outbox.models import Message
 from tests import factories
-from tests.governance.coming_in import link_of
+from tests.governance.coming_in import account_of
 from tests.governance.making import assembly, deputy_of, its_hour_comes, line, opened
 from tests.outbox.reading import mailed
 
@@ -36,7 +36,8 @@ def told(participant):
 
 def test_her_own_proxy_tells_her_nothing_and_one_noted_by_staff_does(hers, client):
     taker, other = (line(hers.meeting, name) for name in ("Hôpitaux 2", "Hôpitaux 3"))
-    client.post(link_of(hers.meeting, "Hôpitaux 1"), {"act": "answer", "kind": "proxy", "holder": taker.pk})
+    client.force_login(account_of(hers.person))
+    client.post(f"/espace/instances/{hers.pk}/", {"act": "answer", "kind": "proxy", "holder": taker.pk})
     assert (hers.given.count(), told(hers)) == (1, [])
     proxies.give(giver=hers, holder=other, via="staff")
     assert told(hers)[0].startswith("Un pouvoir est donné pour Hôpitaux 1")
@@ -70,7 +71,7 @@ def test_she_hears_that_the_end_of_the_membership_ended_her_term(hers):
 
 
 def test_she_hears_that_staff_noted_her_in_the_room_and_ended_her_proxy(hers):
-    proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=hers.person)
+    proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="space", by=hers.person)
     its_hour_comes(hers.meeting)
     attendance.arrive(participant=hers, user=factories.UserFactory())
     assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Un pouvoir a pris fin"]
@@ -91,7 +92,7 @@ def test_noted_at_the_door_by_staff_she_is_written_to_whatever_was_answered(hers
 
 def test_gone_she_hears_that_her_proxy_was_declined_and_that_her_code_was_entered(hers):
     taker = line(hers.meeting, "Hôpitaux 2")
-    proxies.give(giver=hers, holder=taker, via="link", by=hers.person)
+    proxies.give(giver=hers, holder=taker, via="space", by=hers.person)
     note_gone(person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today())
     proxies.decline(holder=taker, giver=hers)
     opened(hers.meeting)
@@ -115,7 +116,7 @@ def test_who_sits_votes_on_once_their_term_ends_but_not_once_it_was_never_theirs
 
 def test_she_hears_that_the_instruction_of_her_proxy_was_changed(hers):
     taker = line(hers.meeting, "Hôpitaux 2")
-    proxies.give(giver=hers, holder=taker, instruction="Pour", via="link", by=hers.person)
+    proxies.give(giver=hers, holder=taker, instruction="Pour", via="space", by=hers.person)
     for _ in range(2):
         proxies.give(giver=hers, holder=taker, instruction="Contre", via="staff")
     assert [subject.partition(" pour")[0] for subject in told(hers)] == ["La consigne d’un pouvoir a changé"]
@@ -128,7 +129,7 @@ def test_she_hears_of_a_proxy_given_by_the_link_of_a_record_merged_with_hers(her
         model="people.Person", kept_id=both[hers_is_kept].pk, absorbed_id=both[not hers_is_kept].pk, user=None
     )
     giver, by = line(hers.meeting, "Hôpitaux 1"), Person.objects.get(pk=both[hers_is_kept].pk)
-    proxies.give(giver=giver, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=by)
+    proxies.give(giver=giver, holder=line(hers.meeting, "Hôpitaux 2"), via="space", by=by)
     assert mailed(address)[-1].kind == "governance.acted_for_you"
 
 
@@ -141,7 +142,7 @@ def test_she_hears_of_it_though_her_member_was_merged_into_another(hers):
         absorbed_id=hers.organisation_id,
         user=None,
     )
-    proxies.give(giver=his, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=his.person)
+    proxies.give(giver=his, holder=line(hers.meeting, "Hôpitaux 2"), via="space", by=his.person)
     assert mailed(address)[-1].kind == "governance.acted_for_you"
 
 

@@ -3,13 +3,16 @@
 import pytest
 from django.core.cache import cache
 
-from association.governance.meetings.services import attendance, proxies
+from association.governance.meetings.services import attendance, convocation, opening_and_closing, proxies
 from association.governance.meetings.services.arrival_code import arrival_code
-from association.governance.models import Meeting, Presence, Proxy
+from association.governance.models import AgendaItem, ItemKind, Meeting, Presence, Proxy
+from tests import factories
 from tests.backoffice.forms import shown
 from tests.governance.coming_in import account_of, link_of
-from tests.governance.making import assembly, deputy_of, its_hour_comes, line, opened
+from tests.governance.making import again, assembly, deputy_of, its_hour_comes, line, opened
 from tests.governance.sitting import at, read
+from tests.governance.voting import by_hand, hands
+from tests.outbox.reading import mailed
 from tests.public_site import make_site
 
 pytestmark = pytest.mark.django_db
@@ -54,6 +57,28 @@ def test_a_deputy_at_home_does_not_note_the_departure_of_who_sits(client, meetin
     assert "Alix de Hôpitaux 1 siège depuis" in page and "Noter mon départ" not in page
     assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
     assert Presence.objects.get().left_at is None
+
+
+def test_a_forwarded_link_does_not_put_out_of_the_room_who_sits(client, meeting):
+    path, hers = link_of(meeting, "Hôpitaux 1"), line(opened(meeting), "Hôpitaux 1")
+    first = attendance.arrive(participant=hers)
+    assert "Noter mon départ" not in arrives(client, path, arrival_code(meeting))
+    assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
+    client.force_login(account_of(hers.person))
+    client.post(path, {"act": "leave"})
+    assert Presence.objects.get().left_at
+    second = attendance.arrive(participant=hers)
+    assert attendance.leave(participant=hers, presence=first) is None, "a departure sent late"
+    assert Presence.objects.get(left_at=None) == second
+
+
+def test_whose_link_gives_or_ends_a_proxy_is_written_to(client, meeting):
+    path, hers = link_of(meeting, "Hôpitaux 1"), line(meeting, "Hôpitaux 1")
+    client.post(path, {"kind": "proxy", "holder": line(meeting, "Hôpitaux 2").pk})
+    client.post(path, {"kind": "present"})
+    given, ended = [one for one in mailed(hers.person.preferred_email) if one.kind.endswith("acted_for_you")]
+    assert given.subject.startswith("Un pouvoir est donné") and "par le lien de sa convocation" in given.text
+    assert ended.subject.startswith("Un pouvoir a pris fin")
 
 
 def test_somebody_in_the_room_keeps_the_proxies_they_hold(client, meeting):
@@ -113,3 +138,17 @@ def test_a_deputy_arrives_in_mon_espace(client, meeting):
     assert here.person == deputy and here.recorded_by == deputy.user
     assert "Je suis là" not in shown(client.get("/espace/"))
     assert "Claude Second siège depuis" in shown(client.get(link_of(meeting, "Hôpitaux 1")))
+
+
+def test_a_guest_who_comes_later_does_not_read_what_the_body_voted_among_itself(client, meeting):
+    person = factories.person(email="invitee@exemple.invalid")
+    convocation.invite_guest(meeting=meeting, person=person)
+    its_hour_comes(meeting)
+    for one in meeting.participants.all():
+        attendance.arrive(participant=one)
+    opening_and_closing.go_to(item=opened(meeting).items.filter(kind=ItemKind.DECISION).first())
+    by_hand(again(meeting), hands(for_=4))
+    client.force_login(account_of(person))
+    for audience, results in ((AgendaItem.Audience.EVERYONE, 1), (AgendaItem.Audience.BODY, 0)):
+        meeting.items.update(audience=audience)
+        assert len(client.get("/espace/instances/voter/").context["results"]) == results

@@ -173,7 +173,7 @@ def test_paper_is_counted_by_two_people_who_agree_and_are_told_where_they_differ
         said = read(secretary.post(count, {"0-for": "5", "0-against": "3"}, headers=HTMX))
         assert "Une autre personne" in said
     told = read(other.post(count, {"0-for": "4", "0-against": "3"}, headers=HTMX))
-    assert "Les deux comptes diffèrent : Pour 5 et 4" in told
+    assert "Les deux comptes diffèrent : Pour. Recomptez" in told
     done = read(other.post(count, {"0-for": "5", "0-against": "3"}, headers=HTMX))
     assert "Adoptée : 5 voix pour, 3 contre" in done
     ballot.refresh_from_db()
@@ -221,7 +221,7 @@ def test_alone_at_the_console_the_assessor_counts_from_their_telephone(secretary
     assert "Aucun bulletin n’est à compter" in read(other.get(mine))
     assert "n’est plus à compter" in read(other.post(mine, papers | {"scrutin": ballot.pk}))
     wrong = phone.post(mine, {"0-for": "4", "0-against": "3", "scrutin": ballot.pk})
-    assert "Les deux comptes diffèrent : Pour 5 et 4" in read(wrong)
+    assert "Les deux comptes diffèrent : Pour. Recomptez" in read(wrong)
     done = read(phone.post(mine, papers | {"scrutin": ballot.pk}, follow=True))
     assert "Adoptée : 5 voix pour, 3 contre" in done
 

@@ -71,8 +71,8 @@ def renamed(scene):
 
 def of_another_nature(scene, second):
     asked = {"kind": "foundation", "siren": "732829320", "because": "Erreur de saisie"}
-    funders.ask_nature(funder=scene.payer, user=scene.author, **asked)
-    funders.answer_nature(funder=scene.payer, agrees=True, user=second)
+    funder = funders.ask_nature(funder=scene.payer, user=scene.author, **asked)
+    funders.answer_nature(funder=funder, agrees=True, seen=checksum(funders.asked_of(funder)), user=second)
     making.published_again(scene.course)
 
 

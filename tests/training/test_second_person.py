@@ -1,10 +1,13 @@
 """What one person writes about money, and another reads before the public does."""
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 
 from cms.backoffice.roles import Role
+from tests import factories
 from tests.training import making
+from training.catalogue.models import Trainer
 from training.charter.backoffice.missing_items import as_link
 from training.charter.models import Funder, FundingLine
 from training.charter.services import funding
@@ -56,10 +59,14 @@ def test_the_nature_of_a_payer_is_confirmed_by_a_colleague(line, client, manager
     client.force_login(manager)
     asked = {"kind": "foundation", "siren": "123 456 789", "because": "Erreur de saisie"}
     assert "clé de contrôle" in client.post(ask, asked).text
+    client.post(ask, asked | {"siren": "732 829 320", "kind": "public"})
+    colleague = Client()
+    colleague.force_login(secretary)
+    agrees = {"agrees": "yes", "seen": seen(colleague, answer)}
+    assert "quelqu’un d’autre le confirme" in client.post(answer, agrees).text
     client.post(ask, asked | {"siren": "732 829 320"})
-    assert "quelqu’un d’autre le confirme" in client.post(answer, {"agrees": "yes"}).text
-    client.force_login(secretary)
-    client.post(answer, {"agrees": "yes"})
+    assert "La demande a changé depuis" in colleague.post(answer, agrees).text
+    colleague.post(answer, agrees | {"seen": seen(colleague, answer)})
     funder = Funder.objects.get()
     assert (funder.kind, funder.siren, funder.asked_kind) == ("foundation", "732829320", "")
 
@@ -100,3 +107,11 @@ def test_what_lacks_leads_to_its_field(site, client, manager):
     assert 'id="id_agreement"' in client.get(address).text
     interest = charter.interests.get()
     assert reverse("fundingcharter:ask", args=[interest.pk]) in links["declaration"]
+
+
+def test_a_trainer_does_not_become_somebody_else(client, manager):
+    trainer = Trainer.objects.create(person=factories.person())
+    client.force_login(manager)
+    edit, typed = reverse("trainer:edit", args=[trainer.pk]), {"qualifications": "Oncologue"}
+    assert "reste la même personne" in client.post(edit, typed | {"person": factories.person().pk}).text
+    assert client.post(edit, typed | {"person": trainer.person_id}).status_code == 302

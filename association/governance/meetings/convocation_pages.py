@@ -21,10 +21,12 @@ from association.governance.models import Meeting
 from cms.backoffice.errors import Refusal
 from cms.backoffice.private_files import PRIVATE, file_download
 from cms.backoffice.uploaded_documents import document_download
-from cms.pages.rate_limits import MINUTE, is_over_limit_for
+from cms.pages.rate_limits import DAY, MINUTE, is_over_limit_for
 
 #: Codes somebody may try in ten minutes for one member: one in a million is right.
 TRIES = 5
+#: In a session: the number of the presence that was noted from it.
+ARRIVED = "governance.arrived"
 
 
 class ConvocationPage(TemplateView):
@@ -54,6 +56,7 @@ class ConvocationPage(TemplateView):
             | told.context()
             | {
                 "refused": self.refused,
+                "may_leave": self.may_leave(told),
                 "tried": self.request.POST.get("kind", ""),
                 "agenda": to_read(meeting, told.audiences, lambda pk: self.address("paper", pk)),
                 "papers": self.address("papers") if bound_file(meeting, told.audiences) else "",
@@ -90,7 +93,8 @@ class ConvocationPage(TemplateView):
     def arrive(self, data):
         """The code of the room proves that one is there, or follows the meeting from afar."""
         meeting = self.participant.meeting
-        if not Convocation(self.participant, self.person).at_the_door:
+        told = Convocation(self.participant, self.person)
+        if not told.at_the_door:
             raise Refusal("On se note présent le jour de la séance, à partir de trois heures avant.")
         if is_over_limit_for(str(self.participant.pk), "governance.door", limit=TRIES, seconds=10 * MINUTE):
             raise Refusal("Trop de codes essayés. Attendez dix minutes, ou émargez à l’accueil.")
@@ -99,13 +103,34 @@ class ConvocationPage(TemplateView):
         remote = meeting.mode == Meeting.Mode.REMOTE or data.get("where") == "remote"
         if remote and meeting.mode == Meeting.Mode.ON_SITE:
             raise Refusal("Cette séance se tient sur place.")
-        attendance.arrive(participant=self.participant, person=self.person, remote=remote, user=self.user)
+        was_here = told.here is not None
+        here = attendance.arrive(
+            participant=self.participant, person=self.person, remote=remote, user=self.user
+        )
+        if not was_here:
+            self.request.session[ARRIVED] = here.pk
+            if self.user is None:
+                self.request.session.set_expiry(DAY)  # a visitor's would end before a long meeting does
+
+    def may_leave(self, told):
+        """Whether the reader is who sits: signed in, or on the telephone that noted the arrival.
+
+        The link alone does not prove it: whoever was forwarded it could give away the vote of who is there.
+        """
+        if not told.sits:
+            return False
+        is_signed_in = self.user is not None and self.user.pk == self.person.user_id
+        return is_signed_in or self.request.session.get(ARRIVED) == told.here.pk
 
     def leave(self, data):
         told = Convocation(self.participant, self.person)
-        if told.here and not told.sits:
-            raise Refusal(f"{told.here.person.formal_name} siège\u00a0: son départ se note à l’accueil.")
-        attendance.leave(participant=self.participant, user=self.user)
+        if told.here is None:
+            return "Vous n’êtes pas noté présent."
+        if not self.may_leave(told):
+            raise Refusal(
+                f"{told.here.person or self.participant} siège\u00a0: son départ se note à l’accueil."
+            )
+        attendance.leave(participant=self.participant, presence=told.here, user=self.user)
         lost = " Les pouvoirs que vous portez ne comptent plus sans vous." if told.held else ""
         return f"Votre départ est noté.{lost} Si vous revenez, notez-vous présent de nouveau."
 

@@ -98,11 +98,11 @@ class TypedCount:
         return int(typed)
 
     def differences_in_words(self, found):
-        """« Pour 41 et 42 », of what differs."""
+        """« Pour, Contre »: the lines that differ. With their figures, one counter could copy the other."""
         labels = {name.partition("-")[2]: label for name, label, _ in self.fields(0)}
         said = []
         for _, one, other in found:
             pairs = {"blancs": (one.blank, other.blank), "nuls": (one.void, other.void)}
             pairs |= {option: (one.of(option), other.of(option)) for option in self.ballot.options}
-            said += [f"{labels[name]} {a} et {b}" for name, (a, b) in pairs.items() if a != b]
-        return ", ".join(said) or "le nombre de bulletins n’est pas le même"
+            said += [labels[name] for name, (a, b) in pairs.items() if a != b]
+        return ", ".join(dict.fromkeys(said)) or "le nombre de bulletins n’est pas le même"

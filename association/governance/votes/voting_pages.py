@@ -14,7 +14,7 @@ from django.views.generic import TemplateView
 
 from association.governance.meetings.convocation_document import member_in_words
 from association.governance.meetings.services.badge_codes import in_groups
-from association.governance.models import Ballot, Elector, Proxy
+from association.governance.models import AgendaItem, Ballot, Elector, Proxy
 from association.governance.votes.choices import still_standing
 from association.governance.votes.receipts import own_receipts, remember, token_of
 from association.governance.votes.result_wording import result_in_words
@@ -145,6 +145,8 @@ class VotingPage(TemplateView):
         """
         meetings = {one.meeting_id for one in self.casters}
         rows = Ballot.objects.filter(resolution__item__meeting__in=meetings, state=Ballot.State.CLOSED)
+        if all(one.guest for one in self.casters):
+            rows = rows.filter(resolution__item__audience=AgendaItem.Audience.EVERYONE)
         return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:RESULTS])
 
     @cached_property

@@ -15,7 +15,7 @@ from training.billing.models import BillingSettings, Paper, PaperBook, PaperLine
 from training.billing.rules.amounts import Amount, added, amount_of
 from training.billing.rules.kinds import PaperKind
 from training.billing.services.payers import payers_of
-from training.billing.services.sending import send
+from training.billing.services.sending import recipient_for, send
 from training.registration.services.places import lock_session
 
 NO_SIREN = (
@@ -80,11 +80,16 @@ def issue_all(*, session, payers, kind, user=None):
 
     Raises Refusal, with the reasons, where none could be made.
     """
-    made, refused = act_on_each(payers, lambda key: issue(session=session, payer=key, kind=kind, user=user))
+    made = []
+    _, refused = act_on_each(
+        payers, lambda key: made.append(issue(session=session, payer=key, kind=kind, user=user))
+    )
     why = " ".join(dict.fromkeys(reason for _, reason in refused))
     if not made:
         raise Refusal(why)
-    return f"{counted(len(made), PaperKind(kind).label.lower())}. {why}".strip()
+    unsent = ", ".join(paper.full_number for paper in made if recipient_for(paper) is None)
+    to_post = f"À imprimer et à poster, faute d’adresse e-mail\u00a0: {unsent}." if unsent else ""
+    return " ".join(filter(None, [f"{counted(len(made), PaperKind(kind).label.lower())}.", to_post, why]))
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from association.records.names import folded
 from cms.french import ZERO
 from training.billing.models import Fee, PaperLine
 from training.billing.rules.kinds import LISTED, PaperKind
+from training.charter.rules.checksum import checksum
 from training.registration.rules.lifecycle import State
 
 UNKNOWN = "Qui paie reste à dire"
@@ -111,9 +112,12 @@ def _payer(fee, known):
     employer = typed or ([str(organisation), *organisation.address_lines] if organisation else [])
     siret = fee.siret or (organisation and organisation.siret) or ""
     who = {"organisation": organisation, "order_number": fee.order_number, "email": fee.billing_email}
-    said = [fee.payer, siret, *employer, *lines_of(fee.fund), fee.order_number]
-    # The address is compared whole: one sign less makes another mailbox.
-    key = f"{folded(' '.join(said))} {organisation.pk if organisation else ''} {fee.billing_email}".rstrip()
+    printed = [
+        [" ".join(line.casefold().split()) for line in part] for part in (employer, lines_of(fee.fund))
+    ]
+    key = checksum(
+        [fee.payer, siret, printed, fee.order_number, organisation and organisation.pk, fee.billing_email]
+    )
     if fee.payer == Fee.Payer.EMPLOYER:
         return Payer(key, fee.payer, employer, siret, **who)
     return Payer(key, fee.payer, lines_of(fee.fund), siret, employer, **who)

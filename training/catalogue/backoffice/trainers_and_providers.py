@@ -2,7 +2,8 @@
 
 from django import forms
 from django.db import transaction
-from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.admin.forms import WagtailAdminModelForm
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
@@ -56,6 +57,15 @@ class TrainerInspectView(WithParts, TrainerSheetView):
     part_classes = TRAINER_PARTS
 
 
+class TrainerForm(WagtailAdminModelForm):
+    def clean_person(self):
+        """Charters name trainers: another person would speak under them without having declared anything."""
+        person = self.cleaned_data["person"]
+        if self.instance.pk and person.pk != self.instance.person_id:
+            raise forms.ValidationError("Un intervenant reste la même personne\u00a0: ajoutez-en un autre.")
+        return person
+
+
 class TrainerViewSet(RecordViewSet):
     """What ties somebody to companies is asked for each programme: its charter has it."""
 
@@ -67,12 +77,13 @@ class TrainerViewSet(RecordViewSet):
     search_fields = ("person__search_text", "qualifications")
     select_related = ("person",)
     ordering = ("person__search_text", "pk")
-    panels = [
-        FieldPanel("person", widget=person_chooser.widget_class),
-        "qualifications",
-        "presentation",
-        "in_use",
-    ]
+    edit_handler = ObjectList(
+        [
+            FieldPanel("person", widget=person_chooser.widget_class),
+            *map(FieldPanel, ("qualifications", "presentation", "in_use")),
+        ],
+        base_form_class=TrainerForm,
+    )
     list_display = [
         "person",
         Column("qualifications", label="Titres et qualités"),

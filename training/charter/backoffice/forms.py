@@ -7,6 +7,7 @@ from django import forms
 from cms.backoffice.days import DayField
 from cms.french import euros
 from training.charter.backoffice.funders import funder_chooser
+from training.charter.backoffice.reading import ReadingForm
 from training.charter.models import FundingLine, ProgrammeInterest
 
 Bearing, Mitigation = ProgrammeInterest.Bearing, ProgrammeInterest.Mitigation
@@ -79,12 +80,6 @@ class ExamineForm(forms.Form):
         help_text="Pour un lien en rapport avec le sujet. Montré sur la page de la formation.",
     )
     note = forms.CharField(label="Précision", max_length=200, required=False, help_text="Lue par l’équipe.")
-
-
-class ReadingForm(forms.Form):
-    """seen: the checksum of the content that was shown."""
-
-    seen = forms.CharField(widget=forms.HiddenInput, max_length=64)
 
 
 class ReviewForm(ReadingForm):

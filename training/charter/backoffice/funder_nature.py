@@ -5,6 +5,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from cms.backoffice.transitions import TransitionView
 from cms.cleaners import clean_siren
+from training.charter.backoffice.reading import ReadingForm, ReadingView
 from training.charter.models import Funder
 from training.charter.services import funders
 
@@ -50,7 +51,7 @@ class AskNatureView(TransitionView):
         return {"kind": self.object.kind, "siren": self.object.siren}
 
 
-class AnswerNatureForm(forms.Form):
+class AnswerNatureForm(ReadingForm):
     agrees = forms.ChoiceField(
         label="Après vérification",
         choices=[("yes", "Le n° SIREN est bien celui d’un organisme de cette nature"), ("no", "Refuser")],
@@ -58,7 +59,7 @@ class AnswerNatureForm(forms.Form):
     )
 
 
-class AnswerNatureView(TransitionView):
+class AnswerNatureView(ReadingView):
     slug, label, icon = "confirmer-nature", "Confirmer sa nature", "check"
     permission_required = "review"
     main = True
@@ -73,6 +74,10 @@ class AnswerNatureView(TransitionView):
     def offered(cls, user, funder):
         return super().offered(user, funder) and funder.asked_by_id != user.pk
 
+    @property
+    def content(self):
+        return funders.asked_of(self.object)
+
     def consequences(self):
         funder = self.object
         return [
@@ -84,5 +89,5 @@ class AnswerNatureView(TransitionView):
 
     def perform(self, data):
         return funders.answer_nature(
-            funder=self.object, agrees=data["agrees"] == "yes", user=self.request.user
+            funder=self.object, agrees=data["agrees"] == "yes", seen=data["seen"], user=self.request.user
         )

@@ -1,11 +1,19 @@
 """An act by which somebody approves what they read, and nothing else."""
 
+from django import forms
+
 from cms.backoffice.transitions import TransitionView
 from training.charter.rules.checksum import checksum
 
 
+class ReadingForm(forms.Form):
+    """seen: the checksum of the content that was shown."""
+
+    seen = forms.CharField(widget=forms.HiddenInput, max_length=64)
+
+
 class ReadingView(TransitionView):
-    """Its form (forms.ReadingForm) carries the checksum of what was shown; content: that."""
+    """Its form (a ReadingForm) carries the checksum of what was shown; content: that."""
 
     content = None
 

@@ -6,6 +6,7 @@ from django.utils import timezone
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from training.charter.models import Funder
+from training.charter.rules.checksum import checksum
 
 
 @transaction.atomic
@@ -58,17 +59,25 @@ def ask_nature(*, funder, kind, siren, because, user=None):
     return funder
 
 
+def asked_of(funder):
+    """What somebody asked a payer to become, as its confirmation shows it."""
+    return [funder.asked_kind, funder.asked_siren, funder.asked_because]
+
+
 @transaction.atomic
-def answer_nature(*, funder, agrees, user=None):
+def answer_nature(*, funder, agrees, seen, user=None):
     """Confirm the nature somebody else asked for, or refuse it. Returns the funder.
 
-    Raises Refusal for whoever asked, and where nothing is asked any more.
+    seen: the checksum of asked_of() as it was read. Raises Refusal for whoever asked, and where nothing, or
+    something else, is asked now.
     """
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
     if not funder.asked_kind:
         raise Refusal("Rien n’est demandé pour ce financeur.")
     if user is not None and funder.asked_by_id == user.pk:
         raise Refusal("Vous avez demandé ce changement\u00a0: quelqu’un d’autre le confirme.")
+    if seen != checksum(asked_of(funder)):
+        raise Refusal("La demande a changé depuis que vous avez ouvert cette page\u00a0: relisez-la.")
     changes = _changes(funder)
     if agrees:
         funder.kind, funder.siren = funder.asked_kind, funder.asked_siren

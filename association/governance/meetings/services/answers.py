@@ -38,7 +38,7 @@ def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via
     if kind == Kind.PROXY:
         proxy = proxies.give_locked(meeting, participant, holder, instruction, via, user, by)
     elif standing:
-        proxies.end_locked(meeting, participant, Proxy.End.REVOKED, user, by)
+        proxies.end_locked(meeting, participant, Proxy.End.REVOKED, user, by, via)
     same = last is not None and (last.kind, last.deputy_id) == (kind, deputy.pk if deputy else None)
     if same and proxy == standing:
         return last

@@ -50,16 +50,16 @@ def arrive(*, participant, person=None, remote=False, user=None):
 
 
 @transaction.atomic
-def leave(*, participant, user=None):
+def leave(*, participant, presence=None, user=None):
     """Note that a member leaves the room. Returns the Presence, or None if it was not there any more.
 
-    The telephone of who left votes no more for this member: somebody else may sit for it. Who presided does
-    so no more.
+    presence: the only one that may end; by default, that of whoever sits. The telephone of who left votes no
+    more for this member: somebody else may sit for it. Who presided does so no more.
     Raises Refusal for a meeting over or cancelled: its attendance does not change.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
     here = participant.presences.filter(left_at=None).first()
-    if here is None:
+    if here is None or presence not in (None, here):
         return None
     here.left_at = timezone.now()
     here.save(update_fields=["left_at"])

@@ -24,7 +24,7 @@ def give(*, giver, holder=None, instruction=None, via, by=None, user=None):
     """Give the vote of a member to another; without a holder, the proxy is blank. Returns the Proxy.
 
     giver, holder: participants of one meeting; instruction: how to vote, for the holder to read; via: an
-    Answer.Via; by: the Person who gives it, None for staff: the holder is told where it is not them. Given
+    Answer.Via; by: the Person who gives it, None for staff: the holder is told unless signed in. Given
     again to the same holder, it is the same proxy, whose instruction changes if there is a new one; to
     another, the former one ends. Before the meeting opens it is an answer too: who sent a proxy on paper is
     not reminded. Raises Refusal for whatever the rules of the meeting forbid (rules.proxies.objection), and
@@ -54,14 +54,14 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
                 standing.save(update_fields=["instruction"])
                 log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
                 hour = f"{timezone.now():%Y%m%d%H}"  # one warning says it, however often it changes
-                warn_of_act(giver, by, f"reworded{standing.pk}:{hour}", reworded=standing)
+                warn_of_act(giver, by, f"reworded{standing.pk}:{hour}", via=via, reworded=standing)
             return standing
         _end([standing], Proxy.End.REPLACED)
     made = Proxy.objects.create(
         giver=giver, holder=holder, instruction=instruction or "", via=via, recorded_by=user
     )
     log(meeting, "governance.give_proxy", user, data={"proxy": made.pk})
-    warn_of_act(giver, by, f"given{made.pk}", given=made)
+    warn_of_act(giver, by, f"given{made.pk}", via=via, given=made)
     return made
 
 
@@ -85,16 +85,16 @@ def take_back(*, giver, user=None):
     return end_locked(meeting, giver, Proxy.End.REVOKED, user)
 
 
-def end_locked(meeting, giver, why, user, by=None):
+def end_locked(meeting, giver, why, user, by=None, via=None):
     """End the proxy given by a member, when the caller has locked the meeting; whether there was one.
 
-    by: as for give().
+    by, via: as for give().
     """
     standing = list(giver.given.filter(ended_at=None))
     if standing:
         _end(standing, why)
         log(meeting, "governance.end_proxy", user, data={"proxy": standing[0].pk, "why": why})
-        warn_of_act(giver, by, f"ends{timezone.now().timestamp()}", ends=standing[0])
+        warn_of_act(giver, by, f"ends{timezone.now().timestamp()}", via=via, ends=standing[0])
     return bool(standing)
 
 

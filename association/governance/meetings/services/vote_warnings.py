@@ -12,7 +12,7 @@ from django.db.models import Q
 
 from association.governance.meetings.services.meeting_emails import facts_of, key_prefix, messages_about
 from association.governance.meetings.services.participants import speaking_for
-from association.governance.models import Participant
+from association.governance.models import Answer, Participant
 from association.people.models import Person
 from association.people.models.interests import address_print
 from association.people.services.gone import last_address
@@ -24,15 +24,16 @@ NO_ACT = dict.fromkeys(("given", "reworded", "ends", "code", "sits"))
 CONVENING = ("convocation", "reminder", "meeting_changed")
 
 
-def warn_of_act(line, by, occasion, **what):
+def warn_of_act(line, by, occasion, *, via=None, **what):
     """Write to whoever was convened for a line, and to its holder, that its vote was used.
 
     by: the Person who acted or is told already, None for staff. They are not written to, unless another
-    record was merged into theirs: its links open theirs since. occasion: one message leaves for each. what:
-    the proxy that is `given` or `reworded`, the one that `ends`, that a voting `code` is used, or the name of
-    who `sits`.
+    record was merged into theirs (its links open theirs since), or `via` is Answer.Via.LINK (a convocation
+    gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
+    one that `ends`, that a voting `code` is used, or the name of who `sits`.
     """
-    spared = by.pk if by and not merged_records.former_keys(by) else None
+    by_link = via == Answer.Via.LINK
+    spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None
     for address, person in _entrusted(line, but=spared).items():
         reader = address_print(address)[:16]
         # Once a record was taken back from somebody, a former address may be theirs: it learns no name.
@@ -41,7 +42,10 @@ def warn_of_act(line, by, occasion, **what):
             kind="governance.acted_for_you",
             to=address,
             template="governance/vote_used" if is_doubtful else "governance/acted_for_you",
-            context=facts_of(line.meeting) | NO_ACT | what | {"participant": line, "by": by},
+            context=facts_of(line.meeting)
+            | NO_ACT
+            | what
+            | {"participant": line, "by": by, "by_link": by_link},
             recipient=person,
             key=f"{key_prefix(line.meeting)}acted_for_you:{line.pk}:{reader}:{occasion}",
         )
