@@ -10,3 +10,7 @@ VISIT = 2 * 3600
 class SessionStore(db.SessionStore):
     def get_session_cookie_age(self):
         return super().get_session_cookie_age() if SESSION_KEY in self else VISIT
+
+    def get_expire_at_browser_close(self):
+        """Always, with an account: computers are shared. A visitor's may be given an end (set_expiry)."""
+        return SESSION_KEY in self or super().get_expire_at_browser_close()

@@ -5,7 +5,7 @@ from cms.outbox import kinds
 #: Its body is forgotten once sent, its address soon after (services/farewells.py).
 ERASED = "privacy.erased"
 
-kinds.register(ERASED, "Effacement fait", secret=True)
+kinds.register(ERASED, "Effacement fait", secret=True, warning=True)
 kinds.register("privacy.request_received", "Demande d’effacement reçue")
 kinds.register("privacy.request_refused", "Demande d’effacement refusée")
 kinds.register("privacy.inactive_account", "Compte bientôt supprimé")

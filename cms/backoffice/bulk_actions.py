@@ -5,21 +5,25 @@ on everything else too. Here the list itself says what it shows, on all its page
 """
 
 from copy import copy
+from hashlib import sha256
 
 from django.core.exceptions import PermissionDenied
 from django.http import Http404
+from django.shortcuts import redirect
 from django.urls import Resolver404, resolve, reverse
+from wagtail import hooks
+from wagtail.admin import messages
 from wagtail.models import Page
 
 from cms.backoffice.record_numbers import record_number
 
 #: What the screen adds to the query of the list when it asks for an act.
-ADDED = ("id", "childOf", "next")
+ADDED = ("id", "childOf", "next", "vu")
 
 
 def limit_to_filtered_list(bulk_action):
     """Limit every bulk action to the rows of the filtered list."""
-    original = bulk_action.get_actionable_objects
+    original, original_context = bulk_action.get_actionable_objects, bulk_action.get_context_data
 
     def get_actionable_objects(self):
         # Each kind of object has its own way to list them all: this one stands before them.
@@ -36,7 +40,30 @@ def limit_to_filtered_list(bulk_action):
             others["items_with_no_access"] = [one for one in refused if one.pk in listed]
         return objects, others
 
+    def get_context_data(self, **kwargs):
+        context = original_context(self, **kwargs)
+        if "all" in self.request.GET.getlist("id"):
+            context["submit_url"] += f"&vu={digest_of_list(self)}"
+        return context
+
     bulk_action.get_actionable_objects = get_actionable_objects
+    bulk_action.get_context_data = get_context_data
+
+
+@hooks.register("before_bulk_action", order=-100)
+def ask_again_if_list_changed(request, action_type, objects, action):
+    """What joined the list since the confirmation was shown is not acted on unseen."""
+    if "vu" in request.GET and request.GET["vu"] != digest_of_list(action):
+        messages.warning(
+            request, "La liste a changé depuis\u00a0: rien n’est fait. Relisez-la, puis confirmez."
+        )
+        return redirect(request.get_full_path())
+    return None
+
+
+def digest_of_list(action):
+    keys = listed_keys(action.request, action.model, action.request.GET.get("childOf"))
+    return sha256(repr(sorted(keys)).encode()).hexdigest()[:16]
 
 
 def listed_keys(request, model, parent):
@@ -67,3 +94,20 @@ def path_of_list(request, model, parent):
     came_from = request.GET.getlist("next")
     # A second one is where the list itself was reached from.
     return came_from[0].partition("?")[0] if len(came_from) == 1 else ""
+
+
+@hooks.register("before_bulk_action")
+def move_whole_branches(request, action_type, objects, action):
+    """Wagtail breaks on a page moved with its parent, and on two pages that would share an address."""
+    if action_type != "move" or not issubclass(action.model, Page):
+        return None
+    keep_topmost(objects)
+    if len({page.slug for page in objects}) < len(objects):
+        messages.error(request, "Deux de ces pages auraient la même adresse\u00a0: rien n’est déplacé.")
+        return redirect(request.get_full_path())
+    return None
+
+
+def keep_topmost(pages):
+    """Take out of a list the pages below another one of it: they go with that one."""
+    pages[:] = [page for page in pages if not any(page.is_descendant_of(other) for other in pages)]

@@ -120,4 +120,4 @@ def stream_wagtail_csv(view, queryset):
         [view.preprocess_field_value(field, value, view.FORMAT_CSV) for field, value in row.items()]
         for row in map(view.to_row_dict, queryset)
     )
-    return _csv_lines(headings, rows)
+    return _csv_lines(headings, count_exported(rows))

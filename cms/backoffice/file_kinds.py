@@ -99,7 +99,7 @@ def is_short(entry):
 def carries_macros(name):
     """Whether a file inside an Office or LibreOffice archive is a macro."""
     name = name.lower()
-    return name.endswith("vbaproject.bin") or name.startswith(("basic/", "scripts/"))
+    return name.endswith("vbaproject.bin") or name.startswith(("basic/", "scripts/", "xl/macrosheets/"))
 
 
 def is_archive(upload):

@@ -5,6 +5,7 @@ from django.db.models import Q
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
+from cms.backoffice import merged_records
 from cms.backoffice.imports.formats import all_formats
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportEffect, ImportRow
 from cms.backoffice.models.audit import NAMELESS
@@ -32,6 +33,9 @@ def entries_of(subject):
         if kind.pk in logged and one.erasure != Erasure.KEEP and whole:
             keys = [str(pk) for pk in one.rows_of(whose).values_list("pk", flat=True)]
             about |= Q(content_type=kind, object_id__in=keys)
+            if kind.model == "person" and subject.person_id and not subject.signed_in:
+                absorbed = merged_records.former_keys(one.model_class(pk=subject.person_id))
+                about |= Q(content_type=kind, object_id__in=[str(pk) for pk in absorbed])
     named = Mentions(subject).rows(AuditEntry.objects.all(), "values", "label")
     still_worded = AuditEntry.objects.exclude(label=NAMELESS, values__isnull=True)
     return still_worded.filter(about | Q(pk__in=named.values("pk")))

@@ -9,8 +9,8 @@ from django.db import transaction
 from cms.outbox.services import File, bare_address, store
 
 #: Headers that speak to the outbox, and do not leave.
-KIND, KEY = "X-Outbox-Kind", "X-Outbox-Key"
-OURS = (KIND, KEY)
+KIND, KEY, UNCOUNTED = "X-Outbox-Kind", "X-Outbox-Key", "X-Outbox-Uncounted"
+OURS = (KIND, KEY, UNCOUNTED)
 
 
 class EmailBackend(BaseEmailBackend):
@@ -44,6 +44,7 @@ def _store(mail, recipient):
         reply_to=", ".join(mail.reply_to),
         key=f"{headers[KEY]}:{bare_address(recipient)}" if KEY in headers else None,
         headers={name: value for name, value in headers.items() if name not in OURS},
+        uncounted=UNCOUNTED in headers,
         attachments=[_file(attachment) for attachment in [*others, *mail.attachments]],
     )
 

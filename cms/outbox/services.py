@@ -73,13 +73,15 @@ def store(
     not_before=None,
     reply_to="",
     unproven=False,
+    uncounted=False,
 ):
     """Put a finished message in the queue. Returns the Message.
 
     It leaves when the caller's transaction commits, not before; not_before (aware datetime) holds it back.
     recipient: the record it is written to, whose sheet will list it. key: names what is written, so that a
     producer run twice writes once (the message written first is then returned). unproven: nobody showed that
-    the address is the recipient's, as for a kind declared so.
+    the address is the recipient's, as for a kind declared so. uncounted: it leaves however many were
+    asked for that day.
 
     One that holds a personal link is confidential, as are those of a kind declared so: the back office does
     not show its text, which is forgotten once sent.
@@ -87,6 +89,7 @@ def store(
     people is not stopped by one. Raises LookupError for a kind nobody declared, ValueError for a
     header whose name is not one.
     """
+    unproven = (unproven or declared_kind(kind).unproven) and not uncounted
     secret = declared_kind(kind).secret or holds_a_personal_link(text, html, *map(_calendar, attachments))
     address = bare_address(to)
     content = {
@@ -122,7 +125,7 @@ def store(
     )
     if rules.envelope_address(address) is None:
         refuse(message, UNUSABLE)
-    elif (unproven or declared_kind(kind).unproven) and _asked_today(kind, address) > rules.ASKED_A_DAY:
+    elif unproven and _asked_today(kind, address) > rules.ASKED_A_DAY:
         refuse(message, TOO_MANY)
     return message
 

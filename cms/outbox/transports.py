@@ -11,6 +11,7 @@ from django.conf import settings
 from django.core.mail.utils import DNS_NAME
 
 from cms.outbox.rules import KEPT_HERE, envelope_address, one_line
+from cms.token_addresses import without_tokens
 
 #: A server may ask for a new conversation after a while; none likes endless ones.
 MESSAGES_A_CONNECTION = 100
@@ -274,4 +275,5 @@ def _dotted(data):
 
 
 def _words(reply):
-    return one_line(reply[1].decode("utf-8", "replace"))[:300]
+    """What a server answered, for staff to read: it may quote a personal link of the message."""
+    return without_tokens(one_line(reply[1].decode("utf-8", "replace")))[:300]

@@ -2,7 +2,7 @@
 
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import UploadedFile
-from PIL import Image
+from PIL import Image, UnidentifiedImageError
 from wagtail.images.fields import WagtailImageField
 from wagtail.images.forms import BaseImageForm
 
@@ -13,6 +13,7 @@ from cms.pages.redrawing import MOST_A_SIDE, UNREADABLE, redrawn
 from cms.pages.rules.file_names import is_file_name
 
 DAMAGED = "Cette image est abîmée\u00a0: elle ne s’ouvre pas jusqu’au bout. Enregistrez-la de nouveau."
+NO_IMAGE = "Ce fichier n’est pas une image valide (AVIF, GIF, JPEG, PNG ou WebP), ou elle est abîmée."
 TOO_COSTLY = "Cette image est trop lourde à lire\u00a0: réduisez-la, ou enregistrez-la de nouveau."
 #: Bytes: a photograph heavier than the site takes is still reduced to what it does.
 LARGEST_TRIED = 60 * MEGABYTE
@@ -23,7 +24,7 @@ def redraw(upload):
     """Draw an image again in a bounded copy of the process: what it costs cannot be told from its head.
 
     In place, as Wagtail keeps the file while it waits for a title. Raises ValidationError for an image that
-    is damaged, or costs too much.
+    is damaged or costs too much, and for another file.
     """
     content = upload.read()
     upload.seek(0)
@@ -33,6 +34,8 @@ def redraw(upload):
         raise ValidationError(str(refusal)) from None
     except Refusal:
         raise ValidationError(TOO_COSTLY) from None
+    except UnidentifiedImageError:  # Wagtail would read it as XML, without any bound
+        raise ValidationError(NO_IMAGE, code="invalid_image") from None
     except UNREADABLE:
         raise ValidationError(DAMAGED, code="invalid_image") from None
     if light:

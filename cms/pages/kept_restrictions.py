@@ -1,5 +1,6 @@
-"""Moving a page that inherits a restriction, or detaching such an alias, takes the right to lift one.
+"""A page leaves a restriction that it inherits only by the hand of who may lift one.
 
+It would by being moved or, for an alias, detached or left by the deletion of its source.
 Wagtail asks only the right to edit, unless the page to move is online.
 """
 
@@ -7,17 +8,28 @@ from django.core.exceptions import PermissionDenied
 from wagtail import hooks
 from wagtail.models import Page
 
+from cms.pages.page_restrictions import restrictions_of
+
 
 @hooks.register("before_convert_alias_page")
 @hooks.register("before_move_page")
 def keep_restriction(request, page, destination=None):
-    inherits = page.get_view_restrictions().exclude(page=page).exists()
+    inherits = restrictions_of(page).exclude(page=page).exists()
     if inherits and not page.permissions_for_user(request.user).can_set_view_restrictions():
         raise PermissionDenied
 
 
 @hooks.register("before_bulk_action")
 def keep_restrictions(request, action_type, objects, action):
-    if action_type == "move" and issubclass(action.model, Page):
+    keep = {"move": keep_restriction, "delete": keep_restriction_of_aliases}.get(action_type)
+    if keep and issubclass(action.model, Page):
         for page in objects:
-            keep_restriction(request, page)
+            keep(request, page)
+
+
+@hooks.register("before_delete_page")
+def keep_restriction_of_aliases(request, page):
+    """The aliases of a deleted page stay, as pages of their own: with those below them, unrestricted."""
+    sources = Page.objects.descendant_of(page, inclusive=True)
+    for alias in Page.objects.filter(alias_of__in=sources).not_descendant_of(page):
+        keep_restriction(request, alias)

@@ -41,3 +41,11 @@ class CorrectableWhenScheduled:
     def get_lock(self):
         lock = super().get_lock()
         return OpenSchedule(self) if isinstance(lock, ScheduledForPublishLock) else lock
+
+    def save_revision(self, *args, overwrite_revision=None, **kwargs):
+        """Saving as one types does not write over a version that is scheduled, online or was submitted."""
+        former = overwrite_revision
+        is_settled = former and (
+            former.approved_go_live_at or former.pk == self.live_revision_id or former.task_states.exists()
+        )
+        return super().save_revision(*args, overwrite_revision=None if is_settled else former, **kwargs)

@@ -31,11 +31,11 @@ MOST_A_SIDE = 16_000
 def redrawn(content):
     """The bytes of an image drawn again in its own format, without any note; its first frame if it moves.
 
-    None for a file that does not open, or has too many pixels. Raises what Pillow does for a damaged one.
+    None for one that has too many pixels. Raises what Pillow does for a damaged one, or another file.
     """
     try:
         image = Image.open(BytesIO(content), formats=FORMATS)
-    except (Image.DecompressionBombWarning, *UNREADABLE):
+    except (Image.DecompressionBombWarning, Image.DecompressionBombError):
         return None
     kind = "JPEG" if image.format == "MPO" else image.format
     pixels = image.width * image.height

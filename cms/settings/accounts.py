@@ -38,6 +38,7 @@ ACCOUNT_RATE_LIMITS = {
     # Counted by address, a stranger would keep its owner's message from leaving. The outbox bounds them.
     "confirm_email": None,
 }
+MFA_RATE_LIMITS = {"webauthn_login": ACCOUNT_RATE_LIMITS["login"]}
 MFA_ADAPTER = "association.people.accounts.second_factors.MFAAdapter"
 MFA_FORMS = {
     "authenticate": "association.people.accounts.second_factor_forms.AuthenticateForm",

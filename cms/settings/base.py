@@ -214,6 +214,7 @@ SOCIALACCOUNT_PROVIDERS = pro_sante_connect(secret=env.str("PSC_CLIENT_SECRET", 
 CONTENT_SECURITY_POLICY["DIRECTIVES"]["form-action"] += sign_in_hosts(**_psc)
 # The whole life of a session; association.people.accounts.middleware ends most of them sooner.
 SESSION_COOKIE_AGE = 30 * 24 * 3600
+SESSION_EXPIRE_AT_BROWSER_CLOSE = True
 SESSION_ENGINE = "cms.sessions"
 ALLAUTH_TRUSTED_PROXY_COUNT = env.int("TRUSTED_PROXY_COUNT", default=0)
 LOGIN_URL = "/compte/login/"

@@ -104,5 +104,5 @@ def _name(element):
 def _day(when):
     try:
         return parsedate_to_datetime(when).date()
-    except (TypeError, ValueError):
+    except (TypeError, ValueError, OverflowError):
         return day_of(when and when.strip())

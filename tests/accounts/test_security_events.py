@@ -204,3 +204,10 @@ def test_an_account_that_is_erased_still_answers_for_the_lists_it_took_away(db):
     event = SecurityEvent.objects.get(kind=Kind.EXPORTED)
     assert (event.people, event.user) == (500, None)
     assert event.details == {"path": "/admin/person/", "account": number}
+
+
+def test_refusals_from_one_network_of_ipv6_are_counted_together(site, staff, rf):
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    for host in range(alerts.FROM_ONE_ADDRESS):
+        journal.record(Kind.REFUSED, request=rf.get("/", REMOTE_ADDR=f"2001:db8:1:2::{host + 1}"))
+    assert "30 connexions refusées" in mailed(administrator.email)[-1].subject

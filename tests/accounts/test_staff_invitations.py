@@ -15,6 +15,7 @@ from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import CHOSEN, sign_in
 from tests.backoffice.forms import shown
+from tests.newsletter.test_after_a_restore import restored
 from tests.outbox.reading import link_in, mailed
 
 pytestmark = pytest.mark.django_db
@@ -38,6 +39,13 @@ def accept(email=ADDRESS, password=CHOSEN, client=None):
 
 def waiting():
     return Invitation.objects.get(accepted_at=None, revoked_at=None)
+
+
+def test_a_restore_brings_back_no_invitation_that_may_have_been_cancelled(office):
+    invite(office)
+    restored()
+    accept()
+    assert not User.objects.filter(email=ADDRESS).exists()
 
 
 def test_a_colleague_is_invited_and_opens_her_account(office):

@@ -11,7 +11,7 @@ from wagtail.images import get_image_model
 from wagtail.models import Collection, GroupPagePermission, Page
 
 from association.people.models import User
-from cms.pages.models import HomePage, NewsIndexPage, NewsPage
+from cms.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
 from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.images import image_file
@@ -56,6 +56,29 @@ def test_a_filtered_section_unpublishes_what_it_shows(client, superuser, news):
     assert set(NewsPage.objects.live().values_list("title", flat=True)) == {
         "Nouvelle 0", "Nouvelle 1", "Nouvelle 2",
     }  # fmt: skip
+
+
+def test_what_joined_the_list_since_its_confirmation_is_not_acted_on_unseen(client, superuser, news):
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "unpublish"])
+    news.get_children().exclude(title="Nouvelle 0").delete()
+    news.refresh_from_db()
+    shown = client.get(url, {"id": "all", "childOf": news.pk})
+    news.add_child(instance=NewsPage(title="Depuis", slug="depuis"))
+    again = client.post(shown.context["submit_url"], follow=True)
+    assert "La liste a changé" in again.text and NewsPage.objects.live().count() == 2
+    client.post(again.context["submit_url"])
+    assert not NewsPage.objects.live().exists()
+
+
+def test_pages_are_moved_with_their_section_and_never_to_one_address(client, superuser, news):
+    home, url = news.get_parent(), reverse("wagtail_bulk_action", args=["wagtailcore", "page", "move"])
+    here, there = (home.add_child(instance=StandardPage(title=title)) for title in ("Ici", "Ailleurs"))
+    below = here.add_child(instance=StandardPage(title="Ici"))
+    twin = home.add_child(instance=StandardPage(title="Autre")).add_child(instance=StandardPage(title="Ici"))
+    refused = client.post(f"{url}?id={here.pk}&id={twin.pk}", {"chooser": there.pk}, follow=True)
+    assert "la même adresse" in refused.text
+    client.post(f"{url}?id={here.pk}&id={below.pk}", {"chooser": there.pk})
+    assert Page.objects.get(pk=below.pk).url_path.endswith("/ailleurs/ici/ici/")
 
 
 @pytest.mark.parametrize("action", ["delete", "publish", "unpublish", "move"])

@@ -12,6 +12,7 @@ from wagtail.admin.viewsets import viewsets
 
 from association.privacy.services.erasure import erase_person
 from cms import syslog
+from cms.backoffice import audit
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.backoffice.security import alerts, journal
@@ -83,9 +84,9 @@ def test_an_export_is_written_down_before_it_leaves_whatever_its_address_holds(s
 
 def test_wagtails_own_exports_are_counted(client):
     client.force_login(factories.UserFactory(is_superuser=True))
-    factories.CollegeFactory()
+    audit.record(factories.CollegeFactory(), "wagtail.create")
     page, content = taken(client, "/admin/reports/site-history/?export=csv")
-    assert exports().get().rows in (None, len(content.splitlines()) - 1)
+    assert exports().get().rows == len(content.splitlines()) - 1 > 0
 
 
 def test_a_page_that_is_read_is_no_export(staff_client):

@@ -64,6 +64,15 @@ def test_handing_over_writes_to_nobody_for_a_draft_nor_again_and_again(site, cli
     assert "Voisine" not in shown(client.get(f"/rcp/{board.slug}/"))
 
 
+def test_one_account_hands_over_so_many_times_a_day(site, monkeypatch):
+    monkeypatch.setattr(sessions, "HANDOVERS_A_DAY", 1)
+    board, other = making.board(), making.board("Voisine", rhythm="mardi 8 h")
+    handed = {"taken_by": other, "user": factories.UserFactory()}
+    sessions.cancel_sessions(session=session(board, 2027, 3, 4), **handed)
+    with pytest.raises(Refusal, match="continuez demain"):
+        sessions.cancel_sessions(session=session(board, 2027, 3, 11), **handed)
+
+
 def test_a_mistyped_year_cancels_nothing_and_a_month_comes_back_at_once():
     board = making.board()
     with pytest.raises(Refusal, match="vérifiez l’année"):

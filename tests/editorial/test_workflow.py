@@ -150,6 +150,20 @@ def test_approved_for_later_the_editor_is_told_the_day(client, officer, editor, 
     assert "Approuvée\u00a0: elle paraîtra le 2 janvier 2030 à 9\u00a0h\u00a030." in said_after(answer)
 
 
+@pytest.mark.parametrize("when", [{}, {"go_live_at": "2030-01-02 09:30"}])
+def test_what_was_approved_is_not_written_over_by_who_submitted_it(client, officer, editor, draft, when):
+    client.force_login(officer)
+    send(client, draft, **{"action-submit": "1"} | when)
+    client.force_login(editor)
+    approve(client, draft, **when)
+    approved = draft.revisions.latest("pk")
+    client.force_login(officer)
+    send(client, draft, summary="Autre chose.", overwrite_revision_id=approved.pk)
+    kept = draft.revisions.get(pk=approved.pk)
+    assert (kept.content, kept.approved_go_live_at) == (approved.content, approved.approved_go_live_at)
+    assert draft.revisions.latest("pk").content["summary"] == "Autre chose."
+
+
 @pytest.mark.parametrize("saved_first", [False, True])
 def test_who_corrects_and_approves_publishes_the_correction(client, officer, editor, draft, saved_first):
     client.force_login(officer)

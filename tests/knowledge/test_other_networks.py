@@ -226,3 +226,9 @@ def test_a_network_is_followed_in_one_form(officer):
     assert network.url == "https://voisins.invalid"
     sheet = officer.get(reverse("othernetwork:inspect", args=[network.pk])).content.decode()
     assert "rien ne sera lu" in sheet
+
+
+def test_a_text_that_its_links_would_swell_is_not_kept():
+    base = f"https://ailleurs.invalid/{'a' * 400}/"
+    assert clean("<a>x</a>" * 100, base).count(base) == 100
+    assert clean("<a>x</a>" * 2_000, base) == ""

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from association.organisations.models import Department, Organisation, TerritorySettings
 from cms.backoffice.imports.confirmation import confirm
+from cms.backoffice.imports.formats import get_format
 from tests.factories import OrganisationFactory
 from tests.imports.files import states, texts, upload
 
@@ -109,7 +110,9 @@ def test_two_identifiers_of_two_organisations_are_refused():
     ],
 )
 def test_refused_with_its_reason(cells, said):
-    assert said in texts(one(**BASE | cells))
+    row = one(**BASE | cells)
+    assert said in texts(row)
+    assert get_format("organisations").described([row])[0], "the preview shows its cells"
 
 
 def test_an_empty_cell_changes_nothing_and_vide_empties():

@@ -93,6 +93,13 @@ def test_when_our_own_address_is_refused_every_message_waits(sink, letter, reply
     assert drain() == 2
 
 
+def test_a_refusal_that_quotes_a_personal_link_is_kept_without_it(sink, letter):
+    message = letter()
+    sink.says("dot", "550 listed URL: https://reseau.example/declaration/le-jeton/")
+    drain()
+    assert again(message).reply.endswith("/declaration/***")
+
+
 def test_a_message_with_a_sender_of_its_own_is_refused_alone(sink, letter):
     other, usual = letter(sender="autre@ailleurs.invalid"), letter()
     sink.says("mail", "550 not yours")

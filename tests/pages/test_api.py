@@ -224,9 +224,9 @@ def test_one_address_asks_so_much_a_minute(read, client, monkeypatch):
 
 def test_a_subscriber_of_ipv6_is_one_address(site, client, monkeypatch):
     monkeypatch.setattr(AddressThrottle, "rate", "2/min")
-    asked = [client.get("/api/v2/images/", REMOTE_ADDR=f"2001:db8:1:2::{host}") for host in (1, 2, 3)]
+    asked = [client.get("/api/v2/images/", REMOTE_ADDR=f"2001:db8:1:{home}::1") for home in (1, 2, 3)]
     assert [answer.status_code for answer in asked] == [200, 200, 429]
-    assert client.get("/api/v2/images/", REMOTE_ADDR="2001:db8:1:3::1").status_code == 200
+    assert client.get("/api/v2/images/", REMOTE_ADDR="2001:db8:2:3::1").status_code == 200
 
 
 def test_a_search_of_very_many_words_is_answered(client, site):

@@ -17,8 +17,8 @@ from tests.images import photograph, photograph_with_torn_notes, png
 
 #: name → content, and words of the sentence.
 REFUSED = {
-    "a drawing with a script": ("logo.svg", files.SVG, "Formats supportés"),
-    "a drawing with a script named as an image": ("logo.png", files.SVG, "extension"),
+    "a drawing with a script": ("logo.svg", files.SVG, "image valide (AVIF"),
+    "a drawing with a script named as an image": ("logo.png", files.SVG, "image valide (AVIF"),
     "a web page named as an image": ("photo.jpg", files.HTML, "image valide"),
     "an image of another nature than its name": ("photo.jpg", png(10, 10), "extension"),
     "an image named as a web page": ("photo.html", png(10, 10), "Formats supportés"),

@@ -38,3 +38,12 @@ def test_so_is_a_draft_moved(site, section, staff_client, role, may, among_other
         url = f"{reverse('wagtail_bulk_action', args=['wagtailcore', 'page', 'move'])}?id={page.pk}"
     staff_client(role).post(url, {"chooser": site.home.pk})
     assert (Page.objects.get(pk=page.pk).get_parent().pk == site.home.pk) is may
+
+
+def test_so_is_the_source_of_an_alias_deleted(site, section, staff_client, role, may):
+    client = staff_client(role)
+    owner = client.session["_auth_user_id"]
+    page = section.add_child(instance=StandardPage(title="Budget", live=False, owner_id=owner))
+    page.create_alias(parent=site.home, update_slug="copie")
+    client.post(reverse("wagtailadmin_pages:delete", args=[page.pk]))
+    assert Page.objects.filter(pk=page.pk).exists() is not may

@@ -9,6 +9,7 @@ from wagtail.models import Page, Revision
 from association.merging.services.merging import merge
 from association.organisations.models import OrganisationContact
 from association.people.models import Person, PersonEmail, User
+from association.people.services.gone import note_gone
 from association.people.services.staff import close_account
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
@@ -16,6 +17,7 @@ from association.privacy.services.erasure import erase_person, plan_of
 from association.privacy.services.farewells import forget_farewells
 from association.privacy.services.remaining_mentions import leftovers_of
 from association.privacy.services.subjects import subject_of
+from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.confirmation import confirm
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportRow
@@ -184,6 +186,26 @@ def test_a_request_granted_keeps_counts_only(known, staff):
     assert done.outcome["people.InterestDeclaration"] == ["keep", 1]
     assert done.outcome["people.PersonEmail"] == ["delete", 1]
     assert CANARY not in str(done.outcome)
+
+
+def test_somebody_noted_as_dead_is_told_by_a_message_that_nobody_cancels(staff):
+    by, person = staff(Role.NETWORK_ADMINISTRATOR), factories.person(email="anne@chu.invalid")
+    note_gone(person=person, because=Person.Gone.DIED, on=factories.today())
+    asked = requests.receive_request(person=person, received_on=factories.today(), by=by)
+    requests.grant_request(request=ErasureRequest.objects.get(pk=asked.pk), by=by)
+    last = Message.objects.get(address="anne@chu.invalid")
+    assert last.subject == "Vos données sont effacées"
+    with pytest.raises(outbox.NotPossible):
+        outbox.cancel(message=last, user=by)
+
+
+def test_the_history_of_a_record_merged_into_theirs_loses_its_words_too():
+    kept, absorbed = factories.person(), factories.person(last_name="Naissance")
+    audit.record(absorbed, "wagtail.edit", changes={"notes": ["", "Une note interne"]})
+    merge(model="people.Person", kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+    erase_person(person=Person.objects.get(pk=kept.pk))
+    left = str(list(AuditEntry.objects.values_list("label", "values")))
+    assert "Naissance" not in left and "Une note interne" not in left
 
 
 def test_the_last_message_says_what_was_done_then_is_forgotten(known, staff, settings):

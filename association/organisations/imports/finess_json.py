@@ -18,7 +18,7 @@ DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 HEAD = 4096
 BLOCK = 16 * 1024
 #: The files go down to ten levels or so; reading a level costs as much as the levels above it.
-MAX_DEPTH = 500
+MAX_DEPTH = 40
 GENERATED = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
 

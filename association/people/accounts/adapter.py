@@ -22,7 +22,7 @@ from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.cleaners import plain_address
-from cms.outbox.backend import KIND
+from cms.outbox.backend import KIND, UNCOUNTED
 from cms.outbox.rendering import render
 from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 from cms.visitor_networks import network_of
@@ -48,6 +48,20 @@ KINDS = {
 }
 #: What answers somebody who forgot their password, whether they have an account or not.
 RESETS = ("account/email/password_reset_key", "account/email/unknown_account")
+#: Characters that the page where one was going may add to the link of a message.
+LONGEST_NEXT = 400
+
+
+def _is_only_reset_link(user, email):
+    """Whether the links sent to a confirmed address today open nothing any more, or none was sent.
+
+    A sign-in, a new password or a change of addresses ends them: a thief would use up those of the day first.
+    """
+    addresses = dict(
+        EmailAddress.objects.filter(user=user).order_by("email").values_list("email", "verified")
+    )
+    state = f"{email}:{_proof_of(user)}:{user.last_login}:{user.email}:{list(addresses)}"
+    return addresses.get(email) and not is_over_limit_for(state, "reset links", limit=1, seconds=DAY)
 
 
 def _proof_of(user):
@@ -66,6 +80,8 @@ class AccountAdapter(DefaultAccountAdapter):
         mail.extra_headers[KIND] = (
             "people.confirm_added_address" if added else KINDS.get(name, "people.account_notice")
         )
+        if name == "password_reset_key" and _is_only_reset_link(context["user"], email):
+            mail.extra_headers[UNCOUNTED] = "yes"
         return mail
 
     def clean_email(self, email):
@@ -86,7 +102,9 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def _get_login_attempts_cache_key(self, request, **credentials):
         """Count wrong passwords by account and address together; allauth counts them by account."""
-        account = super()._get_login_attempts_cache_key(request, **credentials)
+        account = super()._get_login_attempts_cache_key(
+            request, email=plain_address(credentials.get("email"))
+        )
         return f"{account}:{network_of(self.get_client_ip(request))}"
 
     def pre_authenticate(self, request, **credentials):
@@ -129,12 +147,13 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         if template_prefix in RESETS:
             journal.record(Kind.RESET_ASKED, user=context.get("user"))
-        links = {
-            name: passthrough_next_redirect_url(self.request, address, "next")
-            for name, address in context.items()
-            if name.endswith("_url")
-        }
+        links = {name: self._with_next(address) for name, address in context.items() if name.endswith("_url")}
         return super().send_mail(template_prefix, email, context | links)
+
+    def _with_next(self, address):
+        """Not where the link would be too long to open: anybody may ask for it in somebody else's name."""
+        link = passthrough_next_redirect_url(self.request, address, "next")
+        return link if len(link) - len(address) <= LONGEST_NEXT else address
 
     def send_notification_mail(self, template_prefix, user, *args, **kwargs):
         if not is_over_limit_for(f"{user.pk}:{template_prefix}", "notices", limit=NOTICES_A_DAY, seconds=DAY):

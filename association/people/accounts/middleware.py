@@ -75,6 +75,7 @@ class SessionAgeMiddleware:
         former = request.session.session_key
         response = self.get_response(request)
         follow_new_key(request, former)
+        renew_visitor_key(request, former)
         return response
 
     def process_view(self, request, *view):
@@ -114,6 +115,18 @@ def is_listed(request):
     sent, key = request.COOKIES.get(settings.SESSION_COOKIE_NAME), request.session.session_key
     listed = UserSession.objects.filter(session_key=sent)
     return listed.exists() if sent == key else bool(listed.update(session_key=key))
+
+
+def renew_visitor_key(request, former):
+    """Give a visitor's session a new key whenever a page of accounts writes in it (ASVS 7.2.4).
+
+    It holds proofs before anybody is signed in (a card, a reset link, a password): whoever copied its cookie
+    from a shared computer would have them too.
+    """
+    session = request.session
+    is_written = request.path.startswith("/compte/") and session.modified and not session.is_empty()
+    if is_written and former and session.session_key == former and not request.user.is_authenticated:
+        session.cycle_key()
 
 
 def follow_new_key(request, former):

@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.people.models import Person, User
+from association.people.services.gone import last_address
 from association.people.services.staff import refuse_staff
 from association.privacy.mail_kinds import ERASED
 from association.privacy.models import ErasureRequest
@@ -95,7 +96,8 @@ def grant_request(*, request, by):
             "Le compte qui a fait cette demande n’est plus celui de cette fiche\u00a0: elle effacerait "
             "quelqu’un d’autre. Refusez-la, et notez-en une sur la bonne fiche."
         )
-    address = _address(request)
+    # Even to somebody noted as gone: staff may have said so wrongly, and no later warning will reach them.
+    address = _address(request) or (request.person and last_address(request.person))
     subject = with_typed_names(subject_of(person=request.person, user=request.user))
     numbers = numbers_of(request.person)
     outcome = erase_person(person=request.person, user=request.user)

@@ -19,6 +19,7 @@ from care.models import BoardSession, Entry, TumorBoard
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.french import french_date
+from cms.pages.rate_limits import DAY, is_over_limit_for
 
 State = BoardSession.State
 AHEAD = timedelta(days=365)
@@ -28,6 +29,8 @@ PLANNED_AT_ONCE = 50
 USUAL_LENGTH = timedelta(minutes=90)
 #: A mistyped year must not cancel a year of sessions; longer than this is a suspension.
 LONGEST_CANCELLED = timedelta(days=92)
+#: By one account: each writes to another secretariat.
+HANDOVERS_A_DAY = 30
 COMPUTED = ("starts_at", "ends_at", "closes_at", "state", "paused")
 
 
@@ -150,6 +153,8 @@ def cancel_sessions(*, session, until=None, taken_by=None, user=None):
         around = (session.starts_at - timedelta(days=7), end + timedelta(days=7))
         if taken_by.pk == board.pk or not taken_by.sessions.held().filter(starts_at__range=around).exists():
             raise Refusal(f"«\u00a0{taken_by}\u00a0» n’a pas de séance à une semaine de ces dates.")
+        if user and is_over_limit_for(str(user.pk), "care.handovers", limit=HANDOVERS_A_DAY, seconds=DAY):
+            raise Refusal("Vous avez passé beaucoup de relais aujourd’hui\u00a0: continuez demain.")
         write_to_keepers(
             [taken_by],
             "handed_over",

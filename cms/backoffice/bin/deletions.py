@@ -16,6 +16,7 @@ from wagtail.log_actions import get_active_log_context
 from wagtail.models import Page, Site
 
 from cms.backoffice.bin import services, snapshot
+from cms.backoffice.bulk_actions import keep_topmost
 from cms.backoffice.errors import Refusal
 
 
@@ -66,8 +67,7 @@ def page_deleted(request, page):
 def pages_deleted(request, action_type, objects, action):
     if action_type != "delete" or not issubclass(action.model, Page):
         return None
-    # A page below another one goes with it: Wagtail would look for it again, and break.
-    objects[:] = [page for page in objects if not any(page.is_descendant_of(other) for other in objects)]
+    keep_topmost(objects)  # Wagtail would look for the others again, and break
     return _pages_deleted(request, objects, confirmed=True)
 
 

@@ -37,6 +37,8 @@ class KeyedFormat(RecordFormat):
         return cells
 
     def _label(self, name, columns):
+        if name in self.outside:
+            return self.resource_class().fields[name].column_name
         if name in self.beside:
             return super()._label(name, columns)
         return capfirst(self.model._meta.get_field(name).verbose_name)

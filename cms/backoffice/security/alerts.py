@@ -18,6 +18,8 @@ DAY = timedelta(days=1)
 REFUSALS = (Kind.REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
 #: Refusals in an hour that are no longer somebody looking for their password.
 OF_ONE_ACCOUNT, FROM_ONE_ADDRESS = 10, 30
+#: Refusals whose addresses of IPv6 are compared with that of the last one.
+COMPARED = 300
 #: People exported in a day: fewer alert nobody, and neither does up to twice the account's busiest day.
 MANY_PEOPLE, TIMES_USUAL = 200, 2
 USUAL_OVER = timedelta(days=90)
@@ -37,8 +39,16 @@ def alert_if_many_refusals(event):
     confirmed = event.user and event.user.emailaddress_set.filter(verified=True).exists()
     if confirmed and (number := recent.filter(user=event.user).count()) >= OF_ONE_ACCOUNT:
         send_alert("refusals", event, f"account:{event.user_id}", {"number": number})
-    if event.ip and (number := recent.filter(ip=event.ip).count()) >= FROM_ONE_ADDRESS:
+    if event.ip and (number := count_from_network(recent, event.ip)) >= FROM_ONE_ADDRESS:
         send_alert("attack", event, f"ip:{network_of(event.ip)}", {"number": number}, the_person=False)
+
+
+def count_from_network(events, address):
+    """How many of the latest events came from an address, or from its network of IPv6."""
+    if ":" not in address:
+        return events.filter(ip=address).count()
+    latest = events.exclude(ip=None).order_by("-at").values_list("ip", flat=True)[:COMPARED]
+    return [network_of(one) for one in latest].count(network_of(address))
 
 
 def alert_if_many_exports(event):

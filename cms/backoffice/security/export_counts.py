@@ -44,22 +44,12 @@ def _each(rows, tally):
 
 
 def count_wagtail_exports(mixin):
-    """Count the rows of Wagtail's own exports too. mixin: its SpreadsheetExportMixin."""
-    export = mixin.as_spreadsheet
+    """Count the rows of Wagtail's own workbooks too. mixin: its SpreadsheetExportMixin."""
+    write = mixin.generate_xlsx_row
 
-    @wraps(export)
-    def as_spreadsheet(self, *args):
-        self.tally = current_tally()
-        return export(self, *args)
+    @wraps(write)
+    def write_row(self, sheet, row, **kwargs):
+        current_tally().add(row.values())
+        return write(self, sheet, row, **kwargs)
 
-    def counting(write):
-        @wraps(write)
-        def write_row(self, sheet, row, **kwargs):
-            self.tally.add(row.values())
-            return write(self, sheet, row, **kwargs)
-
-        return write_row
-
-    mixin.as_spreadsheet = as_spreadsheet
-    mixin.write_csv_row = counting(mixin.write_csv_row)
-    mixin.generate_xlsx_row = counting(mixin.generate_xlsx_row)
+    mixin.generate_xlsx_row = write_row

@@ -30,7 +30,7 @@ from cms.pages.api.fields import (
 from cms.pages.api.rights import note_rights
 from cms.pages.cacheable import mark_cacheable
 from cms.pages.navigation import open_to_all
-from cms.visitor_networks import network_of
+from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 #: The last item that may be asked for: nobody reads further, and a database counts all it skips.
 MOST_OFFSET = 10_000
@@ -53,7 +53,7 @@ class AddressThrottle(AnonRateThrottle):
     rate = "120/min"
 
     def get_ident(self, request):
-        return salted_hmac("cms.pages.api", network_of(super().get_ident(request))).hexdigest()
+        return salted_hmac("cms.pages.api", network_of(super().get_ident(request), WIDEST_PREFIX)).hexdigest()
 
 
 class Public(BaseAPIViewSet):

@@ -86,8 +86,8 @@ class HalfDays(CellWidget):
         self.own = OwnPlace()
 
     def clean(self, value, row=None, **kwargs):
-        found, day, own = [], None, re.findall(r"\[([^]]*)\]", value)
-        value = re.sub(r"\[[^]]*\]", " []", value)
+        found, day, own = [], None, re.findall(r"\[([^][]*)\]", value)
+        value = re.sub(r"\[[^][]*\]", " []", value)
         for text in parts(re.sub(r"\s(?:/|et)\s", ";", value)):
             match = HALF_DAY.fullmatch(text.removesuffix(" []"))
             if not match or not (match[1] or day):

@@ -5,6 +5,7 @@ no page does it. A file is named after what it holds: a paper that changes makes
 """
 
 import json
+from contextlib import suppress
 from hashlib import sha256
 
 from django.core.files.base import ContentFile
@@ -41,9 +42,9 @@ def bind_papers():
         if not storage.exists(path):
             rows = [{"title": one.title, "item": one.item.title, "file": one.file} for one in papers]
             storage.save(path, ContentFile(bind("governance_papers", meeting_facts(meeting), rows)))
-    stored = storage.listdir(FOLDER)[1] if storage.exists(FOLDER) else []
-    for path in {f"{FOLDER}/{name}" for name in stored} - wanted:
-        storage.delete(path)
+    with suppress(FileNotFoundError):  # not exists(): an object store has no folders
+        for path in {f"{FOLDER}/{name}" for name in storage.listdir(FOLDER)[1]} - wanted:
+            storage.delete(path)
 
 
 def _to_bind():

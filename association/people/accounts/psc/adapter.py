@@ -1,5 +1,7 @@
 """Which account a Pro Santé Connect identity signs in to."""
 
+import time
+
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from allauth.socialaccount.providers.base.constants import AuthProcess
@@ -11,11 +13,15 @@ from association.people.accounts.psc.provider import ProSanteConnect, refuse_ano
 from association.people.models import Person
 from association.people.rules.names import name_key
 from association.people.services import account_linking
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
 
 ALREADY_THERE = (
     "Un compte à votre nom porte déjà ce numéro RPPS. S’il est à vous, connectez-vous plutôt avec votre mot "
     "de passe, puis reliez Pro Santé Connect dans «\u00a0Sécurité\u00a0»\u00a0; sinon, continuez ici."
 )
+#: Seconds during which a card waits for the address of its new account: its owner may have walked away.
+CARD_WAITS = 10 * 60
 
 
 class SocialAccountAdapter(DefaultSocialAccountAdapter):
@@ -40,6 +46,16 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             self._refuse_another_number(request, number)
         elif not sociallogin.is_existing:
             self._refuse_second_account(request, sociallogin, number)
+            sociallogin.state["recognised_at"] = time.time()
+
+    def is_open_for_signup(self, request, sociallogin):
+        if time.time() - sociallogin.state.get("recognised_at", 0) > CARD_WAITS:
+            messages.warning(request, "Dix minutes ont passé\u00a0: repassez par Pro Santé Connect.")
+            raise ImmediateHttpResponse(redirect("account_login"))
+        return super().is_open_for_signup(request, sociallogin)
+
+    def on_authentication_error(self, request, provider, *args, **kwargs):
+        journal.record(SecurityEvent.Kind.REFUSED, card=True)
 
     def _refuse_another_account(self, request, sociallogin):
         if request.user.pk is None or sociallogin.state.get("begun_by") != request.user.pk:

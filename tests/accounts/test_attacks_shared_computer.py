@@ -1,0 +1,84 @@
+"""On a computer that others use next, and when others ask in one's name."""
+
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.conf import settings
+from django.test import Client
+from django.utils import timezone
+
+from association.people.models import User
+from cms.backoffice.models import SecurityEvent
+from tests.accounts.doing import CHOSEN, is_signed_in, sign_in
+from tests.accounts.test_psc import account, enter, give_address, leave, with_card
+from tests.factories import UserFactory
+from tests.outbox.reading import link_in, mailed
+
+pytestmark = pytest.mark.django_db
+
+
+def copy_of_session(client):
+    """Another browser, with the cookie of a visitor's session that was left in this one."""
+    client.get("/compte/second-facteur/webauthn/login/", headers={"x-requested-with": "XMLHttpRequest"})
+    thief = Client()
+    thief.cookies[settings.SESSION_COOKIE_NAME] = client.cookies[settings.SESSION_COOKIE_NAME].value
+    return thief
+
+
+def ask_reset(user, **more):
+    Client().post("/compte/password/reset/", {"email": user.email, **more})
+    return mailed(user.email)[-1]
+
+
+@pytest.mark.parametrize("lasted_a_day", [False, True])
+def test_a_session_opened_by_a_card_ends_with_the_browser(client, service, lasted_a_day):
+    with_card(account())
+    session = client.session
+    session.set_expiry(86_400 if lasted_a_day else None)
+    session.save()
+    enter(client)
+    assert is_signed_in(client)
+    assert not client.cookies[settings.SESSION_COOKIE_NAME]["max-age"]
+
+
+def test_a_cookie_copied_before_does_not_hold_the_card_that_came_since(client, service):
+    thief = copy_of_session(client)
+    enter(client)
+    give_address(thief, "voleur@exemple.invalid")
+    give_address(client, "anne@chu.invalid")
+    assert User.objects.get().email == "anne@chu.invalid"
+
+
+def test_nor_the_link_that_chooses_a_password(client, site):
+    user, thief = UserFactory(), copy_of_session(client)
+    form = client.get(link_in(ask_reset(user), "/compte/password/reset/key/")).url
+    for browser, is_chosen in ((thief, False), (client, True)):
+        browser.post(form, {"password1": CHOSEN, "password2": CHOSEN})
+        assert User.objects.get(pk=user.pk).check_password(CHOSEN) is is_chosen
+
+
+def test_a_card_left_at_its_form_opens_no_account_for_the_next_person(client, service):
+    enter(client)
+    with time_machine.travel(timezone.now() + timedelta(minutes=11)):
+        assert "repassez par Pro Santé Connect" in give_address(client).text
+    assert not User.objects.exists()
+
+
+def test_an_answer_of_the_service_that_is_refused_is_in_the_journal(client, service):
+    Client().get(leave(client))
+    assert SecurityEvent.objects.get().kind == SecurityEvent.Kind.REFUSED
+
+
+def test_a_stranger_does_not_make_the_link_too_long_to_open(site):
+    user = UserFactory()
+    assert "?next=" in link_in(ask_reset(user, next="/formations/"), "/compte/")
+    assert "?" not in link_in(ask_reset(user, next="/" + "é" * 900), "/compte/")
+
+
+def test_a_thief_who_ends_the_links_of_the_day_does_not_keep_the_next_from_leaving(site, monkeypatch):
+    monkeypatch.setattr("cms.outbox.rules.ASKED_A_DAY", 1)
+    user = UserFactory()
+    ask_reset(user)
+    sign_in(Client(), user)
+    assert [ask_reset(user).state for _ in range(2)] == ["queued", "rejected"]
