@@ -57,9 +57,9 @@ def is_always_served(request):
 
 
 def voter_of(request):
-    """Who sends this vote, by `let_vote`; None for any other request."""
+    """Who sends this vote, or asks what is being voted, by `let_vote`; None for any other request."""
     is_short = int(request.headers.get("Content-Length") or 0) <= LONGEST_VOTE
-    if request.method == "POST" and request.path in VOTES and is_short:
+    if request.path in VOTES and is_short:
         return request.get_signed_cookie(cookie_names.of_host(VOTER), None, max_age=VOTER_FOR)
     return None
 

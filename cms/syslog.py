@@ -9,6 +9,7 @@ import os
 import socket
 from datetime import UTC, datetime
 from logging.handlers import DatagramHandler, SocketHandler
+from select import select
 from urllib.parse import urlsplit
 
 from cms.logs import JSONFormatter
@@ -31,6 +32,13 @@ class OverUDP(DatagramHandler):
 
 
 class OverTCP(SocketHandler):
+    def send(self, content):
+        # A server says nothing but that it closed: what is written then is lost without an error.
+        if self.sock and select([self.sock], [], [], 0)[0]:
+            self.sock.close()
+            self.sock = None
+        super().send(content)
+
     def makePickle(self, record):
         content = message(record)
         return b"%d %s" % (len(content), content)

@@ -15,13 +15,13 @@ from django.template.base import Node
 
 WRITE = re.compile(r"\s*(INSERT|UPDATE|DELETE|REPLACE|MERGE|TRUNCATE)\b", re.IGNORECASE)
 
-# Where a GET may write: the visitor's session and its messages, the rate limits of sign-in, the journal that
+# Where a GET may write: the session, its key and messages, the rate limits of sign-in, the journal that
 # notes each export, and what Wagtail and allauth keep by themselves (who is editing what, an account's
 # address, a resized image).
 MAY_BE_WRITTEN = re.compile(
     r'"(django_session|django_cache|wagtailadmin_editingsession|wagtailusers_userprofile'
     r"|wagtailimages_rendition|wagtailcore_pagesubscription|account_emailaddress|mfa_authenticator"
-    r"|wagtailcore_referenceindex|auth_user|backoffice_securityevent)\"",
+    r"|wagtailcore_referenceindex|auth_user|backoffice_securityevent|usersessions_usersession)\"",
 )
 
 # OpenID Connect comes back by a GET (its state and its nonce prove that this browser left for it).

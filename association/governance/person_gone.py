@@ -12,5 +12,5 @@ def invited(person):
     return rows.select_related("meeting")
 
 
-register(EndOfTerms("seats", mandates, {"holder": "plus de titulaire"}))
+register(EndOfTerms("seats", mandates, {"holder": "plus de titulaire"}, votes=True))
 register(EndOfInvitations("guest_of_bodies", invited))

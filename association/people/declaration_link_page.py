@@ -59,6 +59,8 @@ class AskedDeclarationPage(InterestsPage):
         )
 
     def declare(self, *, nothing_to_declare, links):
+        if self.made:  # whoever was forwarded the link does not replace it
+            raise Refusal("Une déclaration est déjà enregistrée\u00a0: ce lien ne la remplace pas.")
         declare_interests(
             person=self.sent_to,
             nothing_to_declare=nothing_to_declare,

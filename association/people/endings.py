@@ -14,6 +14,8 @@ class Ending:
     """One thing that ends. code: its name in what is kept to give it back."""
 
     code = ""
+    #: Whether it carries a vote: its end is written to the person, who may be neither dead nor gone.
+    votes = False
 
     def lines(self, person):
         """What would end, in French."""
@@ -50,8 +52,8 @@ class EndOfTerms(Ending):
     missing: {role: what a place lacks once nobody has this role there, in French}.
     """
 
-    def __init__(self, code, terms, missing):
-        self.code, self.terms, self.missing = code, terms, missing
+    def __init__(self, code, terms, missing, *, votes=False):
+        self.code, self.terms, self.missing, self.votes = code, terms, missing, votes
 
     def lines(self, person):
         return [f"{self._role(row)}, {self._place(row)}" for row in self.terms.held_by(person)]

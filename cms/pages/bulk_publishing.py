@@ -12,6 +12,8 @@ def refuse_locked_or_unfinished(request, action_type, pages, action):
     """Say which pages, each with a link to its form."""
     if action_type != "publish":
         return None
+    if aliases := [page for page in pages if page.alias_of_id]:
+        return _refusal(request, action, "Un alias se publie avec sa page d’origine", aliases)
     pages = list(_to_publish(pages, action))
     if locked := [page for page in pages if page.locked and page.get_lock().for_user(request.user)]:
         return _refusal(request, action, "Il reste à déverrouiller", locked)

@@ -1,6 +1,7 @@
 """A page that is to appear later can be corrected until then; Wagtail locks it."""
 
 from wagtail.locks import BasicLock, ScheduledForPublishLock
+from wagtail.models import PageLogEntry
 
 from cms.french import french_date
 
@@ -43,9 +44,11 @@ class CorrectableWhenScheduled:
         return OpenSchedule(self) if isinstance(lock, ScheduledForPublishLock) else lock
 
     def save_revision(self, *args, overwrite_revision=None, **kwargs):
-        """Saving as one types does not write over a version that is scheduled, online or was submitted."""
+        """Saving as one types does not write over a version that is scheduled, was online or submitted."""
         former = overwrite_revision
         is_settled = former and (
-            former.approved_go_live_at or former.pk == self.live_revision_id or former.task_states.exists()
+            former.approved_go_live_at
+            or former.task_states.exists()
+            or PageLogEntry.objects.filter(page=self, revision=former, action="wagtail.publish").exists()
         )
         return super().save_revision(*args, overwrite_revision=None if is_settled else former, **kwargs)

@@ -22,6 +22,7 @@ ACCOUNT_SESSION_REMEMBER = False
 PASSWORD_RESET_TIMEOUT = 24 * 3600
 # An unattended session must not become somebody else's account.
 ACCOUNT_REAUTHENTICATION_REQUIRED = True
+ALLAUTH_RATE_LIMIT_IPV6_PREFIX = 48  # as cms.visitor_networks.WIDEST_PREFIX
 ACCOUNT_RATE_LIMITS = {
     # As many as nginx lets through: a whole hospital has one address.
     "login": "300/m/ip",

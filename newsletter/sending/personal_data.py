@@ -12,7 +12,9 @@ SETTLED = ("accepted", "rejected", "uncertain", "cancelled")
 def forget(rows, subject=None):
     """The mailing keeps its counts, and nobody’s name. What was still to leave does not."""
     rows.exclude(state__in=SETTLED).update(state="excluded", lease_owner="", lease_until=None)
-    return rows.update(address="", address_hash="", values={}, person=None, contact=None, why="", reply="")
+    return rows.update(
+        address="", address_hash="", values={}, person=None, contact=None, why="", reply="", domain=""
+    )
 
 
 def old_deliveries(cutoff):

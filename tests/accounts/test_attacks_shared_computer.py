@@ -6,11 +6,13 @@ import pytest
 import time_machine
 from django.conf import settings
 from django.test import Client
+from django.urls import reverse
 from django.utils import timezone
 
+from association.people.accounts.adapter import AccountAdapter
 from association.people.models import User
 from cms.backoffice.models import SecurityEvent
-from tests.accounts.doing import CHOSEN, is_signed_in, sign_in
+from tests.accounts.doing import CHOSEN, PASSWORD, is_signed_in, reauthenticate, sign_in
 from tests.accounts.test_psc import account, enter, give_address, leave, with_card
 from tests.factories import UserFactory
 from tests.outbox.reading import link_in, mailed
@@ -50,7 +52,10 @@ def test_a_cookie_copied_before_does_not_hold_the_card_that_came_since(client, s
     assert User.objects.get().email == "anne@chu.invalid"
 
 
-def test_nor_the_link_that_chooses_a_password(client, site):
+@pytest.mark.parametrize("left_signed_in", [False, True])
+def test_nor_the_link_that_chooses_a_password(client, site, left_signed_in):
+    if left_signed_in:
+        sign_in(client, UserFactory())
     user, thief = UserFactory(), copy_of_session(client)
     form = client.get(link_in(ask_reset(user), "/compte/password/reset/key/")).url
     for browser, is_chosen in ((thief, False), (client, True)):
@@ -66,7 +71,10 @@ def test_a_card_left_at_its_form_opens_no_account_for_the_next_person(client, se
 
 
 def test_an_answer_of_the_service_that_is_refused_is_in_the_journal(client, service):
-    Client().get(leave(client))
+    back = leave(client)
+    Client().get(back)
+    assert not SecurityEvent.objects.exists(), "anybody may ask for this address"
+    client.get(back.replace("code=", "code=x"))
     assert SecurityEvent.objects.get().kind == SecurityEvent.Kind.REFUSED
 
 
@@ -82,3 +90,33 @@ def test_a_thief_who_ends_the_links_of_the_day_does_not_keep_the_next_from_leavi
     ask_reset(user)
     sign_in(Client(), user)
     assert [ask_reset(user).state for _ in range(2)] == ["queued", "rejected"]
+
+
+@pytest.mark.parametrize("then", ["/espace/" + " " * 17_000, "//[", "/" + "😀" * 2_000], ids=len)
+def test_a_page_that_nobody_can_be_led_to_stops_neither_a_reset_nor_a_sign_in(client, site, then):
+    user = UserFactory()
+    assert ask_reset(user, next=then).state == "queued"
+    answer = client.post("/compte/login/", {"login": user.email, "password": PASSWORD, "next": then})
+    assert answer.url == "/espace/"
+    assert SecurityEvent.objects.filter(kind=SecurityEvent.Kind.SIGNED_IN).exists()
+
+
+def test_a_sign_in_that_stops_half_way_opens_nothing(client, site, monkeypatch):
+    monkeypatch.setattr(AccountAdapter, "get_login_redirect_url", lambda *_: "/" + "a" * 17_000)
+    assert (
+        client.post("/compte/login/", {"login": UserFactory().email, "password": PASSWORD}).status_code == 400
+    )
+    assert not is_signed_in(client)
+
+
+@pytest.mark.parametrize(
+    ("typed", "warnings"),
+    [({}, 0), ({"email": "moi@exemple.invalid"}, 1), ({"password1": CHOSEN, "password2": CHOSEN}, 1)],
+)
+def test_whose_account_a_superuser_gives_another_address_or_password_is_told(client, site, typed, warnings):
+    user = UserFactory()
+    client.force_login(UserFactory(is_superuser=True))
+    reauthenticate(client)
+    form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
+    assert client.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | typed).status_code == 302
+    assert [one.subject for one in mailed(user.email)] == ["L’accès à votre compte a été changé"] * warnings

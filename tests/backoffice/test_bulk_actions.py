@@ -70,6 +70,12 @@ def test_what_joined_the_list_since_its_confirmation_is_not_acted_on_unseen(clie
     assert not NewsPage.objects.live().exists()
 
 
+def test_an_alias_is_not_published_among_others(client, superuser, news):
+    alias = news.get_first_child().specific.create_alias(update_slug="copie")
+    url = reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"])
+    assert "Un alias se publie avec" in client.post(f"{url}?id={alias.pk}&next=/admin/", follow=True).text
+
+
 def test_pages_are_moved_with_their_section_and_never_to_one_address(client, superuser, news):
     home, url = news.get_parent(), reverse("wagtail_bulk_action", args=["wagtailcore", "page", "move"])
     here, there = (home.add_child(instance=StandardPage(title=title)) for title in ("Ici", "Ailleurs"))

@@ -3,6 +3,7 @@
 import json
 import socket
 from datetime import timedelta
+from select import select
 
 import pytest
 import time_machine
@@ -169,9 +170,11 @@ def test_a_siem_hears_each_event_over_udp():
 def test_a_siem_hears_each_event_over_tcp_after_its_length():
     with socket.create_server(("127.0.0.1", 0)) as server:
         handler = syslog.handler(f"tcp://127.0.0.1:{server.getsockname()[1]}")
-        handler.emit(line())
-        with heard(server).accept()[0] as connection:
-            length, _, message = heard(connection).recv(4096).partition(b" ")
+        for _ in ("once", "after it closed the connection"):
+            handler.emit(line())
+            with heard(server).accept()[0] as connection:
+                length, _, message = heard(connection).recv(4096).partition(b" ")
+            select([handler.sock], [], [], 5)
         handler.close()
     assert int(length) == len(message)
     assert json.loads(message.decode().partition(" - ")[2])["event"] == "refused"

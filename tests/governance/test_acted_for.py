@@ -77,6 +77,15 @@ def test_she_hears_that_staff_noted_her_in_the_room_and_ended_her_proxy(hers):
     assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Un pouvoir a pris fin"]
 
 
+@pytest.mark.parametrize("because", Person.Gone.values)
+def test_noted_as_gone_she_hears_that_her_office_ends_and_not_why(hers, because):
+    address = hers.person.preferred_email
+    note_gone(person=hers.person, because=because, on=factories.today())
+    last = mailed(address)[-1]
+    assert last.subject.startswith("Fin des fonctions") and "Hôpitaux 1" in last.text
+    assert "décès" not in last.text.lower()
+
+
 def test_noting_her_as_gone_does_not_silence_the_warning(hers):
     note_gone(person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today())
     proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="staff")

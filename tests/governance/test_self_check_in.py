@@ -29,6 +29,11 @@ def arrives(client, path, code, **data):
     return shown(client.post(path, {"act": "arrive", "code": code} | data, follow=True))
 
 
+def warnings_to(person):
+    sent = [one for one in mailed(person.preferred_email) if one.kind == "governance.acted_for_you"]
+    return [one.subject.partition(" pour ")[0] for one in sent]
+
+
 def test_with_the_code_of_the_room_one_is_there_and_one_s_proxy_is_void(client, meeting):
     path, code = link_of(meeting, "Hôpitaux 1"), arrival_code(meeting)
     assert "Je suis dans la salle" not in shown(client.get(path))
@@ -43,6 +48,9 @@ def test_with_the_code_of_the_room_one_is_there_and_one_s_proxy_is_void(client, 
     here = Presence.objects.get()
     assert here.person == line(meeting, "Hôpitaux 1").person and not here.remote
     assert Proxy.objects.get().end == Proxy.End.GIVER_CAME
+    assert warnings_to(here.person)[-2:] == ["Un pouvoir a pris fin", f"{here.person.formal_name} siège"]
+    assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
+    client.force_login(account_of(here.person))
     client.post(path, {"act": "leave"})
     here.refresh_from_db()
     assert here.left_at and "Je suis dans la salle" in shown(client.get(path))
@@ -76,9 +84,25 @@ def test_whose_link_gives_or_ends_a_proxy_is_written_to(client, meeting):
     path, hers = link_of(meeting, "Hôpitaux 1"), line(meeting, "Hôpitaux 1")
     client.post(path, {"kind": "proxy", "holder": line(meeting, "Hôpitaux 2").pk})
     client.post(path, {"kind": "present"})
-    given, ended = [one for one in mailed(hers.person.preferred_email) if one.kind.endswith("acted_for_you")]
-    assert given.subject.startswith("Un pouvoir est donné") and "par le lien de sa convocation" in given.text
-    assert ended.subject.startswith("Un pouvoir a pris fin")
+    held = proxies.give(giver=line(meeting, "Hôpitaux 3"), holder=hers, via="staff")
+    client.post(path, {"act": "decline", "proxy": held.pk})
+    assert warnings_to(hers.person) == [
+        "Un pouvoir est donné",
+        "Un pouvoir a pris fin",
+        "Un pouvoir est refusé",
+    ]
+    assert "par le lien de la convocation" in mailed(hers.person.preferred_email)[-1].text
+
+
+def test_a_proxy_changes_so_many_times_then_staff_alone_note_it(client, meeting, monkeypatch):
+    monkeypatch.setattr(proxies, "MOST_PROXIES", 1)
+    path, second = link_of(meeting, "Hôpitaux 1"), line(meeting, "Hôpitaux 2")
+    opened(meeting)
+    client.post(path, {"kind": "proxy", "holder": second.pk})
+    other = line(meeting, "Hôpitaux 3")
+    assert "trop souvent" in shown(client.post(path, {"kind": "proxy", "holder": other.pk}))
+    assert Proxy.objects.get(ended_at=None).holder == second
+    proxies.give(giver=line(meeting, "Hôpitaux 1"), holder=other, via="staff")
 
 
 def test_somebody_in_the_room_keeps_the_proxies_they_hold(client, meeting):

@@ -85,7 +85,9 @@ def test_whoever_votes_with_the_code_of_another_is_seen_by_that_member_before_th
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 2", "Hôpitaux 3"):
         phone = Client()
+        lent = phone.session.session_key
         phone.post("/vote/", {"code": codes[name]})
+        assert phone.session.session_key != lent
         assert "Votre vote est enregistré" in read(
             phone.post("/vote/", filled_in(phone, "for", "/vote/"), follow=True)
         )

@@ -45,6 +45,7 @@ def test_an_author_declares_by_the_link_that_the_officer_asked_for(site, officer
     assert "liens-0-company" in client.post(link, nothing_said).text
     said = client.post(link, nothing_said | {"nothing": "on"}, follow=True).text
     assert "Merci, c’est enregistré" in said
+    assert "ce lien ne la remplace pas" in client.post(link, nothing_said | {"nothing": "on"}).text
     assert jeanne.declarations.get().source == InterestDeclaration.Source.LINK
     client.force_login(factories.UserFactory(is_superuser=True))
     assert "Marty n’a pas de déclaration" not in client.get(sheet).text

@@ -169,6 +169,11 @@ DAMAGED[len(DAMAGED) // 2] ^= 0xFF
         ("s.json", b'{"pmej": {"a": 1}}', "n’est pas celui des structures"),
         ("s.json", json_file(holder(1, (1, [exercised("A")]))), "n’est pas celui des structures"),
         ("s.json", json_file(pmej(1, ege(1, "81"))), "Aucun établissement de ces départements"),
+        (
+            "s.json",
+            json_file(pmej(1, ege(1)))[:-1] + b', "a": ' + b"[" * 99 + b"]" * 99 + b"}",
+            "n’est pas celui",
+        ),
         ("s.json", b'{"pmej": [' + b"[" * 1_000_000, "n’est pas celui des structures"),
         ("s.json", b'{"pmej": [' + b'["]\\"]",' * 200_000, "n’est pas celui des structures"),
     ],

@@ -1,4 +1,4 @@
-"""Somebody died, or left the profession: one act ends everything they hold, and nobody writes to them."""
+"""Somebody died, or left the profession: one act ends all they hold; one notice tells of their votes."""
 
 from datetime import timedelta
 
@@ -8,7 +8,9 @@ from django.urls import reverse
 from association.governance.bodies.services.mandates import mandates
 from association.governance.meetings.services import convocation
 from association.governance.models import Body, Seat
+from association.membership.models import Membership
 from association.membership.representatives.services.representatives import representatives
+from association.membership.services.memberships import dissolve
 from association.people.merging import obstacles
 from association.people.models import Person
 from association.people.services.account_linking import link_by_verified_address
@@ -63,7 +65,7 @@ def written_to(person):
     return Message.objects.filter(address__in=addresses).exclude(state=State.CANCELLED)
 
 
-def test_one_act_ends_everything_without_a_message(surgeon):
+def test_one_act_ends_everything_with_one_notice(surgeon):
     write(
         kind="outbox.other",
         to="pro1@exemple.invalid",
@@ -85,7 +87,8 @@ def test_one_act_ends_everything_without_a_message(surgeon):
     gone = Person.objects.get(pk=surgeon.pk)
     assert gone.preferred_email is None and not gone.user.is_active
     assert running(gone) == 0 and what_ends(gone) == (["Lettres du réseau"], [])
-    assert written_to(gone).count() == before, "nothing was written, and what waited does not leave"
+    assert written_to(gone).count() == before + 1
+    assert written_to(gone).latest("pk").subject == "Fin des fonctions de Éva Durand"
     assert set(wanted_letters(gone).values()) == {False}
     offered = Message.objects.filter(address="pro2@exemple.invalid", kind="registration.offered")
     assert offered.exists(), "her place goes to who waited"
@@ -124,7 +127,14 @@ def test_the_representatives_of_an_assembly_are_not_convened_once_gone(db):
     dead = Person.objects.get(last_name="de Hôpitaux 1")
     note_gone(person=dead, because=DIED, on=today())
     convocation.convene(meeting=meeting)
-    assert not written_to(dead).exists()
+    assert written_to(dead).get().subject.startswith("Fin des fonctions")
+
+
+def test_a_mistake_taken_back_makes_nobody_represent_what_is_a_member_no_more(db):
+    holder = making.line(making.assembly(), "Hôpitaux 1").person
+    note_gone(person=holder, because=LEFT, on=today())
+    dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
+    assert take_back(person=holder)[1] == ["Hôpitaux 1\u00a0: Son adhésion a pris fin depuis."]
 
 
 def test_staff_note_it_from_the_sheet(staff_client, surgeon):

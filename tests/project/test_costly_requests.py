@@ -236,7 +236,7 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         copied = [status(f"192.0.2.{n}", 5, "POST", "/vote/") for n in range(10, 16)]
         assert copied == [200] * 5 + [503], "one voter has one share, from wherever they send"
         let_vote(shown, 8)
-        assert status(heavy, 5, "POST", "/vote/") == 200
+        assert [status(heavy, 5, method, "/vote/") for method in ("GET", "POST")] == [200] * 2
         clock.shift(30)
         assert status(heavy, 5) == 200
 

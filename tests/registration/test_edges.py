@@ -89,15 +89,17 @@ def test_so_does_whoever_gives_their_place_by_the_link_of_a_message(session, mon
     person, organisation = professional(), factories.OrganisationFactory()
     type(session).objects.update(capacity=5)
 
-    def give_to(number):
+    def give_to(number, session):
         row, _ = register(session=session, person=person, organisation=organisation)
         newcomer = anne(f"anne{number}@exemple.invalid") | {"last_name": f"Martin{number}"}
         replace_by_colleague(registration=row, newcomer=newcomer, user=None)
 
-    give_to(1)
-    give_to(2)
+    give_to(1, session)
+    with pytest.raises(Refusal, match="déjà donné une place"):
+        give_to(2, session)
+    give_to(2, making.session(session.course))
     with pytest.raises(Refusal, match="continuez demain"):
-        give_to(3)
+        give_to(3, making.session(session.course))
 
 
 def test_a_person_says_later_what_they_need(session, client):

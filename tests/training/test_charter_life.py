@@ -94,6 +94,8 @@ def test_a_link_with_the_subject_asks_what_is_done_about_it():
     assert "mitigation" not in [one.lack for one in lacking(latest_charter(course))]
     with pytest.raises(Refusal, match="demande de dire"):
         interests.examine(interest=row, bearing="related")
+    with pytest.raises(Refusal, match="déclaré de nouveau"):
+        interests.examine(interest=row, bearing="related", mitigation="announced", seen=0)
 
 
 def test_a_blocking_threshold_of_the_board_stops_the_signature():

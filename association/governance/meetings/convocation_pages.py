@@ -21,12 +21,10 @@ from association.governance.models import Meeting
 from cms.backoffice.errors import Refusal
 from cms.backoffice.private_files import PRIVATE, file_download
 from cms.backoffice.uploaded_documents import document_download
-from cms.pages.rate_limits import DAY, MINUTE, is_over_limit_for
+from cms.pages.rate_limits import MINUTE, is_over_limit_for
 
 #: Codes somebody may try in ten minutes for one member: one in a million is right.
 TRIES = 5
-#: In a session: the number of the presence that was noted from it.
-ARRIVED = "governance.arrived"
 
 
 class ConvocationPage(TemplateView):
@@ -86,15 +84,14 @@ class ConvocationPage(TemplateView):
             raise Refusal(f"C’est à {told.speakers.holder.formal_name} de refuser ce pouvoir.")
         for proxy, giver in told.held:
             if str(proxy.pk) == data.get("proxy"):
-                proxies.decline(holder=self.participant, giver=proxy.giver, user=self.user)
+                proxies.decline(holder=self.participant, giver=proxy.giver, via=self.via, user=self.user)
                 return f"Vous ne portez plus ce pouvoir. {giver} est prévenu."
         return "Vous ne portez plus ce pouvoir."
 
     def arrive(self, data):
         """The code of the room proves that one is there, or follows the meeting from afar."""
         meeting = self.participant.meeting
-        told = Convocation(self.participant, self.person)
-        if not told.at_the_door:
+        if not Convocation(self.participant, self.person).at_the_door:
             raise Refusal("On se note présent le jour de la séance, à partir de trois heures avant.")
         if is_over_limit_for(str(self.participant.pk), "governance.door", limit=TRIES, seconds=10 * MINUTE):
             raise Refusal("Trop de codes essayés. Attendez dix minutes, ou émargez à l’accueil.")
@@ -103,24 +100,16 @@ class ConvocationPage(TemplateView):
         remote = meeting.mode == Meeting.Mode.REMOTE or data.get("where") == "remote"
         if remote and meeting.mode == Meeting.Mode.ON_SITE:
             raise Refusal("Cette séance se tient sur place.")
-        was_here = told.here is not None
-        here = attendance.arrive(
-            participant=self.participant, person=self.person, remote=remote, user=self.user
+        attendance.arrive(
+            participant=self.participant, person=self.person, remote=remote, via=self.via, user=self.user
         )
-        if not was_here:
-            self.request.session[ARRIVED] = here.pk
-            if self.user is None:
-                self.request.session.set_expiry(DAY)  # a visitor's would end before a long meeting does
 
     def may_leave(self, told):
-        """Whether the reader is who sits: signed in, or on the telephone that noted the arrival.
+        """Whether the reader sits, and is signed in.
 
-        The link alone does not prove it: whoever was forwarded it could give away the vote of who is there.
+        A link does not prove who opens it: whoever was forwarded it could give away the vote of who is there.
         """
-        if not told.sits:
-            return False
-        is_signed_in = self.user is not None and self.user.pk == self.person.user_id
-        return is_signed_in or self.request.session.get(ARRIVED) == told.here.pk
+        return told.sits and self.user is not None and self.user.pk == self.person.user_id
 
     def leave(self, data):
         told = Convocation(self.participant, self.person)

@@ -54,6 +54,7 @@ class CodePage(VotingPage):
         except Refusal as refusal:
             self.refused = str(refusal)
             return self.get(request, *args, **kwargs)
+        request.session.cycle_key()  # whoever had this telephone before may have copied its cookie
         request.session[KEY] = used.pk
         if not request.user.is_authenticated:
             request.session.set_expiry(DAY)  # a visitor's would end before a long meeting does

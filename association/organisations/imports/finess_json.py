@@ -19,6 +19,7 @@ HEAD = 4096
 BLOCK = 16 * 1024
 #: The files go down to ten levels or so; reading a level costs as much as the levels above it.
 MAX_DEPTH = 40
+BRACKET = re.compile(rb"[][{}]")
 GENERATED = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
 
@@ -75,9 +76,10 @@ class Shallow(Unfolded):
         pieces = plain.removesuffix(b"\\").replace(rb"\"", b"").split(b'"')
         outside = b"".join(pieces[self._in_text :: 2])
         self._in_text = (self._in_text + len(pieces) - 1) % 2
-        self._depth += sum(map(outside.count, (b"[", b"{"))) - sum(map(outside.count, (b"]", b"}")))
-        if self._depth > MAX_DEPTH:
-            raise Refusal(self._too_long)
+        for bracket in BRACKET.findall(outside):
+            self._depth += 1 if bracket in b"[{" else -1
+            if self._depth > MAX_DEPTH:
+                raise Refusal(self._too_long)
         return data
 
 

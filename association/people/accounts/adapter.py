@@ -15,8 +15,10 @@ from django.core.validators import validate_email
 from django.db import transaction
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils.encoding import iri_to_uri
 
 from association.people.accounts import known_browsers, password_attempts, second_factors
+from association.people.accounts.middleware import LISTED
 from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
@@ -50,6 +52,8 @@ KINDS = {
 RESETS = ("account/email/password_reset_key", "account/email/unknown_account")
 #: Characters that the page where one was going may add to the link of a message.
 LONGEST_NEXT = 400
+#: Characters of that page's address, once encoded.
+LONGEST_ADDRESS = 2_000
 
 
 def _is_only_reset_link(user, email):
@@ -200,10 +204,18 @@ class AccountAdapter(DefaultAccountAdapter):
         return reverse("espace_home")
 
     def is_safe_url(self, url):
-        """The back office sends whoever has no role to sign in: they are not sent back to it for ever."""
+        """The back office sends whoever has no role to sign in: they are not sent back to it for ever.
+
+        Nor is anybody sent where no redirection can be written: the request would stop half done.
+        """
+        try:
+            if url != url.strip() or len(iri_to_uri(url)) > LONGEST_ADDRESS or not super().is_safe_url(url):
+                return False
+        except ValueError:
+            return False
         user = self.request.user
         refused = user.is_authenticated and not user.has_perm("wagtailadmin.access_admin")
-        return super().is_safe_url(url) and not (refused and url.startswith(reverse("wagtailadmin_home")))
+        return not (refused and url.startswith(reverse("wagtailadmin_home")))
 
     def get_signup_redirect_url(self, request):
         return reverse("espace_home")
@@ -244,6 +256,11 @@ class AccountAdapter(DefaultAccountAdapter):
                 added = {"added": email_address.email}
                 self.send_notification_mail("account/email/email_confirm", user, added, email=user.email)
         return confirmed
+
+    def login(self, request, user):
+        """A sign-in that stops before it is in « Mes sessions » and in the journal opens nothing."""
+        super().login(request, user)
+        request.session[LISTED] = True
 
     def post_login(self, request, user, **kwargs):
         """Link the account to a person recorded since it was opened; end its oldest sessions."""

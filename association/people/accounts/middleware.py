@@ -52,8 +52,10 @@ MOST_TRIES = 20
 LONGEST_WAITING = 30_000
 
 BEGAN, SEEN = "session_began", "session_seen"
-#: In a session: it was put in the list of « Mes sessions ».
+#: In a session: it must be in the list of « Mes sessions ».
 LISTED = "session_listed"
+#: Where a session keeps what was proved before anybody is signed in by it: a reset link, a card, a password.
+WAITING_PROOFS = ("_password_reset_key", "socialaccount_sociallogin", AUTHENTICATION_METHODS_SESSION_KEY)
 
 
 class SessionAgeMiddleware:
@@ -72,10 +74,12 @@ class SessionAgeMiddleware:
                 logout(request)
             elif SEEN not in session or now - seen > min(NOTED_EVERY, *limits):
                 session[BEGAN], session[SEEN] = began, now
-        former = request.session.session_key
+        former, proofs = request.session.session_key, waiting_proofs(request)
         response = self.get_response(request)
+        # ASVS 7.2.4: whoever copied the cookie from a shared computer would hold the new proof too.
+        if former and request.session.session_key == former and waiting_proofs(request) - proofs:
+            request.session.cycle_key()
         follow_new_key(request, former)
-        renew_visitor_key(request, former)
         return response
 
     def process_view(self, request, *view):
@@ -117,22 +121,18 @@ def is_listed(request):
     return listed.exists() if sent == key else bool(listed.update(session_key=key))
 
 
-def renew_visitor_key(request, former):
-    """Give a visitor's session a new key whenever a page of accounts writes in it (ASVS 7.2.4).
-
-    It holds proofs before anybody is signed in (a card, a reset link, a password): whoever copied its cookie
-    from a shared computer would have them too.
-    """
-    session = request.session
-    is_written = request.path.startswith("/compte/") and session.modified and not session.is_empty()
-    if is_written and former and session.session_key == former and not request.user.is_authenticated:
-        session.cycle_key()
+def waiting_proofs(request):
+    """What a session holds under WAITING_PROOFS, as a set of texts; nothing outside the pages of accounts."""
+    if not request.path.startswith("/compte/"):
+        return set()
+    return {str(request.session[name]) for name in WAITING_PROOFS if name in request.session}
 
 
 def follow_new_key(request, former):
     """Keep in its list a session that a page gave a new key, as Wagtail's preferences do."""
     key = request.session.session_key
-    if former and key and key != former and not UserSession.objects.filter(session_key=key).exists():
+    is_new = former and key and key != former and request.user.is_authenticated
+    if is_new and not UserSession.objects.filter(session_key=key).exists():
         UserSession.objects.filter(session_key=former, user=request.user.pk).update(session_key=key)
 
 

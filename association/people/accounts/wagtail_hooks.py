@@ -11,7 +11,9 @@ from association.people.services import staff
 from cms.backoffice.menu import AllowedItem
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.outbox.services import write
 
+Kind = SecurityEvent.Kind
 MANAGE = "people.manage_roleholding"
 
 
@@ -43,13 +45,28 @@ def note_edited_by_hand(request, user):
     if not user.is_active:
         staff.end_sessions(user=user)
     user.emailaddress_set.filter(primary=True).exclude(email=user.email.lower()).delete()
-    journal.record(
-        SecurityEvent.Kind.ACCOUNT_EDITED, user=user, active=user.is_active, superuser=user.is_superuser
-    )
+    journal.record(Kind.ACCOUNT_EDITED, user=user, active=user.is_active, superuser=user.is_superuser)
 
 
 hooks.register("after_create_user", note_edited_by_hand)
 hooks.register("after_edit_user", note_edited_by_hand)
+
+
+@hooks.register("before_edit_user")
+def remember_credentials(request, user):
+    request.former_credentials = user.email, user.password
+
+
+@hooks.register("after_edit_user")
+def tell_of_new_credentials(request, user):
+    """Whoever gives an account another address or password may sign in as its owner, who is written to."""
+    address, password = request.former_credentials
+    changed = {Kind.ADDRESS_CHANGED: user.email != address, Kind.PASSWORD_CHANGED: user.password != password}
+    for kind in filter(changed.get, changed):
+        journal.record(kind, user=user)
+    if any(changed.values()):
+        said = {"by": request.user, "address": user.email if user.email != address else ""}
+        write(kind="people.account_notice", to=address, template="account/changed_by_hand", context=said)
 
 
 @hooks.register("after_bulk_action")

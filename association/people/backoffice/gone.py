@@ -24,8 +24,9 @@ class NoteGoneView(TransitionView):
     done_message = "tout a pris fin."
     template_name = "backoffice/people/gone.html"
     outcome = [
-        "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne, sauf "
-        "si quelqu’un use de sa voix à une séance où elle était convoquée.",
+        "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne.",
+        "Sauf si elle représente un adhérent ou occupe un siège\u00a0: son adresse reçoit un avis de fin de "
+        "fonctions, sans le motif, puis un autre si quelqu’un use de sa voix là où elle était convoquée.",
         "Son compte est fermé si elle est décédée\u00a0; sinon, elle y garde ses certificats.",
     ]
 

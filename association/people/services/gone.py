@@ -1,15 +1,15 @@
-"""Somebody died, or left the profession: everything they hold ends on a day, and nobody writes to them."""
+"""Somebody died, or left the profession: all they hold ends on a day, and the network stops writing."""
 
 from django.db import transaction
 
 from association.people.endings import endings
 from association.people.models import Person
+from association.people.services.account_linking import warn_about_account
 from association.people.services.emails import tell_former_address
 from association.people.services.staff import refuse_staff
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
-from cms.outbox.services import write
 
 #: Among the rows that ended: where they were written to.
 ADDRESS = "address"
@@ -28,8 +28,8 @@ def what_ends(person):
 def note_gone(*, person, because, on, user=None):
     """Note that somebody died or left on a day, and end all they hold. Returns the Person.
 
-    because: a Person.Gone. Raises Refusal for a day to come, for somebody already gone, and for whoever works
-    in the back office.
+    because: a Person.Gone. Who had a vote is written to a last time: staff could give it to anybody. Raises
+    Refusal for a day to come, for somebody already gone, and for whoever works in the back office.
     """
     person = Person.objects.locked(person)
     if person.is_gone():
@@ -38,6 +38,7 @@ def note_gone(*, person, because, on, user=None):
         raise Refusal("Ce jour n’est pas encore venu\u00a0: notez-le alors.")
     refuse_staff(person.user)
     address = person.preferred_email
+    offices = [line for ending in endings() if ending.votes for line in ending.lines(person)]
     # Before all else: whoever would write to them as something ends finds no address.
     person.gone_on, person.gone_because = on, because
     person.save(update_fields=NOTED)
@@ -46,6 +47,8 @@ def note_gone(*, person, because, on, user=None):
     person.save(update_fields=NOTED)
     said = {"gone_on": [None, on], "gone_because": ["", Person.Gone(because).label]}
     audit.record(person, "people.gone", user=user, changes=said)
+    if address and offices:
+        warn_about_account(person, address, "people/offices_ended", offices=offices)
     return person
 
 
@@ -66,14 +69,7 @@ def take_back(*, person, user=None):
     back = [ending.give_back(person, kept[ending.code], user) for ending in endings() if ending.code in kept]
     tell_former_address(person, kept.get(ADDRESS))
     if address := person.preferred_email:
-        context = {"person": person}
-        write(
-            kind="people.account_notice",
-            to=address,
-            template="people/not_gone",
-            context=context,
-            recipient=person,
-        )
+        warn_about_account(person, address, "people/not_gone")
     return person, [sentence for said in back for sentence in said]
 
 

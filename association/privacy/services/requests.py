@@ -99,6 +99,7 @@ def grant_request(*, request, by):
     # Even to somebody noted as gone: staff may have said so wrongly, and no later warning will reach them.
     address = _address(request) or (request.person and last_address(request.person))
     subject = with_typed_names(subject_of(person=request.person, user=request.user))
+    name = request.person.formal_name if request.person else ""  # a mailbox may be shared
     numbers = numbers_of(request.person)
     outcome = erase_person(person=request.person, user=request.user)
     transaction.on_commit(rebuild_later.enqueue)
@@ -110,7 +111,7 @@ def grant_request(*, request, by):
             kind=ERASED,
             to=address,
             template="privacy/erased",
-            context={"groups": told(outcome)},
+            context={"groups": told(outcome), "name": name},
             key=f"privacy.erased:{request.pk}",
         )
     return request

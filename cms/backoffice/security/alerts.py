@@ -9,7 +9,7 @@ from django.db.models.functions import TruncDate
 
 from cms.backoffice.models import SecurityEvent
 from cms.outbox import services as outbox
-from cms.visitor_networks import network_of
+from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 Kind = SecurityEvent.Kind
 
@@ -40,7 +40,9 @@ def alert_if_many_refusals(event):
     if confirmed and (number := recent.filter(user=event.user).count()) >= OF_ONE_ACCOUNT:
         send_alert("refusals", event, f"account:{event.user_id}", {"number": number})
     if event.ip and (number := count_from_network(recent, event.ip)) >= FROM_ONE_ADDRESS:
-        send_alert("attack", event, f"ip:{network_of(event.ip)}", {"number": number}, the_person=False)
+        send_alert(
+            "attack", event, f"ip:{network_of(event.ip, WIDEST_PREFIX)}", {"number": number}, the_person=False
+        )
 
 
 def count_from_network(events, address):
@@ -48,7 +50,7 @@ def count_from_network(events, address):
     if ":" not in address:
         return events.filter(ip=address).count()
     latest = events.exclude(ip=None).order_by("-at").values_list("ip", flat=True)[:COMPARED]
-    return [network_of(one) for one in latest].count(network_of(address))
+    return [network_of(one, WIDEST_PREFIX) for one in latest].count(network_of(address, WIDEST_PREFIX))
 
 
 def alert_if_many_exports(event):

@@ -13,6 +13,7 @@ from association.membership.representatives.services.link_readers import (
 from association.membership.representatives.services.recipients import Recipient, recipients
 from association.people.models import Person
 from care.models import Keeper
+from cms.backoffice import merged_records
 from cms.keys import carried_by
 from cms.outbox.services import write
 from observatory.models import Return
@@ -33,9 +34,8 @@ def opened_by(token):
     reader no longer keeps the boards of the organisation nor speaks for it.
     """
     key, link_key, *mark = carried_by(token, SALT, LASTS) or (None, "")
-    one = (
-        Return.objects.select_related("collection", "organisation").filter(pk=key, link_key=link_key).first()
-    )
+    returns = Return.objects.select_related("collection", "organisation")
+    one = key and merged_records.find_by_link(returns, key, link_key=link_key)
     reader = one and marked_reader(SALT, key, mark, _may_fill(one))
     return (one, reader) if reader else None
 

@@ -112,9 +112,7 @@ def _payer(fee, known):
     employer = typed or ([str(organisation), *organisation.address_lines] if organisation else [])
     siret = fee.siret or (organisation and organisation.siret) or ""
     who = {"organisation": organisation, "order_number": fee.order_number, "email": fee.billing_email}
-    printed = [
-        [" ".join(line.casefold().split()) for line in part] for part in (employer, lines_of(fee.fund))
-    ]
+    printed = [employer, lines_of(fee.fund)]
     key = checksum(
         [fee.payer, siret, printed, fee.order_number, organisation and organisation.pk, fee.billing_email]
     )

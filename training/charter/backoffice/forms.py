@@ -70,6 +70,7 @@ class LineForm(forms.ModelForm):
 
 
 class ExamineForm(forms.Form):
+    seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
     bearing = forms.ChoiceField(
         label="Ces liens et le sujet de la formation", choices=Bearing, widget=forms.RadioSelect
     )

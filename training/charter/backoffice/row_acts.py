@@ -117,7 +117,8 @@ class ExamineView(OnInterest):
     done_message = "les liens sont examinés."
 
     def get_initial(self):
-        return {name: getattr(self.row, name) for name in ("bearing", "mitigation", "note")}
+        said = {name: getattr(self.row, name) for name in ("bearing", "mitigation", "note")}
+        return said | {"seen": self.row.declaration_id}
 
     def consequences(self):
         declaration = self.row.declaration

@@ -61,7 +61,7 @@ def ask_nature(*, funder, kind, siren, because, user=None):
 
 def asked_of(funder):
     """What somebody asked a payer to become, as its confirmation shows it."""
-    return [funder.asked_kind, funder.asked_siren, funder.asked_because]
+    return [funder.name, funder.asked_kind, funder.asked_siren, funder.asked_because]
 
 
 @transaction.atomic

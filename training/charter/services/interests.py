@@ -156,16 +156,18 @@ def _keep(charter, interest, declaration, *, user):
 
 
 @transaction.atomic
-def examine(*, interest, bearing, mitigation="", note="", user=None):
+def examine(*, interest, bearing, mitigation="", note="", seen=None, user=None):
     """Record whether somebody’s interests relate to the subject, and what is done about it. Returns the row.
 
-    Raises Refusal before they declared, for one’s own links, and for a link with the subject about which
-    nothing is done.
+    seen: the key of the declaration that was read. Raises Refusal before they declared, where they declared
+    again since, for one’s own links, and for a link with the subject about which nothing is done.
     """
     charter = lock_prepared(interest.charter)
     row = charter.interests.select_related("person", "declaration").get(pk=interest.pk)
     if row.declaration is None:
         raise Refusal(f"{row.person} n’a encore rien déclaré.")
+    if seen not in (None, row.declaration_id):
+        raise Refusal(f"{row.person} a déclaré de nouveau depuis\u00a0: rouvrez cette page, et relisez.")
     if user is not None and row.person.user_id == user.pk:
         raise Refusal("Personne n’examine ses propres liens.")
     if bearing == Bearing.RELATED and not mitigation:

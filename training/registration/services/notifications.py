@@ -166,7 +166,6 @@ def _appointments(registration, session, days_known):
                 start=one.starts_at,
                 end=one.ends_at,
                 place=one.place,
-                url="" if cancelled else links.address_of(registration),
                 sequence=registration.moves,
                 cancelled=cancelled,
             )

@@ -59,13 +59,19 @@ def replace_by_colleague(*, registration, person=None, newcomer=None, user=None)
     """The same, decided by the person themselves or by who sends them. Returns the new Registration.
 
     person: one of the organisation's. newcomer: last_name, first_name, email and profession of somebody they
-    type. Raises Refusal too where the network approves each person, and past the limits of a day.
+    type. Raises Refusal too where the network approves each person, for a second place that one person
+    gives in a session, and past the limits of a day.
     """
     organisation = registration.organisation
     # Only the organisation says who works there.
     vouched = bool(user and organisation) and Organisation.objects.represented_by(user).contains(organisation)
     if not (needs_no_approval if vouched else may_give_own_place)(registration):
         raise Refusal("Cette place ne se donne pas en ligne\u00a0: écrivez au contact de la formation.")
+    given = registration.session.registrations.filter(replaces__person=registration.person)
+    if not vouched and given.exists():
+        raise Refusal(
+            "Vous avez déjà donné une place à cette session\u00a0: écrivez au contact de la formation."
+        )
     colleagues.check_day(user, 1, newcomers=person is None, giving=registration.person)
     if person is None:
         person = colleagues.found_or_noted(organisation, vouched=vouched, user=user, **newcomer)

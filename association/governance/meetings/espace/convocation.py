@@ -77,7 +77,9 @@ class ConvocationView(BySpace, ConvocationPage):
 
     def declare_interest(self, data):
         item = self.participant.meeting.items.filter(pk=record_number(data.get("item"))).first()
-        if item is None or not Convocation(self.participant, self.person).decides:
+        if item is None or not (
+            self.participant.votes and Convocation(self.participant, self.person).decides
+        ):
             raise Refusal("Choisissez le point de l’ordre du jour.")
         interests.declare_interest(
             item=item,

@@ -43,7 +43,7 @@ def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via
     if same and proxy == standing:
         return last
     if kind == Kind.ABSENT:
-        proxies.decline_locked(meeting, participant.held.all(), user)
+        proxies.decline_locked(meeting, participant.held.all(), user, via)
     made = Answer.objects.create(participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user)
     log(meeting, "governance.answer", user, data={"participant": participant.pk, "answer": made.pk})
     if deputy:

@@ -14,13 +14,14 @@ from cms.backoffice.errors import Refusal
 
 
 @transaction.atomic
-def arrive(*, participant, person=None, remote=False, user=None):
+def arrive(*, participant, person=None, remote=False, via=None, user=None):
     """Note that a member is in the room. Returns the Presence; the one already open if there is one.
 
     person: who sits for it, the holder by default. The proxy it gave is void from now on. Somebody whom
-    staff note is written to: they may not be there. Raises Refusal before the doors open
-    (rules.meetings.OPENS_BEFORE), for a meeting over or cancelled, for a person who may not sit for this
-    member, and at a distance where the statutes do not allow it.
+    staff note, or a link (via: an Answer.Via), is written to: they may not be there.
+
+    Raises Refusal before the doors open (rules.meetings.OPENS_BEFORE), for a meeting over or cancelled, for
+    a person who may not sit for this member, and at a distance where the statutes do not allow it.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
     now = timezone.now()
@@ -38,12 +39,12 @@ def arrive(*, participant, person=None, remote=False, user=None):
         participant=participant, person=person, remote=remote, arrived_at=now, recorded_by=user
     )
     themselves = person if person and (user is None or user.pk == person.user_id) else None
-    lost_proxy = proxies.end_locked(meeting, participant, Proxy.End.GIVER_CAME, user, themselves)
+    lost_proxy = proxies.end_locked(meeting, participant, Proxy.End.GIVER_CAME, user, themselves, via)
     log(meeting, "governance.arrive", user, data={"presence": made.pk, "participant": participant.pk})
     knows = themselves or lost_proxy or participant.guest
     sits = person and person.formal_name
     if knows:  # once, however often they come and go
-        warn_of_act(participant, person, f"sits{person and person.pk}", sits=sits)
+        warn_of_act(participant, person, f"sits{person and person.pk}", via=via, sits=sits)
     else:
         warn_of_act(participant, None, f"noted{made.pk}", sits=sits)
     return made

@@ -18,6 +18,9 @@ from association.governance.models import Answer, Participant, Proxy
 from cms.backoffice.errors import Refusal
 from cms.french import counted
 
+#: Proxies of one member at one meeting, beyond which staff alone note another: each is in the minutes.
+MOST_PROXIES = 30
+
 
 @transaction.atomic
 def give(*, giver, holder=None, instruction=None, via, by=None, user=None):
@@ -57,6 +60,8 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
                 warn_of_act(giver, by, f"reworded{standing.pk}:{hour}", via=via, reworded=standing)
             return standing
         _end([standing], Proxy.End.REPLACED)
+    if via != Answer.Via.STAFF and giver.given.count() >= MOST_PROXIES:
+        raise Refusal("Votre pouvoir a changé trop souvent\u00a0: demandez au réseau de le noter.")
     made = Proxy.objects.create(
         giver=giver, holder=holder, instruction=instruction or "", via=via, recorded_by=user
     )
@@ -108,19 +113,19 @@ def reinstate(giver, *, ended_since):
 
 
 @transaction.atomic
-def decline(*, holder, giver, user=None):
+def decline(*, holder, giver, via=None, user=None):
     """Refuse a proxy received; the member who gave it is told, and may choose another holder.
 
     holder, giver: participants of one meeting. Returns whether there was such a proxy: asked twice, it is
     refused once. Raises Refusal once the meeting is over.
     """
     meeting = locked(holder.meeting, Act.GIVE_PROXY)
-    return bool(decline_locked(meeting, holder.held.filter(giver=giver), user))
+    return bool(decline_locked(meeting, holder.held.filter(giver=giver), user, via))
 
 
-def decline_locked(meeting, proxies, user):
+def decline_locked(meeting, proxies, user, via=None):
     """End those of some proxies that are valid, and tell who gave them, when the caller has locked the
-    meeting.
+    meeting. via: an Answer.Via; whose link refuses a proxy is told too.
     """
     rows = list(proxies.filter(ended_at=None).select_related("giver__meeting__body", "holder__organisation"))
     _end(rows, Proxy.End.DECLINED)
@@ -128,6 +133,8 @@ def decline_locked(meeting, proxies, user):
         log(meeting, "governance.end_proxy", user, data={"proxy": row.pk, "why": row.end})
         told = tell_member(row.giver, "proxy_refused", row.pk, holder=row.holder)
         warn_of_act(row.giver, told, f"declined{row.pk}", ends=row)
+        if via == Answer.Via.LINK:
+            warn_of_act(row.holder, None, f"declines{row.pk}", via=via, declines=row)
     return rows
 
 

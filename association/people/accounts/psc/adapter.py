@@ -15,6 +15,8 @@ from association.people.rules.names import name_key
 from association.people.services import account_linking
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.backoffice.security.alerts import FROM_ONE_ADDRESS
+from cms.pages.rate_limits import HOUR, is_over_limit
 
 ALREADY_THERE = (
     "Un compte à votre nom porte déjà ce numéro RPPS. S’il est à vous, connectez-vous plutôt avec votre mot "
@@ -54,8 +56,10 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             raise ImmediateHttpResponse(redirect("account_login"))
         return super().is_open_for_signup(request, sociallogin)
 
-    def on_authentication_error(self, request, provider, *args, **kwargs):
-        journal.record(SecurityEvent.Kind.REFUSED, card=True)
+    def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
+        """Log an answer of the service that is refused; not a cancellation, nor a visit that never left."""
+        if exception and not is_over_limit(request, "refused cards", limit=FROM_ONE_ADDRESS, seconds=HOUR):
+            journal.record(SecurityEvent.Kind.REFUSED)
 
     def _refuse_another_account(self, request, sociallogin):
         if request.user.pk is None or sociallogin.state.get("begun_by") != request.user.pk:
