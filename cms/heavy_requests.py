@@ -3,7 +3,7 @@
 import re
 
 from django.conf import settings
-from django.core.exceptions import RequestDataTooBig, TooManyFieldsSent
+from django.core.exceptions import BadRequest, RequestDataTooBig, TooManyFieldsSent
 from django.core.signals import request_started
 from django.dispatch import receiver
 from django.http import HttpResponseNotAllowed, multipartparser
@@ -53,6 +53,7 @@ class HeavyFormMiddleware(MiddlewareMixin):
 
     def process_view(self, request, *view):
         """Before the check against CSRF, which reads the form."""
+        read_head(request)
         if request.path.startswith(ACCOUNTS) and request.method not in ("GET", "POST"):
             return HttpResponseNotAllowed(["GET", "POST"])  # allauth would count it as a form
         if request.path.startswith(ACCOUNTS) and len(request.body) > MOST_BYTES_FOR_ACCOUNTS:
@@ -60,6 +61,17 @@ class HeavyFormMiddleware(MiddlewareMixin):
         if _is_heavy(request) and not request.user.has_perm("wagtailadmin.access_admin"):
             raise RequestDataTooBig("A form with too much text.")
         return None
+
+
+def read_head(request):
+    """Read the query and « Accept » now. Raises what Django answers 400 to, for those that cannot be.
+
+    Django reads them at their first use: the sender could have a view stop between an act and its warning.
+    """
+    try:
+        return request.GET, request.accepted_types
+    except (TypeError, ValueError):
+        raise BadRequest("An Accept that cannot be read.") from None
 
 
 def _is_heavy(request):

@@ -14,9 +14,12 @@ KINDS = {
     "proxy_taken_back": "Pouvoir repris pour une séance",
     "proxy_refused": "Pouvoir refusé pour une séance",
 }
+#: They may be all that tells a member that nobody will cast its vote.
+WARNINGS = ("meeting_changed", "deputy_away", "proxy_refused")
+INSTEAD = "Relancez la personne depuis la fiche de la séance."
 
 for name, label in KINDS.items():
-    kinds.register(f"governance.{name}", label, instead="Relancez la personne depuis la fiche de la séance.")
+    kinds.register(f"governance.{name}", label, instead=INSTEAD, warning=name in WARNINGS)
 kinds.register("governance.voting_code_used", "Code de vote entré sur un téléphone", warning=True)
 kinds.register("governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", warning=True)
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", warning=True)

@@ -38,3 +38,5 @@ class BackofficeConfig(AppConfig):
 
 class StaffUsersConfig(WagtailUsersAppConfig):
     """Wagtail's own screens of users, for superusers alone (see roles.py)."""
+
+    user_viewset = "association.people.accounts.backoffice.wagtail_users.UserViewSet"

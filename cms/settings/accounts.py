@@ -34,7 +34,7 @@ ACCOUNT_RATE_LIMITS = {
     "login_failed_anywhere": "50/h/key",
     # Each writes to whoever is named: by the day too, or the network's relay would write to thousands.
     "signup": "20/m/ip,300/d/ip",
-    "reset_password": "20/m/ip,300/d/ip,5/m/key",
+    "reset_password": "20/m/ip,300/d/ip",  # not by mailbox, which a stranger would use up: as below
     "manage_email": "10/m/user,300/d/ip",
     # Counted by address, a stranger would keep its owner's message from leaving. The outbox bounds them.
     "confirm_email": None,

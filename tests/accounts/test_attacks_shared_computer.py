@@ -1,6 +1,7 @@
 """On a computer that others use next, and when others ask in one's name."""
 
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 import time_machine
@@ -120,3 +121,42 @@ def test_whose_account_a_superuser_gives_another_address_or_password_is_told(cli
     form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
     assert client.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | typed).status_code == 302
     assert [one.subject for one in mailed(user.email)] == ["L’accès à votre compte a été changé"] * warnings
+
+
+@pytest.mark.parametrize(("query", "accept"), [("&" * 1_001, "*/*"), ("", "text/html;a*0*=b;a*=c")], ids=len)
+def test_a_request_whose_head_cannot_be_read_does_nothing(client, site, query, accept):
+    user = UserFactory()
+    answer = client.post(
+        f"/compte/password/reset/?{query}", {"email": user.email}, headers={"accept": accept}
+    )
+    assert answer.status_code == 400 and not SecurityEvent.objects.exists()
+
+
+def test_an_account_is_not_changed_by_hand_where_its_warning_fails(client, site, monkeypatch):
+    user = UserFactory()
+    client.force_login(UserFactory(is_superuser=True))
+    reauthenticate(client)
+    monkeypatch.setattr("association.people.accounts.wagtail_hooks.write", Mock(side_effect=RuntimeError))
+    form = {"email": "moi@exemple.invalid", "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
+    with pytest.raises(RuntimeError):
+        client.post(reverse("wagtailusers_users:edit", args=[user.pk]), form)
+    assert User.objects.get(pk=user.pk).email == user.email
+
+
+def test_a_cookie_copied_before_does_not_hold_her_word_that_an_address_is_hers(client, site):
+    typed = {"email": "anne@chu.invalid", "password1": CHOSEN, "first_name": "Anne", "last_name": "Martin"}
+    Client().post("/compte/signup/", typed)
+    thief = copy_of_session(client)
+    client.post(link_in(mailed("anne@chu.invalid")[-1], "/compte/confirm-email/"))
+    thief.post("/compte/login/", {"login": "anne@chu.invalid", "password": CHOSEN})
+    assert not is_signed_in(thief)
+
+
+def test_the_browser_that_chose_a_password_is_not_kept_out_by_its_neighbours(client, site):
+    user = UserFactory()
+    form = client.get(link_in(ask_reset(user), "/compte/password/reset/key/")).url
+    client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
+    for number in range(10):
+        Client().post("/compte/login/", {"login": f"{number}@exemple.invalid", "password": PASSWORD})
+    client.post("/compte/login/", {"login": user.email, "password": CHOSEN})
+    assert is_signed_in(client)

@@ -14,6 +14,7 @@ from association.membership.services.memberships import dissolve
 from association.merging.services.merging import merge
 from association.people.models import Person
 from association.people.services.gone import note_gone, take_back
+from cms.outbox import services as outbox
 from cms.outbox.models import Message
 from tests import factories
 from tests.governance.coming_in import account_of
@@ -226,3 +227,35 @@ def test_only_the_telephone_of_who_sits_is_served_when_the_site_is_busy(hers, cl
     attendance.arrive(participant=hers)
     opened(hers.meeting)
     assert "voter" in client.get("/espace/instances/voter/").cookies
+
+
+def test_what_alone_tells_her_that_her_proxy_is_refused_cannot_be_cancelled(hers):
+    taker = line(hers.meeting, "Hôpitaux 2")
+    proxies.give(giver=hers, holder=taker, via="space", by=hers.person)
+    answers.answer(participant=taker, kind="absent", via="staff")
+    with pytest.raises(outbox.NotPossible):
+        outbox.cancel(message=mailed(hers.person.preferred_email)[-1], user=None)
+
+
+def test_she_hears_of_each_arrival_by_her_link(hers):
+    its_hour_comes(hers.meeting)
+    for _ in range(2):
+        attendance.arrive(participant=hers, via="link", user=factories.UserFactory())
+        attendance.leave(participant=hers)
+    assert len(told(hers)) == 2
+    assert "par le lien de la convocation" in mailed(hers.person.preferred_email)[-1].text
+
+
+def test_where_she_was_convened_hears_of_what_is_done_from_another_address(hers):
+    convened = hers.person.preferred_email
+    hers.person.emails.update(address="moi@exemple.invalid")
+    giver = line(hers.meeting, "Hôpitaux 1")
+    proxies.give(giver=giver, holder=line(hers.meeting, "Hôpitaux 2"), via="space", by=giver.person)
+    assert (mailed(convened)[-1].kind, mailed("moi@exemple.invalid")) == ("governance.acted_for_you", [])
+
+
+def test_without_a_holder_the_deputy_hears_that_the_membership_ends(hers):
+    deputy = deputy_of(hers.organisation)
+    note_gone(person=hers.person, because=Person.Gone.LEFT, on=factories.today())
+    dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
+    assert mailed(deputy.preferred_email)[-1].kind == "membership.representatives_changed"

@@ -88,7 +88,7 @@ def test_one_act_ends_everything_with_one_notice(surgeon):
     assert gone.preferred_email is None and not gone.user.is_active
     assert running(gone) == 0 and what_ends(gone) == (["Lettres du réseau"], [])
     assert written_to(gone).count() == before + 1
-    assert written_to(gone).latest("pk").subject == "Fin des fonctions de Éva Durand"
+    assert written_to(gone).latest("pk").subject == "Fin des fonctions au réseau\u00a0: Éva Durand"
     assert set(wanted_letters(gone).values()) == {False}
     offered = Message.objects.filter(address="pro2@exemple.invalid", kind="registration.offered")
     assert offered.exists(), "her place goes to who waited"

@@ -199,6 +199,13 @@ def test_somebody_noted_as_dead_is_told_by_a_message_that_nobody_cancels(staff):
         outbox.cancel(message=last, user=by)
 
 
+def test_an_account_does_not_erase_the_record_that_was_joined_to_it_since_it_asked(staff):
+    asked = requests.ask_erasure(user=factories.UserFactory())
+    factories.person(user=asked.user)
+    with pytest.raises(Refusal, match="effacerait quelqu’un d’autre"):
+        requests.grant_request(request=asked, by=staff(Role.NETWORK_ADMINISTRATOR))
+
+
 def test_the_history_of_a_record_merged_into_theirs_loses_its_words_too():
     kept, absorbed = factories.person(), factories.person(last_name="Naissance")
     audit.record(absorbed, "wagtail.edit", changes={"notes": ["", "Une note interne"]})

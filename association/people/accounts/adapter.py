@@ -17,8 +17,8 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.encoding import iri_to_uri
 
-from association.people.accounts import known_browsers, password_attempts, second_factors
-from association.people.accounts.middleware import LISTED
+from association.people.accounts import password_attempts, second_factors
+from association.people.accounts.middleware import CLAIMED, LISTED, PROVED
 from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
@@ -30,11 +30,8 @@ from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
-#: In a session: the account whose password, or card, was given there, until that password changes.
-PROVED = "proved_account"
-#: In a session: the address somebody said is theirs, by the link sent to it, and when. It is confirmed if
-#: they give the password of its account soon.
-CLAIMED, CLAIMED_FOR = "claimed_address", 30 * 60
+#: Seconds during which the password of its account confirms an address that was CLAIMED.
+CLAIMED_FOR = 30 * 60
 
 #: Of one account, from one address; and of one kind. Each leaves rows, or a message.
 SIGN_INS_A_DAY, NOTICES_A_DAY = 200, 30
@@ -116,7 +113,7 @@ class AccountAdapter(DefaultAccountAdapter):
         self.counted = []
         try:
             # A whole hospital may share its address: what others try is not held against a known browser.
-            if user is None or not known_browsers.knows(request, user):
+            if user is None or not password_attempts.own_count(request, user):
                 self._count(password_attempts.count_from_address(request))
                 super().pre_authenticate(request, **credentials)
             self._count(password_attempts.count_attempt(request, credentials.get("email", "")))

@@ -54,8 +54,12 @@ LONGEST_WAITING = 30_000
 BEGAN, SEEN = "session_began", "session_seen"
 #: In a session: it must be in the list of « Mes sessions ».
 LISTED = "session_listed"
-#: Where a session keeps what was proved before anybody is signed in by it: a reset link, a card, a password.
-WAITING_PROOFS = ("_password_reset_key", "socialaccount_sociallogin", AUTHENTICATION_METHODS_SESSION_KEY)
+#: In a session: the account whose password, or card, was given there, until that password changes.
+PROVED = "proved_account"
+#: In a session: the address somebody said is theirs, by the link sent to it, and when.
+CLAIMED = "claimed_address"
+#: Where a session keeps what was proved before it opens an account: those, a reset link, a new card.
+WAITING_PROOFS = (PROVED, CLAIMED, "_password_reset_key", "socialaccount_sociallogin")
 
 
 class SessionAgeMiddleware:

@@ -58,7 +58,13 @@ def _counted_as(request, email):
     user = account_of(email)
     if user is None:
         return f"nobody:{User.objects.normalize_email(email)}"
+    return own_count(request, user) or f"account:{user.pk}"
+
+
+def own_count(request, user):
+    """The name of a count that others cannot fill, or None: for a browser that the account was opened in, or
+    that has just chosen its password."""
     if known_browsers.knows(request, user):
         return f"browser:{known_browsers.read(request)[0]}:{user.pk}"
     was_reset_here = request.session.get(RESET_HERE) == user.get_session_auth_hash()
-    return f"reset:{user.pk}" if was_reset_here else f"account:{user.pk}"
+    return f"reset:{user.pk}" if was_reset_here else None

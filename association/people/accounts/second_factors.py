@@ -77,6 +77,8 @@ def still_opens(request):
     was under way.
     """
     user = User.objects.select_for_update().get(pk=request.user.pk)  # a removal under way holds it
+    if not user.is_active:
+        return False
     records = get_authentication_records(request, user)
     cards = [one["uid"] for one in records if one["method"] == "socialaccount"]
     if cards and not SocialAccount.objects.filter(user=user, uid__in=cards).exists():

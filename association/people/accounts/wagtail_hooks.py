@@ -40,11 +40,10 @@ urlpatterns = [
 def note_edited_by_hand(request, user):
     """Wagtail's own screens of accounts, kept for superusers, change more than roles: note the result.
 
-    An address that was replaced there opens the account no more, nor does a session of an account closed.
+    A session of an account that was closed there opens it no more.
     """
     if not user.is_active:
         staff.end_sessions(user=user)
-    user.emailaddress_set.filter(primary=True).exclude(email=user.email.lower()).delete()
     journal.record(Kind.ACCOUNT_EDITED, user=user, active=user.is_active, superuser=user.is_superuser)
 
 
@@ -64,9 +63,18 @@ def tell_of_new_credentials(request, user):
     changed = {Kind.ADDRESS_CHANGED: user.email != address, Kind.PASSWORD_CHANGED: user.password != password}
     for kind in filter(changed.get, changed):
         journal.record(kind, user=user)
+    if user.email != address:  # it may be taken back from a thief, who added addresses of their own
+        user.emailaddress_set.exclude(email=user.email.lower()).delete()
+        staff.end_sessions(user=user)
     if any(changed.values()):
         said = {"by": request.user, "address": user.email if user.email != address else ""}
-        write(kind="people.account_notice", to=address, template="account/changed_by_hand", context=said)
+        write(
+            kind="people.account_notice",
+            to=address,
+            template="account/changed_by_hand",
+            context=said,
+            recipient=user,
+        )
 
 
 @hooks.register("after_bulk_action")

@@ -70,7 +70,8 @@ def invite_again(*, invitation, by):
     key = secrets.token_urlsafe(32)
     invitation.key_hash = _hash(key)
     invitation.expires_at = timezone.now() + VALID_FOR
-    invitation.save(update_fields=["key_hash", "expires_at"])
+    invitation.invited_by = by  # whose rank must still allow it when it is accepted
+    invitation.save(update_fields=["key_hash", "expires_at", "invited_by"])
     audit.record(by, "people.invite_again", user=by, data={"invitation": invitation.pk})
     _send(invitation, key)
     return invitation

@@ -91,9 +91,9 @@ def grant_request(*, request, by):
     no longer that of the account which asked.
     """
     request = _locked(request)
-    if request.person and request.user_id not in (None, request.person.user_id):
+    if request.user_id and Person.objects.filter(user=request.user_id).first() != request.person:
         raise Refusal(
-            "Le compte qui a fait cette demande n’est plus celui de cette fiche\u00a0: elle effacerait "
+            "Le compte qui a fait cette demande a changé de fiche depuis\u00a0: elle effacerait "
             "quelqu’un d’autre. Refusez-la, et notez-en une sur la bonne fiche."
         )
     # Even to somebody noted as gone: staff may have said so wrongly, and no later warning will reach them.

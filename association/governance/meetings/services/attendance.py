@@ -9,7 +9,7 @@ from association.governance.meetings.services import officers, proxies
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import may_speak_for
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Elector, Presence, Proxy
+from association.governance.models import Answer, Elector, Presence, Proxy
 from cms.backoffice.errors import Refusal
 
 
@@ -38,13 +38,15 @@ def arrive(*, participant, person=None, remote=False, via=None, user=None):
     made = Presence.objects.create(
         participant=participant, person=person, remote=remote, arrived_at=now, recorded_by=user
     )
-    themselves = person if person and (user is None or user.pk == person.user_id) else None
+    by_link = via == Answer.Via.LINK
+    themselves = person if person and (by_link or user is None or user.pk == person.user_id) else None
     lost_proxy = proxies.end_locked(meeting, participant, Proxy.End.GIVER_CAME, user, themselves, via)
     log(meeting, "governance.arrive", user, data={"presence": made.pk, "participant": participant.pk})
     knows = themselves or lost_proxy or participant.guest
     sits = person and person.formal_name
-    if knows:  # once, however often they come and go
-        warn_of_act(participant, person, f"sits{person and person.pk}", via=via, sits=sits)
+    if knows:  # once, however often they come and go; each time by a link, which may be somebody else
+        occasion = f"link{made.pk}" if by_link else f"sits{person and person.pk}"
+        warn_of_act(participant, person, occasion, via=via, sits=sits)
     else:
         warn_of_act(participant, None, f"noted{made.pk}", sits=sits)
     return made

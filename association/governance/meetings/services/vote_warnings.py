@@ -27,7 +27,7 @@ CONVENING = ("convocation", "reminder", "meeting_changed")
 def warn_of_act(line, by, occasion, *, via=None, **what):
     """Write to whoever was convened for a line, and to its holder, that its vote was used.
 
-    by: the Person who acted or is told already, None for staff. They are not written to, unless another
+    by: the Person who acted or is told already, None for staff. Today's address is spared, unless another
     record was merged into theirs (its links open theirs since), or `via` is Answer.Via.LINK (a convocation
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
     one that `ends`, the one it `declines`, that a voting `code` is used, or the name of who `sits`.
@@ -53,13 +53,14 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
 
 def _entrusted(line, but):
     """{address: Person} of those who were convened for a line and of its holder: where each was convened, and
-    where they are written to today. but: the key of a person to leave out."""
+    where they are written to today. but: the key of a person whose address of today is left out."""
     convened = _convocations(line)
     holder = speaking_for(line.meeting, [line])[0].holder
     found = {}
-    for key in {*convened, line.person_id, holder and holder.pk} - {None, but}:
+    for key in {*convened, line.person_id, holder and holder.pk} - {None}:
         if person := merged_records.find_by_link(Person.objects.not_erased(), key):
-            found |= dict.fromkeys({_address_today(person), *convened[key]} - {None}, person)
+            today = _address_today(person)
+            found |= dict.fromkeys({today, *convened[key]} - {None, key == but and today}, person)
     return found
 
 

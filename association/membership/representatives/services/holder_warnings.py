@@ -35,23 +35,27 @@ def warn_holders(before, merged_into=None):
     """
     after = terms_not_over([*before, merged_into])
     for key, rows in before.items():
-        holder = next((row for row in rows if _is_holder_to_warn(row)), None)
         terms = after[merged_into or key]
-        if holder and (to_come(rows) != to_come(terms) or (merged_into and holder.was_member)):
-            context = {"person": holder.person, "organisation": holder.organisation, "terms": terms}
-            write(
-                kind="membership.representatives_changed",
-                to=holder.person.preferred_email,
-                template="membership/representatives_changed",
-                context=context | {"merged": bool(merged_into)},
-                recipient=holder.person,
-            )
+        for one in _to_warn(rows):
+            if to_come(rows) != to_come(terms) or (merged_into and one.was_member):
+                context = {"person": one.person, "organisation": one.organisation, "terms": terms}
+                write(
+                    kind="membership.representatives_changed",
+                    to=one.person.preferred_email,
+                    template="membership/representatives_changed",
+                    context=context | {"merged": bool(merged_into)},
+                    recipient=one.person,
+                )
 
 
-def _is_holder_to_warn(row):
-    """Whether this is today's holder, with an address, unless the organisation has only ever applied."""
-    is_holder = row.kind == Representative.Kind.HOLDER and row.holds()
-    return is_holder and (row.speaks or row.was_member) and row.person.preferred_email
+def _to_warn(rows):
+    """Today's holder or, without one who has an address, every other representative who has one.
+
+    Nobody, where the organisation has only ever applied.
+    """
+    reached = [row for row in rows if (row.speaks or row.was_member) and row.person.preferred_email]
+    holders = [row for row in reached if row.kind == Representative.Kind.HOLDER and row.holds()]
+    return holders or list({row.person_id: row for row in reached}.values())
 
 
 def terms_not_over(organisations):

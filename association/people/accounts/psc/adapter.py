@@ -58,7 +58,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
     def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
         """Log an answer of the service that is refused; not a cancellation, nor a visit that never left."""
-        if exception and not is_over_limit(request, "refused cards", limit=FROM_ONE_ADDRESS, seconds=HOUR):
+        is_answer = exception and request.resolver_match.url_name == "openid_connect_callback"
+        if is_answer and not is_over_limit(request, "refused cards", limit=FROM_ONE_ADDRESS, seconds=HOUR):
             journal.record(SecurityEvent.Kind.REFUSED)
 
     def _refuse_another_account(self, request, sociallogin):
