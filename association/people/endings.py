@@ -71,10 +71,14 @@ class EndOfTerms(Ending):
             row = self.terms.model(pk=key, **given_back(self.terms.model, values) | {"person_id": person.pk})
             _follow_merges(row)
             try:
+                self.check_place(row)
                 self.terms.give_back(row=row, user=user)
             except Refusal as refusal:
                 said.append(f"{self._place(row)}\u00a0: {refusal}")
         return said
+
+    def check_place(self, row):
+        """Raise Refusal where the place of a row takes nobody back."""
 
     def _place(self, row):
         return getattr(row, self.terms.within)

@@ -17,8 +17,8 @@ from cms.backoffice.errors import Refusal
 def arrive(*, participant, person=None, remote=False, via=None, user=None):
     """Note that a member is in the room. Returns the Presence; the one already open if there is one.
 
-    person: who sits for it, the holder by default. The proxy it gave is void from now on. Somebody whom
-    staff note, or a link (via: an Answer.Via), is written to: they may not be there.
+    person: who sits for it, the holder by default. The proxy it gave is void from now on. via: an
+    Answer.Via. Whoever is noted by staff or by a link is written to: they may not be there.
 
     Raises Refusal before the doors open (rules.meetings.OPENS_BEFORE), for a meeting over or cancelled, for
     a person who may not sit for this member, and at a distance where the statutes do not allow it.

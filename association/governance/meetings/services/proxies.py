@@ -27,7 +27,7 @@ def give(*, giver, holder=None, instruction=None, via, by=None, user=None):
     """Give the vote of a member to another; without a holder, the proxy is blank. Returns the Proxy.
 
     giver, holder: participants of one meeting; instruction: how to vote, for the holder to read; via: an
-    Answer.Via; by: the Person who gives it, None for staff: the holder is told unless signed in. Given
+    Answer.Via; by: the Person who gives it, None for staff: warn_of_act() says who is told. Given
     again to the same holder, it is the same proxy, whose instruction changes if there is a new one; to
     another, the former one ends. Before the meeting opens it is an answer too: who sent a proxy on paper is
     not reminded. Raises Refusal for whatever the rules of the meeting forbid (rules.proxies.objection), and

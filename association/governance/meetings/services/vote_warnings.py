@@ -60,7 +60,8 @@ def _entrusted(line, but):
     for key in {*convened, line.person_id, holder and holder.pk} - {None}:
         if person := merged_records.find_by_link(Person.objects.not_erased(), key):
             today = _address_today(person)
-            found |= dict.fromkeys({today, *convened[key]} - {None, key == but and today}, person)
+            spared = today if key == but else None
+            found |= dict.fromkeys({today, *convened[key]} - {None, spared}, person)
     return found
 
 

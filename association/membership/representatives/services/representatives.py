@@ -9,7 +9,6 @@ from association.membership.representatives.services.holder_warnings import hold
 from association.people.models import Person
 from association.records.term_services import TermService
 from association.records.terms import HOLDER, Objection
-from cms.backoffice.errors import Refusal
 
 
 def revoke_stale(organisations):
@@ -62,12 +61,6 @@ class RepresentativeService(TermService):
 
     def follow_up(self, row, user):
         revoke_stale([row.organisation_id])
-
-    def give_back(self, *, row, user=None):
-        memberships = Membership.objects.filter(organisation=row.organisation_id)
-        if memberships.exists() and not memberships.open().exists():
-            raise Refusal("Son adhésion a pris fin depuis.")
-        super().give_back(row=row, user=user)
 
     def end_with_membership(self, *, organisation, on, user=None):
         """End the terms of an organisation that is a member no more, and tell its holder. Returns the rows as
