@@ -14,6 +14,7 @@ from wagtail.admin.viewsets.chooser import ChooserViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.log_actions import LogContext, log
 from wagtail.models import RevisionMixin
+from wagtail.users.views.users import UserViewSet
 
 from association.membership.models import College
 from association.organisations.models import Organisation
@@ -36,7 +37,9 @@ def our_viewsets(kind):
     return [
         viewset
         for viewset in viewsets.viewsets
-        if isinstance(viewset, kind) and type(viewset).__module__.startswith(OURS)
+        if isinstance(viewset, kind)
+        and type(viewset).__module__.startswith(OURS)
+        and not isinstance(viewset, UserViewSet)  # Wagtail's own screens, to which we only add a transaction
     ]
 
 
