@@ -8,7 +8,6 @@ are counted. The telephone alone remembers its own, in a cookie.
 import re
 from uuid import NAMESPACE_OID, uuid4, uuid5
 
-from django.conf import settings
 from django.core import signing
 
 from association.governance.meetings.services.badge_codes import WRITE
@@ -60,7 +59,5 @@ def remember(request, response, ballot, receipts):
     response.set_cookie(
         cookie_names.of_host(COOKIE),
         ".".join(f"{number}-{receipt}" for number, receipt in list(kept)[-KEPT:]),
-        secure=settings.SESSION_COOKIE_SECURE,
-        httponly=True,
-        samesite="Lax",
+        **cookie_names.safe_options(),
     )
