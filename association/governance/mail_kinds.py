@@ -6,6 +6,7 @@ KINDS = {
     "convocation": "Convocation à une instance",
     "reminder": "Relance pour une séance d’instance",
     "meeting_changed": "Changement d’une séance d’instance",
+    "new_link": "Nouveau lien pour une séance d’instance",
     "cancelled": "Séance d’instance annulée",
     "deputy_expected": "Suppléant attendu à une séance",
     "proxy_received": "Pouvoir reçu pour une séance",
@@ -15,7 +16,7 @@ KINDS = {
     "proxy_refused": "Pouvoir refusé pour une séance",
 }
 #: They may be all that tells a member that nobody will cast its vote.
-WARNINGS = ("meeting_changed", "deputy_away", "proxy_refused")
+WARNINGS = ("meeting_changed", "deputy_away", "proxy_refused", "new_link")
 INSTEAD = "Relancez la personne depuis la fiche de la séance."
 
 for name, label in KINDS.items():

@@ -4,6 +4,7 @@ from django.db.models import Q
 
 from association.membership.models import ChangeProposal
 from association.organisations.personal_data import WHY
+from association.records.dated import ends_after, today
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, until
 from cms.privacy.retention import declare_retention
 
@@ -25,12 +26,20 @@ LEDGER = {
 }
 DIRECTORY = "Tenir à jour l’annuaire des adhérents"
 
+
+def end_representations(rows, subject):
+    """They end today, so that the deputy is written to and another holder can be named."""
+    rows.filter(start_on__gte=today()).delete()
+    rows.filter(ends_after(today())).update(end_on=today())
+
+
 declare_table(
     "membership.Representative",
     "Représentation d’une organisation : qualité, dates, décision",
     **FACTS,
     person=("person",),
     tie=until("end_on"),
+    erase=end_representations,
 )
 declare_table(
     "membership.Signature",

@@ -70,3 +70,8 @@ class Merge(models.Model):
 
     def __str__(self):
         return f"{self.content_type.name} n° {self.absorbed_id} → n° {self.kept_id}"
+
+    @property
+    def has_details(self):
+        """Whether the journal still holds all that undoing needs: not after an erasure, nor after a year."""
+        return bool(self.journal) and "erased" not in self.journal

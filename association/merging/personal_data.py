@@ -47,9 +47,22 @@ def names(journal, person_id):
     return any(entry.get("before", {}).get("person_id") == person_id for entry in journal["entries"])
 
 
-def empty(rows, subject=None):
+def empty(rows):
     """Forget the details: that two records were merged, when and by whom stays."""
     return rows.exclude(journal=None).update(journal=None)
+
+
+def erase(rows, subject):
+    """The same; a merge of organisations keeps which row replaced which, for the links sent to others."""
+    empty(rows.filter(**PERSON))
+    for merge in rows.exclude(journal=None).select_for_update(of=("self",)):
+        replaced = [
+            entry | {"before": {"link_key": entry["before"].get("link_key")}}
+            for entry in merge.journal["entries"]
+            if "into" in entry
+        ]
+        merge.journal = {"entries": replaced, "erased": True}
+        merge.save(update_fields=["journal"])
 
 
 def suspicions_of(subject):
@@ -65,7 +78,7 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     rows=merges_of,
     describe={"Fiches fusionnées le": "merged_at", "Séparées le": "undone_at"},
-    erase=empty,
+    erase=erase,
 )
 declare_table(
     "merging.Suspicion",

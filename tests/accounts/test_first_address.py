@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
 from allauth.account.internal.flows.login import AUTHENTICATION_METHODS_SESSION_KEY
 from allauth.account.models import EmailAddress
 from django.contrib.sessions.models import Session
@@ -112,3 +113,12 @@ def test_signing_in_again_and_again_does_not_lengthen_a_session(client, site):
     for _ in range(3):
         reauthenticate(client)
     assert len(client.session[AUTHENTICATION_METHODS_SESSION_KEY]) == 1
+
+
+def test_a_password_left_on_a_shared_computer_does_not_wait_there_for_her_click(client, site):
+    odile = factories.person(email=ADDRESS)
+    sign_up(client, ADDRESS)
+    with time_machine.travel(timezone.now() + timedelta(minutes=16)):
+        assert "Connectez-vous d’abord" in confirm(client, ADDRESS).text
+    odile.refresh_from_db()
+    assert odile.user is None

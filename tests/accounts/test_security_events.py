@@ -70,7 +70,9 @@ def test_the_second_factor(site):
         sign_in(client, user)
         client.post(AUTHENTICATE, {"code": given})
     assert kinds_of(user) == [
-        Kind.FACTOR_REFUSED, Kind.FACTOR_PASSED, Kind.SIGNED_IN, Kind.RECOVERY_USED, Kind.SIGNED_IN
+        Kind.FIRST_FACTOR_PASSED, Kind.FACTOR_REFUSED,
+        Kind.FIRST_FACTOR_PASSED, Kind.FACTOR_PASSED, Kind.SIGNED_IN,
+        Kind.FIRST_FACTOR_PASSED, Kind.RECOVERY_USED, Kind.SIGNED_IN,
     ]  # fmt: skip
 
 

@@ -103,3 +103,14 @@ def test_an_employer_pays_for_the_colleague_who_comes_instead(session):
     Fee.objects.update(price=150)
     colleague = replace(registration=first, person=professional(2), organisation=organisation)
     assert (colleague.fee.price, colleague.fee.payer, colleague.fee.siret) == (150, "employer", SIRET)
+
+
+def test_staff_are_warned_before_invoicing_a_hospital_for_somebody_not_known_there(client, session, staff):
+    hospital, _ = employer()
+    person = professional()
+    sign_up(client, session, person, payer="employer", siret=SIRET)
+    client.force_login(staff(Role.TRAINING_MANAGER))
+    sales = reverse("paper:session", args=[session.pk])
+    assert "Employeur à vérifier" in client.get(sales).text
+    factories.affiliation(person, hospital)
+    assert "Employeur à vérifier" not in client.get(sales).text

@@ -14,6 +14,7 @@ from association.membership.services.memberships import dissolve
 from association.merging.services.merging import merge
 from association.people.models import Person
 from association.people.services.gone import note_gone, take_back
+from association.privacy.services.erasure import erase_person
 from cms.outbox import services as outbox
 from cms.outbox.models import Message
 from tests import factories
@@ -143,8 +144,13 @@ def test_she_hears_of_a_proxy_given_by_the_link_of_a_record_merged_with_hers(her
     assert mailed(address)[-1].kind == "governance.acted_for_you"
 
 
-def test_she_hears_of_it_though_her_member_was_merged_into_another(hers):
+@pytest.mark.parametrize("is_erased", [False, True])
+def test_she_hears_of_it_though_her_member_was_merged_into_another(hers, is_erased):
+    """Even once somebody else, who worked in both, is erased from what the merge remembers."""
     his, address = line(hers.meeting, "Hôpitaux 4"), hers.person.preferred_email
+    intern = factories.person()
+    for one in (his, hers):
+        factories.affiliation(intern, one.organisation, function="Interne")
     note_gone(person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today())
     merge(
         model="organisations.Organisation",
@@ -152,6 +158,8 @@ def test_she_hears_of_it_though_her_member_was_merged_into_another(hers):
         absorbed_id=hers.organisation_id,
         user=None,
     )
+    if is_erased:
+        erase_person(person=intern)
     proxies.give(giver=his, holder=line(hers.meeting, "Hôpitaux 2"), via="space", by=his.person)
     assert mailed(address)[-1].kind == "governance.acted_for_you"
 

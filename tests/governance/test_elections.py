@@ -188,6 +188,20 @@ def test_who_was_elected_may_decline(meeting):
     assert closed(again(meeting)).closed_at
 
 
+def test_who_declined_is_elected_again_neither_by_a_recount_nor_by_a_cancelled_vote(meeting):
+    held = election(meeting)
+    one, _ = stands(held, "Hôpitaux 1"), stands(held, "Hôpitaux 2")
+    first = round_of(held, Hôpitaux_1=[one], Hôpitaux_2=[one], Hôpitaux_3=[one])
+    held.ballots.update(by_phone=False)
+    assert corrections.correction_objection(held.ballots.get()) is None
+    resolutions.withdraw_candidate(candidate=one)
+    with pytest.raises(Refusal, match="candidatures ont changé"):
+        corrections.count_again(ballot=first, because="Un doute")
+    second = corrections.hold_again(ballot=first, because="Un doute", secret=True)
+    ballots.take_back(ballot=second, because="Inutile")
+    assert not held.candidates.filter(elected=True).exists()
+
+
 def test_a_meeting_does_not_close_on_candidates_who_are_tied(meeting):
     held = election(meeting)
     one, two = stands(held, "Hôpitaux 1"), stands(held, "Hôpitaux 2")

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from association.membership.representatives.models import Representative
 from association.merging.models import Merge, Suspicion
-from association.merging.personal_data import empty, merges_of, suspicions_of
+from association.merging.personal_data import erase, merges_of, suspicions_of
 from association.merging.services.detection import scan
 from association.merging.services.lookups import current_key, former_keys
 from association.merging.services.merging import merge
@@ -264,7 +264,7 @@ def test_erasing_a_person_empties_what_merges_remember_of_them(twice):
     other = absorb(factories.person(), factories.person())
     subject = Subject(person_id=above.pk)
     assert set(merges_of(subject)) == {first, second}
-    empty(merges_of(subject), subject)
+    erase(merges_of(subject), subject)
     assert Merge.objects.get(pk=other.pk).journal
     assert preview(Merge.objects.get(pk=second.pk)).blockers[0].startswith("Le détail")
 
@@ -277,6 +277,10 @@ def test_erasing_a_person_empties_the_merges_of_organisations_that_named_them():
     made = absorb(kept, absorbed)
     assert list(merges_of(Subject(person_id=person.pk))) == [made]
     assert not merges_of(Subject(person_id=factories.person().pk)).exists()
+    erase(Merge.objects.all(), Subject(person_id=person.pk))
+    made.refresh_from_db()
+    assert "Interne" not in str(made.journal)
+    assert preview(made).blockers[0].startswith("Le détail")
 
 
 def test_details_are_kept_twelve_months(merged):

@@ -79,6 +79,7 @@ WANTED = {
     "django_tasks_database.DBTaskResult.status": TaskResultStatus.FAILED,
     "knowledge.DocumentVersion.filename": "guide.pdf",
     "membership.Payment.reason": "",
+    "membership.Representative.start_on": date(2020, 1, 1),
     "people.RoleHolding.start_on": date(2020, 1, 1),
     "people.RoleHolding.end_on": date(2021, 1, 1),
     "people.RppsEntry.number": RPPS,

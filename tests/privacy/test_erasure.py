@@ -9,6 +9,7 @@ from wagtail.models import Page, Revision
 from association.merging.services.merging import merge
 from association.organisations.models import OrganisationContact
 from association.people.models import Person, PersonEmail, User
+from association.people.services.emails import remove_email
 from association.people.services.gone import note_gone
 from association.people.services.staff import close_account
 from association.privacy.models import ErasureRequest
@@ -326,3 +327,22 @@ def test_a_text_that_grows_beyond_its_column_stops_no_erasure():
     erase_person(person=person)
     for subject in TrainingNeed.objects.values_list("subject", flat=True):
         assert "a@b.fr" not in subject and len(subject) == longest
+
+
+def test_it_looks_for_her_former_names_and_addresses_too():
+    person = factories.person(first_name="Hélène", last_name="Zzmariée", email="avant@chu.invalid")
+    audit.record(person, "people.edit_own_profile", changes={"last_name": ["Zzjeune", "Zzmariée"]})
+    remove_email(email=person.emails.get())
+    twin = factories.person(first_name="Hélène", last_name="Zzdouble")
+    merge(model="people.Person", kept_id=person.pk, absorbed_id=twin.pk, user=None)
+    Message.objects.all().delete()
+    texts = ("Hélène Zzjeune", "avant@chu.invalid", "Hélène Zzdouble")
+    named = [factories.CollegeFactory(description=text).pk for text in texts]
+    request = requests.receive_request(person=person, received_on=factories.today(), by=None)
+    assert requests.grant_request(request=request, by=None).leftovers["membership.College"]["keys"] == named
+
+
+def test_who_is_erased_represents_no_member_any_more():
+    term = factories.representative(factories.person(), factories.member().organisation)
+    erase_person(person=term.person)
+    assert not type(term).objects.active().exists()

@@ -207,6 +207,7 @@ ADDRESSES = {
     ("/admin/meeting/relancer/", "pk"): lambda: at(State.CONVENED).pk,
     ("/admin/meeting/deplacer/", "pk"): lambda: at(State.CONVENED).pk,
     ("/admin/meeting/nouveaux/", "pk"): lambda: at(State.CONVENED).pk,
+    ("/admin/meeting/remplacer-un-lien/", "pk"): lambda: at(State.CONVENED).pk,
     ("/admin/meeting/reponse/", "pk"): lambda: at(State.CONVENED).pk,
     ("/admin/meeting/reponse/", "line"): lambda: convened().pk,
     ("/admin/meeting/notes/", "pk"): lambda: at(State.OPEN).pk,

@@ -48,7 +48,7 @@ class Preview:
 def preview(merge):
     """The Preview of undoing a merge; reads only."""
     found = Preview(blockers(merge))
-    if merge.undone_at or not merge.journal:
+    if merge.undone_at or not merge.has_details:
         return found
     entries = merge.journal["entries"]
     absorbed = next(
@@ -108,7 +108,7 @@ def blockers(merge):
     """Sentences saying what forbids undoing; none if it is possible."""
     if merge.undone_at:
         return [UNDONE]
-    if not merge.journal:
+    if not merge.has_details:
         return [ERASED]
     if later := _later(merge):
         return later

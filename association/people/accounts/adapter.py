@@ -32,6 +32,8 @@ from cms.visitor_networks import network_of
 Kind = SecurityEvent.Kind
 #: Seconds during which the password of its account confirms an address that was CLAIMED.
 CLAIMED_FOR = 30 * 60
+#: Seconds during which a password that was PROVED lets its browser confirm one: others use a shared computer.
+PROVED_FOR = 15 * 60
 
 #: Of one account, from one address; and of one kind. Each leaves rows, or a message.
 SIGN_INS_A_DAY, NOTICES_A_DAY = 200, 30
@@ -68,6 +70,12 @@ def _is_only_reset_link(user, email):
 def _proof_of(user):
     """What PROVED holds: it differs once the password has changed."""
     return f"{user.pk}:{user.get_session_auth_hash()}"
+
+
+def _was_just_proved(request, user):
+    """Whether the password of an account, or its card, was given in this browser a moment ago."""
+    proof, given_at = request.session.get(PROVED, (None, 0))
+    return proof == _proof_of(user) and time.time() - given_at < PROVED_FOR
 
 
 class AccountAdapter(DefaultAccountAdapter):
@@ -224,7 +232,9 @@ class AccountAdapter(DefaultAccountAdapter):
         visitor = f"{user.pk}:{network_of(self.get_client_ip(request))}"
         if is_over_limit_for(visitor, "sign-ins", limit=SIGN_INS_A_DAY, seconds=DAY):
             return too_many_requests(request)
-        request.session[PROVED] = _proof_of(user)
+        if second_factors.second_factors(user).exists():
+            journal.record(Kind.FIRST_FACTOR_PASSED, user=user)
+        request.session[PROVED] = (_proof_of(user), time.time())
         address, said_at = request.session.pop(CLAIMED, (None, 0))
         if time.time() - said_at < CLAIMED_FOR:
             for claimed in EmailAddress.objects.filter(pk=address, user=user, verified=False):
@@ -238,7 +248,7 @@ class AccountAdapter(DefaultAccountAdapter):
         address, who truthfully answers that it is theirs.
         """
         user = email_address.user
-        if user.pk != request.user.pk and request.session.get(PROVED) != _proof_of(user):
+        if user.pk != request.user.pk and not _was_just_proved(request, user):
             request.session[CLAIMED] = (email_address.pk, time.time())
             messages.warning(
                 request,

@@ -54,8 +54,8 @@ LONGEST_WAITING = 30_000
 BEGAN, SEEN = "session_began", "session_seen"
 #: In a session: it must be in the list of « Mes sessions ».
 LISTED = "session_listed"
-#: In a session: the account whose password, or card, was given there, until that password changes.
-PROVED = "proved_account"
+#: In a session: the account whose password, or card, was given there, and when.
+PROVED = "proved_account_at"
 #: In a session: the address somebody said is theirs, by the link sent to it, and when.
 CLAIMED = "claimed_address"
 #: Where a session keeps what was proved before it opens an account: those, a reset link, a new card.

@@ -10,8 +10,9 @@ from association.people.services.staff import refuse_staff
 from association.privacy.mail_kinds import ERASED
 from association.privacy.models import ErasureRequest
 from association.privacy.services.erasure import erase_person
+from association.privacy.services.other_names import with_other_names
 from association.privacy.services.remaining_mentions import leftovers_of, numbers_of
-from association.privacy.services.subjects import subject_of, with_typed_names
+from association.privacy.services.subjects import subject_of
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -98,7 +99,7 @@ def grant_request(*, request, by):
         )
     # Even to somebody noted as gone: staff may have said so wrongly, and no later warning will reach them.
     address = _address(request) or (request.person and last_address(request.person))
-    subject = with_typed_names(subject_of(person=request.person, user=request.user))
+    subject = with_other_names(subject_of(person=request.person, user=request.user))
     name = request.person.formal_name if request.person else ""  # a mailbox may be shared
     numbers = numbers_of(request.person)
     outcome = erase_person(person=request.person, user=request.user)

@@ -16,7 +16,7 @@ def subject_of(*, person=None, user=None):
     """The Subject of a person, of an account, or of both; one leads to the other where they are linked.
 
     It has the name and the number that the network made sure of, and no other: whoever called themselves
-    « Centre Hospitalier » would have every text with these words erased. with_typed_names() adds the others.
+    « Centre Hospitalier » would have every text with these words erased. other_names.py adds the others.
     """
     if person is None and user is not None:
         person = Person.objects.filter(user=user).first()
@@ -52,13 +52,6 @@ def signed_in_subject(user):
     proved = proved_addresses(user)
     emails = tuple(one for one in subject.emails if one in proved)
     return replace(subject, names=(), emails=emails, signed_in=True)
-
-
-def with_typed_names(subject):
-    """The subject with the names they gave themselves too: to look for what is left, never to erase."""
-    rows = (Person.objects.filter(pk=subject.person_id), User.objects.filter(pk=subject.user_id))
-    names = {name for row in rows for name in row.values_list("first_name", "last_name")}
-    return replace(subject, names=tuple(sorted(names)))
 
 
 def subjects_of(subject):

@@ -15,6 +15,7 @@ class SecurityEvent(models.Model):
         SIGNED_IN = "signed_in", "Connexion"
         REFUSED = "refused", "Connexion refusée"
         LOCKED_OUT = "locked_out", "Trop d’essais : bloqué un moment"
+        FIRST_FACTOR_PASSED = "first_factor_passed", "Premier facteur accepté"
         FACTOR_PASSED = "factor_passed", "Second facteur accepté"
         FACTOR_REFUSED = "factor_refused", "Second facteur refusé"
         FACTOR_ADDED = "factor_added", "Second facteur ajouté"

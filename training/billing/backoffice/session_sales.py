@@ -13,7 +13,7 @@ from training.billing.models import Paper, PaperLine
 from training.billing.rules.kinds import LISTED, PaperKind
 from training.billing.services.fees import fees_to_invoice
 from training.billing.services.issuing import issue_all
-from training.billing.services.payers import payers_of
+from training.billing.services.payers import doubtful_fees, payers_of
 from training.catalogue.models import CourseSession
 from training.registration.rules.signed_papers import SignedPaper
 
@@ -111,6 +111,7 @@ class SessionSalesView(ActView):
                 }
                 for one in self.payers
             ],
+            "doubtful": doubtful_fees(self.payers),
             "made_elsewhere": self.made_elsewhere,
             "incomplete": any(one.lack for one in self.payers),
             "makes": bool(to_make(self.payers)),

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 
 from association.organisations.models import Organisation
-from association.people.models import Person
+from association.people.models import Affiliation, Person
 from association.records.names import folded
 from cms.french import ZERO
 from training.billing.models import Fee, PaperLine
@@ -97,6 +97,23 @@ def payers_of(session):
         payer.fees.append(fee)
         payer.written += written.get(fee.registration_id, [])
     return sorted(found.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
+
+
+def doubtful_fees(payers):
+    """The Fees that name an organisation where the network does not know their person to work. One query.
+
+    A SIRET is public: anybody may type that of a hospital, which would be sent the invoice.
+    """
+    named = [(fee, payer.organisation.pk) for payer in payers if payer.organisation for fee in payer.fees]
+    posts = Affiliation.objects.active().filter(
+        person__in=[fee.registration.person_id for fee, _ in named], person__to_confirm=""
+    )
+    known = {
+        (person, place)
+        for person, *places in posts.values_list("person", "organisation", "organisation__parent")
+        for place in places
+    }
+    return {fee for fee, place in named if (fee.registration.person_id, place) not in known}
 
 
 def _payer(fee, known):

@@ -12,6 +12,7 @@ from wagtail.admin.widgets import AdminDateInput
 from association.governance.meetings.backoffice import acts, convening, emails, files, minutes
 from association.governance.meetings.backoffice.agenda import AgendaView
 from association.governance.meetings.backoffice.answers import AnswerView
+from association.governance.meetings.backoffice.link_replacement import ReplaceLinkView
 from association.governance.meetings.backoffice.sheet import MeetingInspectView
 from association.governance.models import Answer, Body, Meeting, Participant
 from association.governance.votes.backoffice.acts import PrepareElectionView, PrepareTextView
@@ -85,6 +86,7 @@ class MeetingViewSet(RecordViewSet):
         convening.ConveneView,
         AgendaView,
         convening.RemindView,
+        ReplaceLinkView,
         PrepareTextView,
         PrepareElectionView,
         minutes.NotesView,

@@ -17,15 +17,18 @@ from association.people.models import Person
 from association.people.services.hearsay_links import hearsay_prints, opens_still
 from association.records.meetings import day_in_words, when_in_words, where_in_words
 from cms.backoffice import merged_records
-from cms.keys import carried_by
+from cms.backoffice.models import AuditEntry
+from cms.keys import carried_by, signed_at
 from cms.outbox.calendar import appointment
 from cms.outbox.models import Message, State
 from cms.outbox.services import write
 
 SALT = "governance.convocation"
+#: In the audit log, with the keys of the people whose links it ends.
+LINKS_REPLACED = "governance.replace_links"
 #: Who comes, or votes, has changed, and not the meeting.
 WITHOUT_APPOINTMENT = (
-    "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back", "voting_code_used"
+    "deputy_released", "deputy_away", "proxy_refused", "proxy_taken_back", "voting_code_used", "new_link"
 )  # fmt: skip
 #: Messages that carry the convocation on paper too.
 WITH_PDF = ("convocation", "meeting_changed")
@@ -73,14 +76,26 @@ def token_of(participant, person):
 
 
 def reader_of_token(token):
-    """(participant, person) of a personal link, or None: damaged, expired, or the person does not represent
+    """(participant, person) of a personal link, or None: damaged, replaced, or the person does not represent
     the participant any more. It works from the convocation to the end of the day of the meeting.
     """
     if (carried := carried_by(token, SALT)) is None:
         return None
     participant, person, *prints = carried
     found = reader(participant, person)
-    return found if found and opens_still(found[1], prints) else None
+    return found if found and opens_still(found[1], prints) and not _was_replaced(token, *found) else None
+
+
+def _was_replaced(token, line, person):
+    """Whether staff replaced the links of a person, under any of their records, after this one was made."""
+    acts = AuditEntry.objects.for_instance(line.meeting).filter(action=LINKS_REPLACED)
+    ended = {
+        key
+        for done_at, data in acts.values_list("timestamp", "data")
+        if signed_at(token) < int(done_at.timestamp())
+        for key in data["people"]
+    }
+    return bool(ended) and not ended.isdisjoint([person.pk, *merged_records.former_keys(person)])
 
 
 def reader(participant, person):

@@ -70,4 +70,6 @@ def change_state(meeting, act, action, *, user=None, **values):
 
 
 def log(meeting, action, user, *, data=None, changes=None):
-    audit.record(meeting, action, user=user, data={"body": meeting.body_id} | (data or {}), changes=changes)
+    return audit.record(
+        meeting, action, user=user, data={"body": meeting.body_id} | (data or {}), changes=changes
+    )

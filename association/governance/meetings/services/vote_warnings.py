@@ -21,7 +21,7 @@ from cms.outbox.services import write
 
 NO_ACT = dict.fromkeys(("given", "reworded", "ends", "declines", "code", "sits"))
 #: The messages that give somebody a link to answer by.
-CONVENING = ("convocation", "reminder", "meeting_changed")
+CONVENING = ("convocation", "reminder", "meeting_changed", "new_link")
 
 
 def warn_of_act(line, by, occasion, *, via=None, **what):

@@ -6,6 +6,7 @@ from association.governance.meetings.rules.meetings import Act, objection
 from association.governance.meetings.services import minutes
 from association.governance.meetings.services.meeting_state import log
 from association.governance.models import Ballot, Meeting, Resolution
+from association.governance.votes.choices import choices_of
 from association.governance.votes.result_wording import result_in_words
 from association.governance.votes.rules.decisions import Outcome
 from association.governance.votes.services.ballots import held, open_ballot
@@ -37,7 +38,18 @@ def correction_objection(ballot):
         return "Les votes secrets des téléphones sont effacés une fois comptés\u00a0: ce vote se refait."
     if meeting.state != Meeting.State.OPEN and (ballot.resolution.elects or not ballot.by_hand):
         return "La séance est levée\u00a0: seul un compte de mains se corrige encore."
+    if ballot.resolution.elects and not _has_same_candidates(ballot):
+        return "Les candidatures ont changé depuis\u00a0: ce vote ne se recompte plus, il se refait."
     return None
+
+
+def _has_same_candidates(ballot):
+    standing = [
+        one
+        for one in ballot.resolution.candidates.all()
+        if not one.withdrawn and (not one.elected or one.pk in ballot.sheet.get("seated", ()))
+    ]
+    return {one.key for one in choices_of(standing)} == set(ballot.options)
 
 
 @transaction.atomic

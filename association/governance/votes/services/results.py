@@ -12,7 +12,8 @@ STATES = {Outcome.ADOPTED: State.ADOPTED, Outcome.REJECTED: State.REJECTED}
 
 def apply_result(ballot):
     """The text is adopted or rejected, unless the chair still has to settle it; those elected are marked."""
-    ballot.resolution.candidates.filter(pk__in=ballot.sheet.get("seated", ())).update(elected=True)
+    seated = ballot.resolution.candidates.filter(pk__in=ballot.sheet.get("seated", ()), withdrawn=False)
+    seated.update(elected=True)
     if state := STATES.get(ballot.outcome):
         Resolution.objects.filter(pk=ballot.resolution_id).update(state=state, decided_at=ballot.closed_at)
 
