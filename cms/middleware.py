@@ -1,4 +1,4 @@
-"""The middleware of every request: reference, documents too heavy, maintenance mode, privacy headers."""
+"""The middleware of every request: reference, HEAD, heavy documents, maintenance mode, privacy headers."""
 
 import secrets
 
@@ -26,6 +26,15 @@ class RequestReferenceMiddleware:
         finally:
             reference.reset(token)
         response["X-Request-Reference"] = request.reference
+        return response
+
+
+class HeadMiddleware(MiddlewareMixin):
+    """Reads no file for a HEAD: gunicorn would fetch all of it from an object store, and throw it away."""
+
+    def process_response(self, request, response):
+        if request.method == "HEAD" and response.streaming:
+            response.streaming_content = ()
         return response
 
 

@@ -103,6 +103,7 @@ declare_table(
     **ARCHIVE,
     person=("giver__person", "holder__person"),
     texts=("instruction",),
+    hidden=("instruction",),
     describe={
         "Séance": "giver__meeting",
         "Pouvoir": str,

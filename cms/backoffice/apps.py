@@ -40,3 +40,4 @@ class StaffUsersConfig(WagtailUsersAppConfig):
     """Wagtail's own screens of users, for superusers alone (see roles.py)."""
 
     user_viewset = "association.people.accounts.backoffice.wagtail_users.UserViewSet"
+    group_viewset = "association.people.accounts.backoffice.wagtail_users.GroupViewSet"

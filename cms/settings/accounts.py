@@ -29,7 +29,7 @@ ACCOUNT_RATE_LIMITS = {
     # By account and address together, then by account from all addresses: nobody keeps somebody else out
     # (association/people/accounts/password_attempts.py).
     # allauth counts wrong codes of the second factor under the first name too, by account.
-    "login_failed": "5/5m/key",
+    "login_failed": "5/5m/key,40/h/key",
     "login_failed_from_address": "10/m/ip",
     "login_failed_anywhere": "50/h/key",
     # Each writes to whoever is named: by the day too, or the network's relay would write to thousands.

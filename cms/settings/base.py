@@ -100,6 +100,7 @@ INSTALLED_APPS = [
 
 MIDDLEWARE = [
     "cms.middleware.RequestReferenceMiddleware",
+    "cms.middleware.HeadMiddleware",
     "cms.heavy_requests.HeavyFormMiddleware",
     "cms.page_cache.middleware.PageCacheMiddleware",
     "cms.overload.OverloadMiddleware",

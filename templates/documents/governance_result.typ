@@ -43,6 +43,7 @@ Quorum~: #data.quorum.
   )).flatten(),
 )]
 #if data.assessors.len() > 0 [Bulletins de papier comptés par #data.assessors.join(" et ").]
+#if "dissenters" in data [Le compte de #data.dissenters.join(" et ") en différait.]
 #if data.by_code != "" [Ont voté avec un code remis à l’accueil~: #data.by_code.]
 #if data.secret [#small[Le détail par collège n’est montré que s’il ne laisse deviner le vote de personne.]]
 

@@ -4,6 +4,7 @@ import json
 import logging
 
 import pytest
+from django.core.cache import cache
 from django.db import transaction
 from django.test import Client
 
@@ -21,6 +22,7 @@ from tests.accounts.doing import (
     give_recovery_codes,
     reauthenticate,
     sign_in,
+    signed_in_fully,
 )
 from tests.factories import UserFactory
 from tests.outbox.reading import link_in, mailed
@@ -74,6 +76,19 @@ def test_the_second_factor(site):
         Kind.FIRST_FACTOR_PASSED, Kind.FACTOR_PASSED, Kind.SIGNED_IN,
         Kind.FIRST_FACTOR_PASSED, Kind.RECOVERY_USED, Kind.SIGNED_IN,
     ]  # fmt: skip
+
+
+def test_a_patient_thief_of_the_password_runs_out_of_codes_and_its_owner_does_not(site):
+    user, thief = UserFactory(), Client()
+    give_application(user)
+    hers = signed_in_fully(user)
+    sign_in(thief, user)
+    for _ in range(30):
+        cache.clear()  # hours pass
+        thief.post(AUTHENTICATE, {"code": another_code()})
+    assert mailed(user.email)[0].subject == "Quelqu’un connaît peut-être votre mot de passe"
+    assert hers.post("/compte/second-facteur/reauthenticate/", {"code": code()}).status_code == 302
+    assert "Trop de codes faux" in thief.post(AUTHENTICATE, {"code": code(ahead=1)}).text
 
 
 def test_a_second_factor_added_and_removed(client, site, monkeypatch):

@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from association.people.models import Person
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.billing.selling import SIRET, employer, sent_by
@@ -114,3 +115,12 @@ def test_staff_are_warned_before_invoicing_a_hospital_for_somebody_not_known_the
     assert "Employeur à vérifier" in client.get(sales).text
     factories.affiliation(person, hospital)
     assert "Employeur à vérifier" not in client.get(sales).text
+
+
+def test_a_hospital_named_by_an_unknown_account_is_not_ticked(client, session, staff):
+    (place,) = sent_by(employer()[0], session)
+    client.force_login(staff(Role.TRAINING_MANAGER))
+    for to_confirm, is_ticked in (("", True), ("identity", False)):
+        Person.objects.filter(pk=place.person_id).update(to_confirm=to_confirm)
+        (row,) = client.get(reverse("paper:session", args=[session.pk])).context["rows"]
+        assert row["ticked"] is is_ticked

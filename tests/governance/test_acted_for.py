@@ -267,3 +267,10 @@ def test_without_a_holder_the_deputy_hears_that_the_membership_ends(hers):
     note_gone(person=hers.person, because=Person.Gone.LEFT, on=factories.today())
     dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
     assert mailed(deputy.preferred_email)[-1].kind == "membership.representatives_changed"
+
+
+def test_she_hears_that_staff_noted_her_departure(hers):
+    its_hour_comes(hers.meeting)
+    attendance.arrive(participant=hers)
+    attendance.leave(participant=hers, user=factories.UserFactory())
+    assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Un départ est noté"]

@@ -8,8 +8,10 @@ from django.test import Client
 from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, ItemKind, Proxy, Resolution
 from association.governance.votes.redo_result import redo
+from association.governance.votes.result_wording import ballot_in_words
 from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import ballots, corrections, counting
+from association.people.models import Person
 from cms.backoffice.roles import Role
 from tests.documents.reading import read as read_pdf
 from tests.governance.coming_in import account_of
@@ -199,10 +201,14 @@ def test_papers_already_counted_are_never_thrown_away_by_ending_the_vote(secreta
     assert "Rejetée : 3 voix pour, 5 contre" in read(other.post(count, papers, headers=HTMX))
     ballot.refresh_from_db()
     assert len(ballot.sheet["assessors"]) == 2, "who found something else counted none of these papers"
+    (dissenter,) = ballot.sheet["dissenters"]
+    assert "équipe du réseau, compte n°" in dissenter
+    assert f"celui de {dissenter} en différait" in ballot_in_words(ballot)
 
     corrections.hold_again(ballot=ballot, because="Une urne oubliée", secret=True)
     sheet = secretary.get(f"/admin/resolution/resultat/{ballot.pk}/feuille/").content
     assert "Ce vote a été refait, et ne vaut plus : Une urne oubliée." in read_pdf(sheet).words
+    assert "en différait" in read_pdf(sheet).words
 
 
 def test_alone_at_the_console_the_assessor_counts_from_their_telephone(secretary):
@@ -224,6 +230,21 @@ def test_alone_at_the_console_the_assessor_counts_from_their_telephone(secretary
     assert "Les deux comptes diffèrent : Pour. Recomptez" in read(wrong)
     done = read(phone.post(mine, papers | {"scrutin": ballot.pk}, follow=True))
     assert "Adoptée : 5 voix pour, 3 contre" in done
+
+
+@pytest.mark.parametrize("is_guest", [False, True])
+def test_neither_a_guest_nor_an_unknown_account_gives_the_second_count(secretary, is_guest):
+    meeting = sitting()
+    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
+    assessor, phone = line(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 1")
+    if is_guest:
+        assessor = meeting.participants.create(person=assessor.person, guest=True, voices=0)
+    else:
+        assessor.presences.update(person=assessor.person)
+        Person.objects.filter(pk=assessor.person_id).update(to_confirm="identity")
+    presides(meeting, "Hôpitaux 1", assessors=[attendance.arrive(participant=assessor)])
+    sent = phone.post("/espace/instances/compter/", {"0-for": "8", "scrutin": ballot.pk})
+    assert "n’est plus à compter" in read(sent)
 
 
 def test_a_decision_has_a_sheet_an_extract_and_a_follow_up(secretary):

@@ -105,3 +105,17 @@ def test_a_lead_does_not_write_to_the_coordination_without_end(lead, monkeypatch
     monkeypatch.setattr("association.groups.espace.lead_members.REQUESTS_A_DAY", 1)
     assert [lead.post(f"{SCREEN}demande/", {"text": "Encore"}).status_code for _ in range(2)] == [302, 429]
     assert Message.objects.count() == 1
+
+
+def test_an_account_that_nobody_recognised_is_not_found(lead, room):
+    room.paul.user, room.paul.to_confirm = factories.UserFactory(), "identity"
+    room.paul.save()
+    page = lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "member"})
+    assert "n’est connu sous cette adresse" in shown(page)
+
+
+def test_who_was_added_by_mistake_leaves_the_same_day(lead, room):
+    lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "member"})
+    his = room.group.roles.filter(person=room.paul)
+    page = lead.post(f"{SCREEN}membres/{his.get().pk}/fin/", {"on": timezone.localdate()}, follow=True)
+    assert "Paul Blanc quitte le groupe" in shown(page) and not his.exists()

@@ -1,6 +1,7 @@
 """A film is given by parts, which is how telephones play it; what is private stays so, part by part."""
 
 import pytest
+from django.core.handlers.base import BaseHandler
 from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
@@ -148,3 +149,13 @@ def test_no_header_makes_it_fail(text, size):
 def test_another_version_is_never_taken_for_this_one(if_range, etag):
     if matches_if_range(if_range, f'"{etag}"', ""):
         assert if_range.strip() in ("", f'"{etag}"')
+
+
+def test_a_head_reads_nothing_of_the_film(film, rf):
+    """Not through the client of the tests, which drops the body by itself."""
+    handler = BaseHandler()
+    handler.load_middleware()
+    answer = handler.get_response(rf.head(film.url))
+    assert (answer["Content-Length"], list(answer.streaming_content)) == (str(SIZE), [])
+    for close in answer._resource_closers:
+        close()

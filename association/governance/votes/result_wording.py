@@ -34,6 +34,11 @@ def ballot_in_words(ballot):
     way += _turnout(ballot.sheet)
     decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (Outcome.ADOPTED, Outcome.REJECTED)
     said = [f"{way}\u00a0: {_figures(ballot)}." if decides else f"{way}. {result_in_words(ballot)}."]
+    if dissenters := ballot.sheet.get("dissenters"):
+        said.append(
+            f"Compte retenu\u00a0: celui de {enumeration(ballot.sheet['assessors'])}\u00a0; celui de "
+            f"{enumeration(dissenters)} en différait."
+        )
     if ballot.state == Ballot.State.REDONE:
         said.insert(0, f"Ce vote a été refait, et ne vaut plus\u00a0: {ballot.void_because.rstrip('.')}.")
     said += [

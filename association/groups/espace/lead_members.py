@@ -51,8 +51,12 @@ class EndRoleView(LeadFormView):
         }
 
     def perform(self, data):
-        row = roles.end(row=self.role, on=data["on"], user=self.request.user)
-        return f"{row.person.formal_name} quitte le groupe le {row.end_on:%d/%m/%Y}."
+        role, on = self.role, data["on"]
+        if on == role.start_on == today():  # added by mistake
+            roles.end_all(pk=role.pk, on=on, user=self.request.user)
+        else:
+            roles.end(row=role, on=on, user=self.request.user)
+        return f"{role.person.formal_name} quitte le groupe le {on:%d/%m/%Y}."
 
 
 class RequestView(LeadAct):

@@ -19,14 +19,15 @@ def known_by(text):
     """The person of a member organisation with this e-mail address or RPPS number, or None.
 
     An address that several people share, and an address or a number that nobody vouched for, find nobody:
-    whoever typed a colleague's number as theirs would be let into the group in their place.
+    whoever typed a colleague's number as theirs would be let into the group in their place. Nor is an
+    account found whose name and employer only its owner typed.
     """
     members = Organisation.objects.members().order_by().values("pk")
     posts = Affiliation.objects.active().filter(
         Q(organisation__in=members) | Q(organisation__parent__in=members), person=OuterRef("pk")
     )
     found = list(named(text.strip()).filter(Exists(posts)).distinct()[:2])
-    if len(found) != 1 or not ("@" in text or rpps_is_trusted(found[0])):
+    if len(found) != 1 or found[0].has_unrecognised_account or not ("@" in text or rpps_is_trusted(found[0])):
         return None
     return found[0]
 

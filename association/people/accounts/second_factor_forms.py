@@ -10,21 +10,25 @@ from allauth.mfa.webauthn import forms as keys
 from allauth.mfa.webauthn.internal.auth import parse_authentication_response
 from django.core.exceptions import ValidationError
 
-from association.people.accounts import password_attempts, second_factors
+from association.people.accounts import code_attempts, password_attempts, second_factors
 from association.people.accounts.forms import ShallowCredential
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 
 
+def note_wrong_key(user):
+    journal.record(SecurityEvent.Kind.FACTOR_REFUSED, user=user)
+
+
 @contextmanager
-def refusals_noted(user):
+def refusals_noted(user, note_wrong):
     try:
         yield
     except ValidationError as refusal:
         if refusal.code == "too_many_login_attempts":
             password_attempts.note_locked_out(user)
         else:
-            journal.record(SecurityEvent.Kind.FACTOR_REFUSED, user=user)
+            note_wrong(user)
         raise
 
 
@@ -44,7 +48,8 @@ def refuse_another_site(credential):
 
 class CodeServesOnce:
     def clean_code(self):
-        with refusals_noted(self.user):
+        with refusals_noted(self.user, code_attempts.note_wrong):
+            code_attempts.refuse_too_many(self.user)
             code = super().clean_code()
             of_application = self.authenticator.type == Authenticator.Type.TOTP
             if of_application and second_factors.served_before(self.user, code):
@@ -87,7 +92,7 @@ class ReauthenticateForm(CodeServesOnce, UnreadableApplication, codes.Reauthenti
 
 class NotedKey(ShallowCredential):
     def clean_credential(self):
-        with refusals_noted(self.user):
+        with refusals_noted(self.user, note_wrong_key):
             refuse_another_site(self.cleaned_data["credential"])
             return super().clean_credential()
 

@@ -1,5 +1,6 @@
 """Logs sign-ins and changes of accounts in the security journal."""
 
+from contextlib import suppress
 from functools import partial
 
 from allauth.account import signals as account
@@ -12,9 +13,10 @@ from django.core.cache import cache
 from django.db.models.signals import m2m_changed
 
 from association.people.accounts import known_browsers, password_attempts
-from association.people.models import User
+from association.people.models import PersonEmail, User
 from association.people.rules.browser_names import device
-from association.people.services import staff
+from association.people.services import emails, staff
+from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.pages.rate_limits import HOUR
@@ -37,6 +39,12 @@ def signed_in(request, response, user, **kwargs):
 
 
 def password_reset(request, user, **kwargs):
+    """The person is told where the network writes to them too: the account may have a former mailbox."""
+    person = getattr(user, "person", None)
+    if person and person.preferred_email not in (None, user.email):
+        get_adapter(request).send_notification_mail(
+            "account/email/password_reset", user, email=person.preferred_email
+        )
     password_attempts.reset_attempts(request, user)
     journal.record(Kind.RESET_DONE, user=user)
 
@@ -58,6 +66,15 @@ def factor_removed(request, user, authenticator, **kwargs):
 
 def account_changed(kind, user, **kwargs):
     journal.record(kind, user=user)
+
+
+def address_removed(user, email_address, **kwargs):
+    """It leaves the record too: personal links would still be sent there."""
+    journal.record(Kind.ADDRESS_CHANGED, user=user)
+    noted = PersonEmail.objects.filter(person__user=user, address=email_address.email).first()
+    if noted and email_address.verified:
+        with suppress(Refusal):  # the record has no other
+            emails.remove_email(email=noted, user=user)
 
 
 def provider_added(sociallogin, **kwargs):
@@ -92,7 +109,7 @@ LISTENERS = [
     (account.password_set, partial(account_changed, Kind.PASSWORD_CHANGED)),
     (account.email_changed, partial(account_changed, Kind.ADDRESS_CHANGED)),
     (account.email_added, partial(account_changed, Kind.ADDRESS_CHANGED)),
-    (account.email_removed, partial(account_changed, Kind.ADDRESS_CHANGED)),
+    (account.email_removed, address_removed),
     (mfa.authenticator_used, factor_used),
     (mfa.authenticator_added, partial(factor_changed, Kind.FACTOR_ADDED)),
     (mfa.authenticator_removed, factor_removed),

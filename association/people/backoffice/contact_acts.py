@@ -81,7 +81,7 @@ class RemoveEmailView(OnAddress):
     def consequences(self):
         return [
             "Le réseau n’écrit plus à cette adresse\u00a0: un dernier message l’y dit.",
-            "Un compte ouvert avec elle n’est pas fermé.",
+            "Une adresse qui ouvre son compte ne se retire pas ici\u00a0: la personne la remplace elle-même.",
         ]
 
     def perform(self, data):

@@ -18,9 +18,10 @@ from association.people.in_words import professions, with_work
 from association.people.models import InterestDeclaration, Person, PersonEmail
 from association.people.services.consents import consents_of
 from association.people.services.duplicates import already_recorded
-from association.people.services.emails import tell_former_address
+from association.people.services.emails import refuse_sign_in_address, tell_former_address
 from association.records.dated import today
 from cms.backoffice.display import link_to_record, mailto
+from cms.backoffice.errors import Refusal
 from cms.backoffice.long_choice import LongChoice
 from cms.backoffice.on_date import asked_date
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
@@ -255,6 +256,15 @@ class PersonEditView(FromRegister, RecordEditView):
             messages.error(request, "Cette fiche est effacée\u00a0: elle ne se modifie plus.")
             return redirect("person:inspect", self.kwargs["pk"])
         return super().post(request, *args, **kwargs)
+
+    def is_valid(self, form):
+        try:
+            for line in form.formsets["emails"].initial_forms:
+                if {"address", "DELETE"} & set(line.changed_data):
+                    refuse_sign_in_address(self.object, line.initial.get("address"), self.request.user)
+        except Refusal as refusal:
+            form.add_error(None, str(refusal))
+        return super().is_valid(form)
 
     def save_instance(self):
         before = Person.objects.get(pk=self.object.pk).preferred_email

@@ -64,6 +64,7 @@ class ProfileView(ProfilePage, TemplateView):
         person = self.person
         posts = person.affiliations.select_related("organisation").order_by("-main", "-start_on")
         return super().get_context_data(**kwargs) | {
+            "sign_in_addresses": set(address_proofs.confirmed_addresses(self.request.user)),
             "emails": person.emails.all(),
             "email_form": EmailForm(),
             "running": [post for post in posts if post.end_on is None or post.end_on > today()],

@@ -1,5 +1,6 @@
 """The addresses of a person: one of them, and one only, is the one to write to."""
 
+from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db import transaction
@@ -64,13 +65,14 @@ def remove_email(*, email, user=None):
     """Remove an address; if it was the one to write to, the oldest other one becomes it.
 
     An address that the network was sure of is told when somebody else removes it. Raises Refusal for the last
-    address of a person who has an account.
+    address of a person who has an account, and as refuse_sign_in_address() does.
     """
     person = Person.objects.locked(email.person)
     email = PersonEmail.objects.get(pk=email.pk, person=person)
     others = person.emails.trusted().exclude(pk=email.pk).order_by("pk")
     if person.user_id and not email.awaits_proof and not others.exists():
         raise Refusal("C’est la seule adresse de cette personne : ajoutez-en une autre d’abord.")
+    refuse_sign_in_address(person, email.address, user)
     was_preferred, before = email.preferred, person.preferred_email
     by_another = user is None or user.pk != person.user_id
     # It would have heard of an account that is joined to the record (account_linking.tell_of_account).
@@ -82,6 +84,24 @@ def remove_email(*, email, user=None):
         following.save(update_fields=["preferred"])
     tell_former_address(person, told)
     return person
+
+
+def refuse_sign_in_address(person, address, user):
+    """Raise Refusal where an address about to leave a record opens its account: whoever reads that mailbox
+    could still choose a password. user: who removes it."""
+    if not EmailAddress.objects.filter(
+        user__person=person, user__is_active=True, email=address, verified=True
+    ):
+        return
+    if user and user.pk == person.user_id:
+        raise Refusal(
+            "Cette adresse ouvre votre compte\u00a0: remplacez-la dans «\u00a0Sécurité\u00a0». Retirée "
+            "là, elle quitte aussi votre fiche."
+        )
+    raise Refusal(
+        f"{address} ouvre le compte de cette personne, qui la remplace elle-même dans Mon espace, "
+        "«\u00a0Sécurité\u00a0». Si quelqu’un d’autre lit cette boîte, détachez ou fermez le compte."
+    )
 
 
 def tell_former_address(person, before):

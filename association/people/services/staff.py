@@ -11,8 +11,9 @@ from allauth.socialaccount.models import SocialAccount
 from allauth.usersessions.models import UserSession
 from django.contrib.auth.models import Group
 from django.db import transaction
+from django.utils import timezone
 
-from association.people.models import RoleHolding, User
+from association.people.models import Invitation, RoleHolding, User
 from association.people.rules import staff_ranks
 from association.records.dated import today
 from cms.backoffice import audit
@@ -137,8 +138,19 @@ def end_role(*, holding, by, on=None):
         holding.end_on = on
         holding.save(update_fields=["end_on"])
     audit.record(user, "people.end_role", user=by, data={"role": holding.role, "on": on.isoformat()})
+    _revoke_invitations(user, holding.role)
     sync_groups(user=user)
     return user
+
+
+def _revoke_invitations(user, role):
+    """Those that still wait at an address of the account would give the role back."""
+    waiting = Invitation.objects.filter(
+        email__in=user.emailaddress_set.filter(verified=True).values("email"),
+        accepted_at=None,
+        revoked_at=None,
+    )
+    waiting.filter(pk__in=[one.pk for one in waiting if role in one.roles]).update(revoked_at=timezone.now())
 
 
 @transaction.atomic
@@ -218,6 +230,8 @@ def sync_groups(*, user):
 
     Groups no holding speaks of, given by a superuser by hand, are left alone.
     """
+    # Locked: a role that ends meanwhile would have its group back.
+    user = User.objects.select_for_update(no_key=True).filter(pk=user.pk).first() or user
     wanted = {Role(role).label for role in roles_of(user)}
     present = set(user.groups.filter(name__in=ROLE_BY_GROUP).values_list("name", flat=True))
     user.groups.remove(*Group.objects.filter(name__in=present - wanted))
@@ -270,8 +284,13 @@ def remove_second_factors(*, user, by):
     return user
 
 
+def roles_by_group(user):
+    """The roles whose group an account is in, as a set."""
+    return {ROLE_BY_GROUP[name] for name in _role_groups(user)}
+
+
 def _given_by_hand(user):
-    groups = {ROLE_BY_GROUP[name] for name in _role_groups(user)}
+    groups = roles_by_group(user)
     return groups - set(user.role_holdings.values_list("role", flat=True)) if groups else set()
 
 

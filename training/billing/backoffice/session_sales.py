@@ -79,8 +79,17 @@ class SessionSalesView(ActView):
             if kind == PaperKind.INVOICE:
                 lacking = [one for one in lacking if owed.issuperset(one.to_list(kind))]
             if lacking:
-                return {"kind": kind, "payers": [one.key for one in lacking]}
+                return {
+                    "kind": kind,
+                    "payers": [one.key for one in lacking if not self.is_named_by_stranger(one)],
+                }
         return {}
+
+    @staticmethod
+    def is_named_by_stranger(payer):
+        return not payer.person and any(
+            fee.registration.person.has_unrecognised_account for fee in payer.fees
+        )
 
     def papers(self):
         """{key of a registration: the papers that list somebody, credited ones too}."""

@@ -24,9 +24,9 @@ def write_fee(*, registration, price, said=None):
 
 def fee_of_replaced(registration):
     """What was agreed for somebody, for the colleague who takes their place: (price, what was said). Who pays
-    for themselves does not pay for another."""
+    for themselves does not pay for another, and what an unknown account said is not passed on."""
     fee = Fee.objects.filter(registration=registration).first()
-    if fee is None or fee.payer == Fee.Payer.PERSON:
+    if fee is None or fee.payer == Fee.Payer.PERSON or registration.person.has_unrecognised_account:
         return fee and fee.price, None
     return fee.price, {name: getattr(fee, name) for name in SAID}
 

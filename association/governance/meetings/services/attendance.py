@@ -57,7 +57,8 @@ def leave(*, participant, presence=None, user=None):
     """Note that a member leaves the room. Returns the Presence, or None if it was not there any more.
 
     presence: the only one that may end; by default, that of whoever sits. The telephone of who left votes no
-    more for this member: somebody else may sit for it. Who presided does so no more.
+    more for this member: somebody else may sit for it. Who presided does so no more. A voter whose
+    departure staff note is written to.
     Raises Refusal for a meeting over or cancelled: its attendance does not change.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
@@ -69,6 +70,8 @@ def leave(*, participant, presence=None, user=None):
     officers.end(here.roles.filter(until=None), meeting, here.left_at)
     participant.voting_codes.all().delete()
     log(meeting, "governance.leave", user, data={"presence": here.pk, "participant": participant.pk})
+    if participant.votes and user and not (here.person and here.person.user_id == user.pk):
+        warn_of_act(participant, None, f"left{here.pk}", leaves=True)
     return here
 
 

@@ -55,10 +55,36 @@ def chair_of(meeting):
     return chairs.select_related("presence__participant").first()
 
 
+def counting_assessors():
+    """The assessors who may enter a count of papers, in any meeting: Officers, as a query.
+
+    They are in the room for a member, and the network knows who they are. A guest may not: whoever holds the
+    console could invite a second account of their own.
+    """
+    rows = Officer.objects.filter(
+        role=Role.ASSESSOR,
+        until=None,
+        presence__left_at=None,
+        presence__participant__guest=False,
+        presence__person__user__is_active=True,
+    )
+    return rows.exclude(presence__person__to_confirm=Person.ToConfirm.IDENTITY)
+
+
+def counter_name(meeting, user):
+    """How a result names who counted. Staff choose the name of their account: it never stands alone."""
+    rows = meeting.officers.filter(
+        role=Role.ASSESSOR, presence__person__user=user, presence__participant__guest=False
+    )
+    if assessor := rows.select_related("presence__participant").last():
+        line = assessor.presence.participant
+        return f"{assessor.name} ({line.organisation or line.seat})"
+    return f"{user} (équipe du réseau, compte n°\u00a0{user.pk})"
+
+
 def assessors_with_account(meeting, *, besides):
     """The assessors in the room who can count papers from their own telephone, besides a user: Officers."""
-    rows = meeting.officers.filter(role=Role.ASSESSOR, until=None, presence__left_at=None)
-    return list(rows.filter(presence__person__user__is_active=True).exclude(presence__person__user=besides))
+    return list(counting_assessors().filter(meeting=meeting).exclude(presence__person__user=besides))
 
 
 @transaction.atomic

@@ -5,7 +5,8 @@ from django.shortcuts import redirect
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
-from association.governance.models import Ballot, Officer
+from association.governance.meetings.services.officers import counting_assessors
+from association.governance.models import Ballot
 from association.governance.votes.services import counting
 from association.governance.votes.typed_count import TypedCount
 from association.people.espace.pages import SpacePage
@@ -15,8 +16,7 @@ from cms.backoffice.record_numbers import record_sent
 
 def papers_to_count(user):
     """The secret ballots being counted where a person is an assessor, and still in the room."""
-    named = Officer.objects.filter(role=Officer.Role.ASSESSOR, until=None)
-    named = named.filter(presence__left_at=None, presence__person__user=user, meeting__state="open")
+    named = counting_assessors().filter(presence__person__user=user, meeting__state="open")
     rows = Ballot.objects.filter(secret=True, state=Ballot.State.COUNTING)
     return rows.filter(resolution__item__meeting__in=named.values("meeting"))
 

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import log
-from association.governance.meetings.services.officers import chair_of
+from association.governance.meetings.services.officers import chair_of, counter_name
 from association.governance.models import Ballot, Candidate, Count
 from association.governance.votes.choices import still_standing
 from association.governance.votes.result_sheet import all_votes, sheet_of, withheld
@@ -38,11 +38,11 @@ def enter_count(*, ballot, tallies, user):
         return _close(row, tallies, user)
     figures = [[one.ballots, one.blank, one.void, dict(one.votes)] for one in tallies]
     Count.objects.update_or_create(ballot=row, entered_by=user, defaults={"figures": figures})
-    agree = [one for one in row.counts.select_related("entered_by") if one.figures == figures]
-    log(row.resolution.item.meeting, "governance.enter_count", user, data={"ballot": row.pk})
-    if len(agree) > 1:
-        return _close(row, tallies, user, assessors=[str(one.entered_by) for one in agree])
-    return row
+    meeting, agree, differ = row.resolution.item.meeting, [], []
+    for one in row.counts.select_related("entered_by"):
+        (agree if one.figures == figures else differ).append(counter_name(meeting, one.entered_by))
+    log(meeting, "governance.enter_count", user, data={"ballot": row.pk})
+    return _close(row, tallies, user, assessors=agree, dissenters=differ) if len(agree) > 1 else row
 
 
 def rehearsed(enter):
@@ -133,15 +133,17 @@ def left(ballot):
     return [urn.heads - voted.get(place, 0) for place, urn in enumerate(ballot.of)]
 
 
-def _close(row, others, user, assessors=()):
+def _close(row, others, user, assessors=(), dissenters=()):
     """Count everything once, say what is decided, keep the sheet. The caller holds the ballot.
 
-    assessors: the names of those who found the same papers.
+    assessors: the names of those who found the same papers; dissenters: of those who found others.
     """
     found = [one + other for one, other in zip(_from_telephones(row), others, strict=True)]
     ballots, votes = together(row.of, found)
     row.state, row.closed_at = Ballot.State.CLOSED, timezone.now()
     row.sheet = sheet_of(row, found, others, list(assessors)) | result_of(row, votes)
+    if dissenters:
+        row.sheet["dissenters"] = list(dissenters)
     if withheld(row.sheet):
         row.sheet["needed"] = None  # more than half of the votes cast: it would say how many they were
     row.outcome = row.sheet["outcome"]

@@ -1,7 +1,11 @@
-"""Wagtail's own screens of accounts: a change is saved with what its hooks write, or not at all."""
+"""Wagtail's own screens of accounts and groups, kept in step with the roles and the journal."""
 
 from django.db import transaction
-from wagtail.users.views import users
+from django.shortcuts import redirect
+from wagtail.admin import messages
+from wagtail.users.views import groups, users
+
+from association.people.services import staff
 
 
 class WithItsHooks:
@@ -17,9 +21,38 @@ class CreateView(WithItsHooks, users.CreateView):
 
 
 class EditView(WithItsHooks, users.EditView):
-    pass
+    def save_instance(self):
+        """A role that is unticked ends: its holding would give the group back within a minute."""
+        before = staff.roles_by_group(self.object)
+        user = super().save_instance()
+        for holding in user.role_holdings.active().filter(role__in=before - staff.roles_by_group(user)):
+            staff.end_role(holding=holding, by=self.request.user)
+        return user
 
 
 class UserViewSet(users.UserViewSet):
     add_view_class = CreateView
     edit_view_class = EditView
+
+
+class NotForRoles:
+    """A role finds its group by name: once renamed, the group would keep those whose role has ended."""
+
+    def post(self, request, *args, **kwargs):
+        if self.get_object().name not in staff.ROLE_BY_GROUP:
+            return super().post(request, *args, **kwargs)
+        messages.error(request, "Ce groupe est celui d’un rôle\u00a0: il ne change pas. Créez-en un autre.")
+        return redirect("wagtailusers_groups:index")
+
+
+class EditGroupView(NotForRoles, groups.EditView):
+    pass
+
+
+class DeleteGroupView(NotForRoles, groups.DeleteView):
+    http_method_names = ["get", "head", "post"]
+
+
+class GroupViewSet(groups.GroupViewSet):
+    edit_view_class = EditGroupView
+    delete_view_class = DeleteGroupView

@@ -1,0 +1,86 @@
+"""A role or an address that was taken away opens nothing any more, whichever screen took it."""
+
+import pytest
+from allauth.account.models import EmailAddress
+from django.contrib.auth.models import Group
+from django.urls import reverse
+
+from association.people.services import emails, invitations
+from association.people.services import staff as team
+from cms.backoffice.errors import Refusal
+from cms.backoffice.roles import Role
+from tests import factories
+from tests.accounts.doing import CHOSEN, reauthenticate
+from tests.outbox.reading import link_in, mailed
+
+pytestmark = pytest.mark.django_db
+ROLE, FORMER, NEW = Role.TRAINING_MANAGER, "anne@ancien.invalid", "anne@nouveau.invalid"
+
+
+@pytest.fixture
+def superuser(client, florence):
+    client.force_login(factories.UserFactory(is_superuser=True))
+    reauthenticate(client)
+    return client
+
+
+@pytest.fixture
+def anne(site):
+    """She changed hospital: the network writes to the new one, and her account is at the former."""
+    person = factories.person(email=FORMER, user=factories.UserFactory(email=FORMER))
+    emails.prefer_email(email=emails.add_email(person=person, address=NEW))
+    return person
+
+
+def test_a_role_unticked_by_a_superuser_does_not_come_back(superuser):
+    user = team.grant_role(user=factories.UserFactory(), role=ROLE, by=None).user
+    form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
+    superuser.post(reverse("wagtailusers_users:edit", args=[user.pk]), form)
+    team.sync_all_groups()
+    assert not user.groups.exists()
+
+
+@pytest.mark.parametrize("act", ["edit", "delete"])
+def test_the_group_of_a_role_stays_as_it_is(superuser, act):
+    address = reverse(f"wagtailusers_groups:{act}", args=[Group.objects.get(name=ROLE.label).pk])
+    assert "celui d’un rôle" in superuser.post(address, {"name": "Autre"}, follow=True).text
+    assert Group.objects.filter(name=ROLE.label).exists()
+
+
+def test_an_invitation_ends_with_the_role_that_it_would_give_back(florence):
+    user = factories.UserFactory()
+    invitation = invitations.invite(
+        email=user.email, first_name="A", last_name="M", roles=[ROLE], by=florence
+    )
+    team.end_role(holding=team.grant_role(user=user, role=ROLE, by=florence), by=florence)
+    invitation.refresh_from_db()
+    assert invitation.revoked_at
+
+
+def test_an_address_does_not_leave_her_record_while_it_opens_her_account(anne, florence):
+    for user, said in ((anne.user, "ouvre votre compte"), (florence, "détachez")):
+        with pytest.raises(Refusal, match=said):
+            emails.remove_email(email=anne.emails.get(address=FORMER), user=user)
+
+
+@pytest.mark.parametrize("change", [{"emails-0-DELETE": "1"}, {"emails-0-address": "a@ailleurs.invalid"}])
+def test_nor_by_the_form_of_her_record(anne, office, change):
+    form = {"last_name": "Martin", "emails-TOTAL_FORMS": 1, "emails-INITIAL_FORMS": 1}
+    form |= {"emails-0-id": anne.emails.get(address=FORMER).pk, "emails-0-address": FORMER}
+    assert "ouvre le compte" in office.post(reverse("person:edit", args=[anne.pk]), form | change).text
+    assert anne.emails.filter(address=FORMER).exists()
+
+
+def test_taken_from_her_account_it_leaves_her_record(anne, client):
+    EmailAddress.objects.create(user=anne.user, email=NEW, verified=True).set_as_primary()
+    client.force_login(anne.user)
+    reauthenticate(client)
+    client.post("/compte/email/", {"email": FORMER, "action_remove": ""})
+    assert anne.emails.get().address == NEW
+
+
+def test_she_hears_of_a_password_chosen_from_her_former_mailbox(anne, client):
+    client.post("/compte/password/reset/", {"email": FORMER})
+    form = client.get(link_in(mailed(FORMER)[-1], "/compte/password/reset/key/")).url
+    client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
+    assert [one.subject for one in mailed(NEW)] == ["Votre mot de passe a changé"]
