@@ -6,6 +6,7 @@ and gunicorn makes them even for a visitor who has hung up.
 
 import time
 from collections import deque
+from functools import partial
 
 from django.http import HttpResponse
 
@@ -36,18 +37,32 @@ class OverloadMiddleware:
         since = request.headers.get("X-Request-Start", "").replace(".", "", 1)  # by nginx, to the millisecond
         if not (since.isascii() and since.isdecimal() and len(since) < 20) or is_always_served(request):
             return self.get_response(request)
-        visitor = voter_of(request) or network_of(request.headers.get("X-Forwarded-For", ""), WIDEST_PREFIX)
+        visitor = voter_of(request) or visitor_of(request)
         begun = time.time()
         waited = begun - int(since) / 1000
         if waited > GIVEN_UP_AFTER or (waited > BUSY_AFTER and self.seconds_taken(visitor) > SHARE):
-            return HttpResponse(BUSY, "text/plain; charset=utf-8", status=503, headers={"Retry-After": "5"})
+            return busy_response()
         response = self.get_response(request)
-        self.work.append((visitor, time.time(), time.time() - begun))
+        self.count(visitor, begun)
+        if response.streaming:  # sending a file takes a thread too
+            response._resource_closers.append(partial(self.count, visitor, time.time()))
         return response
+
+    def count(self, visitor, begun):
+        self.work.append((visitor, time.time(), time.time() - begun))
 
     def seconds_taken(self, visitor):
         since = time.time() - LATELY
         return sum(took for who, ended, took in self.work.copy() if who == visitor and ended > since)
+
+
+def visitor_of(request):
+    """The address that nginx gives, or its network of IPv6."""
+    return network_of(request.headers.get("X-Forwarded-For", ""), WIDEST_PREFIX)
+
+
+def busy_response():
+    return HttpResponse(BUSY, "text/plain; charset=utf-8", status=503, headers={"Retry-After": "5"})
 
 
 def is_always_served(request):

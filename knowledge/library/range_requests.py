@@ -5,6 +5,8 @@ from django.http import FileResponse, HttpResponse
 from knowledge.library.rules.byte_ranges import OutOfReach, matches_if_range, requested_range
 
 CHUNK = 64 * 1024
+#: Bytes of a film given to a player at a time: it asks for the next ones as it needs them.
+PLAYED = 8 * 1024 * 1024
 
 
 def partial_response(request, response):
@@ -32,6 +34,8 @@ def partial_response(request, response):
         return HttpResponse(status=416, headers={"Content-Range": f"bytes */{size}"})
     if part is None:
         return response
+    if request.headers.get("Sec-Fetch-Dest") == "video":
+        part = part[:PLAYED]
     file.seek(part.start)
     response.status_code = 206
     response["Content-Length"] = str(len(part))

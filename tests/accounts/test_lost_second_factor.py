@@ -12,6 +12,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
 from tests.accounts.doing import (
+    CHOSEN,
     give_application,
     give_recovery_codes,
     reauthenticate,
@@ -20,7 +21,7 @@ from tests.accounts.doing import (
 )
 from tests.backoffice.forms import shown
 from tests.factories import UserFactory, person
-from tests.outbox.reading import mailed
+from tests.outbox.reading import link_in, mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -47,7 +48,11 @@ def test_an_administrator_who_recognised_them_takes_it_away(client, staff, colle
     assert second_factors(colleague) == set()
     assert "Second facteur retiré" in mailed(colleague.email)[0].subject
     assert AuditEntry.objects.filter(action="people.remove_second_factors", user=administrator).exists()
-    assert sign_in(Client(), colleague).headers["Location"] == "/admin/"
+    assert sign_in(Client(), colleague).status_code == 200, "an intruder may know the password"
+    theirs.post("/compte/password/reset/", {"email": colleague.email})
+    form = theirs.get(link_in(mailed(colleague.email)[-1], "/compte/password/reset/key/")).url
+    theirs.post(form, {"password1": CHOSEN, "password2": CHOSEN})
+    assert sign_in(Client(), colleague, CHOSEN).headers["Location"] == "/admin/"
 
 
 def test_so_does_whoever_administers_the_server_when_no_colleague_can(colleague):

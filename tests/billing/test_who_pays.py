@@ -10,6 +10,7 @@ from tests.billing.selling import SIRET, employer, sent_by
 from tests.registration.writing import professional
 from tests.training import making
 from training.billing.models import Fee
+from training.billing.services.payers import payers_of
 from training.registration.models import Registration
 from training.registration.services.replacing import replace
 
@@ -124,3 +125,12 @@ def test_a_hospital_named_by_an_unknown_account_is_not_ticked(client, session, s
         Person.objects.filter(pk=place.person_id).update(to_confirm=to_confirm)
         (row,) = client.get(reverse("paper:session", args=[session.pk])).context["rows"]
         assert row["ticked"] is is_ticked
+
+
+def test_the_papers_of_another_employer_are_not_those_of_where_she_comes_from(session):
+    hospital, _ = employer()
+    sent_by(hospital, session)
+    type(hospital).objects.update(siret=None)
+    assert payers_of(session)[0].organisation == hospital
+    Fee.objects.update(billed_to="Clinique Rivale\n81000 Albi")
+    assert payers_of(session)[0].organisation is None

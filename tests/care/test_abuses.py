@@ -12,6 +12,7 @@ from care.entries.services import batches, changes
 from care.models import CentreAttachment, TumorBoard
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.undo import undo
+from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from tests import factories
 from tests.backoffice.forms import edit_data, shown
@@ -133,3 +134,12 @@ def test_a_number_that_no_database_holds_is_no_board(admin_client):
 def test_a_long_calendar_is_not_written_anew_for_each_address(client):
     url = reverse("care_calendar", args=["localisation", "digestif"])
     assert client.get(f"{url}?x=1").url == url
+
+
+def test_a_keeper_does_not_take_back_a_closure_that_staff_decided(staff):
+    board = making.board()
+    closure = {"closed_on": "2027-06-01"}
+    changes.propose(entry=board, values=closure, checked=True, user=staff(Role.DIRECTORY_MANAGER))
+    with pytest.raises(Refusal, match="écrivez-lui"):
+        changes.propose(entry=board, values={"closed_on": None}, checked=False)
+    assert not board.changes.get(field="closed_on").may_be_taken_back

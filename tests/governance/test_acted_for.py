@@ -6,7 +6,7 @@ import pytest
 
 from association.governance.meetings.services import answers, attendance, proxies
 from association.governance.votes.espace.voting import sitting_now
-from association.governance.votes.services import voting_codes
+from association.governance.votes.services import interests, voting_codes
 from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services.holder_warnings import holders_warned
@@ -269,8 +269,15 @@ def test_without_a_holder_the_deputy_hears_that_the_membership_ends(hers):
     assert mailed(deputy.preferred_email)[-1].kind == "membership.representatives_changed"
 
 
-def test_she_hears_that_staff_noted_her_departure(hers):
+def test_she_hears_that_she_is_withdrawn_from_an_item(hers):
+    said = interests.declare_interest(item=hers.meeting.items.first(), participant=hers, reason="Un contrat")
+    interests.settle_interest(interest=said, withdraws=True)
+    assert told(hers)[0].startswith("Un retrait est noté")
+
+
+@pytest.mark.parametrize("put_out", [attendance.leave, attendance.undo_arrival])
+def test_she_hears_that_staff_noted_her_departure(hers, put_out):
     its_hour_comes(hers.meeting)
     attendance.arrive(participant=hers)
-    attendance.leave(participant=hers, user=factories.UserFactory())
+    put_out(participant=hers, user=factories.UserFactory())
     assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Un départ est noté"]

@@ -192,6 +192,12 @@ def test_a_field_is_filled_or_has_its_own_words():
     assert fields.unknown("[[nom]] [[rien]]") == ["rien"]
 
 
+def test_filling_takes_nothing_out_of_the_markup():
+    html = '<p data-block-key="a[[">]]" onfocus="x"<a href="[[]]javascript:x">'
+    assert fields.fill(html, {}) == html
+    assert not fields.fill("[[pourquoi]]javascript:x", {}).startswith("javascript")
+
+
 def test_the_search_reads_a_letter_as_everybody_does(issue):
     assert "Bonjour, tout change." in issue.search_text()
 

@@ -261,7 +261,8 @@ def lapsed_groups(user):
 def remove_second_factors(*, user, by):
     """Take away the second factors of somebody who lost them, or to whom an intruder gave one, and tell them.
 
-    Recovery codes go too, and so does a card, which may be the intruder's.
+    Recovery codes go too, and so does a card, which may be the intruder's. A colleague ends the password
+    as well: whoever knows it would set up the next factor.
 
     They are signed out everywhere, and set up another one when they next enter the back office.
     by: the colleague who recognised them; None for who administers the server. Raises Refusal for oneself,
@@ -272,6 +273,9 @@ def remove_second_factors(*, user, by):
         _refuse_acting(by, user)
     if not sum(model.objects.filter(user=user).delete()[0] for model in (Authenticator, SocialAccount)):
         raise Refusal("Ce compte n’a pas de second facteur.")
+    if by is not None:  # on the server, it may be the way back in while no mail leaves
+        user.set_unusable_password()
+        user.save(update_fields=["password"])
     end_sessions(user=user)
     audit.record(user, "people.remove_second_factors", user=by)
     journal.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)

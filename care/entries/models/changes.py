@@ -96,4 +96,10 @@ class Change(models.Model):
 
     @property
     def may_be_taken_back(self):
-        return bool(self.field) and self.state in self.UNSENT
+        return bool(self.field) and self.state in self.UNSENT and not self.is_decided_by_staff
+
+    @property
+    def is_decided_by_staff(self):
+        """Whether staff asked for it themselves, and it waits for the next batch."""
+        asked_by = self.state == self.State.CHECKED and self.proposed_by
+        return bool(asked_by) and asked_by.has_perm("wagtailadmin.access_admin")

@@ -80,7 +80,8 @@ def propose(*, entry, values, checked, user=None):
 
     checked: staff typed them themselves, so that what is practical is public at once. Asking for the value
     the public reads takes back what waited for that field, unless the authority has it. Raises Refusal for
-    a professional in town who has withdrawn, and for a draft moved to a facility that has too many.
+    a professional in town who has withdrawn, for a draft moved to a facility that has too many, and where a
+    keeper would replace what staff asked for.
     """
     entry = locked(entry)
     if entry.is_closed and entry.organisation_id is None:
@@ -105,7 +106,7 @@ def propose(*, entry, values, checked, user=None):
             ask_for_opening(entry, checked and (last is None or last.state == State.CHECKED), user)
         return entry
     standing, at_once = values_of(entry) | sent, {}
-    entry.changes.filter(field__in=values, state__in=Change.UNSENT).delete()
+    _drop_unsent(entry, values, by_staff=checked)
     for name, value in values.items():
         if name in entry.STAFF:
             at_once[name] = value
@@ -116,6 +117,14 @@ def propose(*, entry, values, checked, user=None):
             change.save()
     _write(entry, at_once)
     return entry
+
+
+def _drop_unsent(entry, fields, *, by_staff):
+    unsent = entry.changes.filter(field__in=fields, state__in=Change.UNSENT)
+    for change in () if by_staff else unsent.select_related("proposed_by"):
+        if change.is_decided_by_staff:
+            raise Refusal(f"Le réseau a lui-même changé «\u00a0{change.label}\u00a0»\u00a0: écrivez-lui.")
+    unsent.delete()
 
 
 @transaction.atomic

@@ -36,7 +36,7 @@ class StopView(LinkPage, TemplateView):
     stopped = False
 
     def opens(self, token):
-        found = links.reader_of(token)
+        found = links.reader_of(token, to_stop=True)
         self.who, self.letter = found or (None, None)
         return found is not None
 

@@ -48,8 +48,11 @@ def _prints(address):
     return [one[:16] for one in signatures(CHOOSE, address)]
 
 
-def reader_of(token):
-    """(Person or Contact, Letter) of a link, or None: damaged, or somebody who is gone."""
+def reader_of(token, *, to_stop=False):
+    """(Person or Contact, Letter) of a link, or None: damaged, or somebody who is gone.
+
+    to_stop: the link only unsubscribes, which holds after a merge whatever became of its address.
+    """
     try:
         kind, key, letter, *prints = signing.Signer(salt=CHOOSE).unsign_object(token)
     except (signing.BadSignature, ValueError):
@@ -57,7 +60,7 @@ def reader_of(token):
     who = merged_records.find_by_link(
         Person.objects.not_erased() if kind == "p" else Contact.objects.all(), key
     )
-    is_doubtful = who and (who.pk != key or (kind == "p" and who.handed_back_at))
+    is_doubtful = who and ((who.pk != key and not to_stop) or (kind == "p" and who.handed_back_at))
     if is_doubtful and prints and not _reads(who, prints[0]):
         return None
     about = Letter.objects.filter(pk=letter).first()

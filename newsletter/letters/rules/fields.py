@@ -13,6 +13,8 @@ LINKS = ("preferences", "desabonnement")
 OURS = ("pourquoi", *LINKS)
 #: Few spaces, so that thousands of them are not read again from each.
 FIELD = re.compile(r"\[\[\s{0,9}([^\[\]]{0,40}?)\s{0,9}\]\]")
+#: Only these are replaced: taking anything else out of finished HTML could join an attribute to a text.
+KNOWN_FIELD = re.compile(rf"\[\[\s{{0,9}}({'|'.join([*PERSONAL, *OURS])})\s{{0,9}}\]\]")
 ADDRESS = re.compile(r'<a\s[^>]*|(?:://|www\.|\.[a-z]{2,24}[/?:#])[^\s<>"]*', re.IGNORECASE)
 
 
@@ -38,7 +40,7 @@ def in_addresses(*parts):
 
 def split(text):
     """A text cut at its fields: [text, field, text, …, text], whose odd places are names of fields."""
-    return FIELD.split(text)
+    return KNOWN_FIELD.split(text)
 
 
 def fill(text, values, written=str):
@@ -47,5 +49,5 @@ def fill(text, values, written=str):
     written: how a value is written there, for HTML.
     """
     parts = split(text)
-    parts[1::2] = [written(values.get(name) or PERSONAL.get(name, ("", ""))[1]) for name in parts[1::2]]
+    parts[1::2] = [written(values.get(name) or PERSONAL.get(name, ("", "…"))[1]) for name in parts[1::2]]
     return "".join(parts)

@@ -144,8 +144,11 @@ def lines_of(text):
 
 
 def employer_of(fee, known):
-    """The Organisation that employs somebody: that of the SIRET they gave, else the one they come from."""
+    """The Organisation that employs somebody: that of the SIRET they gave, else the one they come from.
+
+    None where the SIRET is unknown and may be another's: its representative would read the papers.
+    """
     sender = fee.registration.organisation
     if fee.siret in known or sender is None:
         return known.get(fee.siret)
-    return sender if not fee.siret or not sender.siret else None
+    return sender if not fee.siret or not (sender.siret or fee.billed_to) else None

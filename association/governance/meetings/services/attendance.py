@@ -96,6 +96,8 @@ def undo_arrival(*, participant, user=None):
     # One printed before waits for whoever will come.
     participant.voting_codes.filter(issued_at__gte=here.arrived_at).delete()
     log(meeting, "governance.undo_arrival", user, data={"presence": here.pk, "participant": participant.pk})
+    if participant.votes and here.recorded_by_id in (None, here.person and here.person.user_id) and user:
+        warn_of_act(participant, None, f"left{here.pk}", leaves=True)  # they noted it themselves
     here.delete()
     return True
 

@@ -19,7 +19,7 @@ from association.people.services.gone import last_address
 from cms.backoffice import merged_records
 from cms.outbox.services import write
 
-NO_ACT = dict.fromkeys(("given", "reworded", "ends", "declines", "code", "leaves", "sits"))
+NO_ACT = dict.fromkeys(("given", "reworded", "ends", "declines", "code", "leaves", "sits", "withdraws_from"))
 #: The messages that give somebody a link to answer by.
 CONVENING = ("convocation", "reminder", "meeting_changed", "new_link")
 
@@ -30,8 +30,8 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     by: the Person who acted or is told already, None for staff. Today's address is spared, unless another
     record was merged into theirs (its links open theirs since), or `via` is Answer.Via.LINK (a convocation
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
-    one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, or the name of
-    who `sits`.
+    one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, the name of
+    who `sits`, or the item it `withdraws_from`.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None

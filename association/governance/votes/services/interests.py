@@ -4,6 +4,7 @@ from django.db import transaction
 
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
+from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Interest
 from cms.backoffice.errors import Refusal
 
@@ -41,6 +42,8 @@ def settle_interest(*, interest, withdraws, user=None):
     row.save(update_fields=["withdraws"])
     changes = {"withdraws": [before, withdraws]}
     log(meeting, "governance.settle_interest", user, data={"interest": row.pk}, changes=changes)
+    if withdraws and row.participant.votes:
+        warn_of_act(row.participant, None, f"interest{row.pk}", withdraws_from=row.item)
     return row
 
 

@@ -107,7 +107,7 @@ class GrantRoleView(AsksWhoIsThere, OnAccount):
         staff.grant_role(user=self.subject, role=data["role"], end_on=data["end_on"], by=self.request.user)
 
 
-class CloseAccountView(OnAccount):
+class CloseAccountView(AsksWhoIsThere, OnAccount):
     label, icon, serious = "Fermer le compte", "cross", True
     done_message = "Le compte est fermé."
 
@@ -146,7 +146,7 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
             "À faire si votre collègue a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
             "intrus a ajouté les siens. Pro Santé Connect est détaché du compte aussi.",
             "Ses sessions se ferment, et un message l’en avertit.",
-            "À sa prochaine connexion, son mot de passe suffit\u00a0: le site lui fait en choisir un autre.",
+            "Son mot de passe ne sert plus\u00a0: «\u00a0Mot de passe oublié\u00a0» en donne un autre.",
         ]
 
     def back_url(self):
@@ -172,7 +172,7 @@ def let_back_in(record, user):
     return [Button("Retirer le second facteur", url=url, icon_name="cross", priority=60)]
 
 
-class EndRoleView(StaffAct):
+class EndRoleView(AsksWhoIsThere, StaffAct):
     label, icon, serious = "Terminer le rôle", "cross", True
     subject_model = RoleHolding
     done_message = "Le rôle est terminé."
