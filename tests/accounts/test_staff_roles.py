@@ -54,11 +54,18 @@ class TestOnTheScreens:
     def test_a_role_is_ended_and_the_right_is_gone_at_once(self, client, florence, louis):
         with time_machine.travel("2026-06-20 10:00"):
             client.force_login(florence)
+            reauthenticate(client)
             holding = louis.role_holdings.get()
             page = client.post(f"/admin/equipe/roles/{holding.pk}/terminer/", follow=True)
             assert "Le rôle est terminé." in shown(page)
             assert "Aucun rôle en cours" in shown(page)
             assert not enters(louis)
+
+    def test_a_session_left_open_ends_no_role_and_closes_no_account(self, client, florence, louis):
+        client.force_login(florence)
+        for act in (f"roles/{louis.role_holdings.get().pk}/terminer", f"{louis.pk}/fermer"):
+            assert "reauthenticate" in client.post(f"/admin/equipe/{act}/").url
+        assert enters(louis)
 
     def test_a_role_given_by_mistake_is_taken_back_at_once(self, office, louis):
         office.post(f"/admin/equipe/{louis.pk}/role/", {"role": ADMINISTRATOR})

@@ -14,6 +14,7 @@ from wagtail.admin.viewsets.chooser import ChooserViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.log_actions import LogContext, log
 from wagtail.models import RevisionMixin
+from wagtail.users.views.groups import GroupViewSet
 from wagtail.users.views.users import UserViewSet
 
 from association.membership.models import College
@@ -39,7 +40,7 @@ def our_viewsets(kind):
         for viewset in viewsets.viewsets
         if isinstance(viewset, kind)
         and type(viewset).__module__.startswith(OURS)
-        and not isinstance(viewset, UserViewSet)  # Wagtail's own screens, to which we only add a transaction
+        and not isinstance(viewset, UserViewSet | GroupViewSet)  # Wagtail's screens, to which we add guards
     ]
 
 

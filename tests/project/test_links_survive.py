@@ -167,6 +167,13 @@ class LinksSurvive(TestCase):
         assert self.closed() <= {"registration_certificate"}
         assert self.closed(theirs) == set()
 
+    def test_merged_then_without_its_address_a_letter_still_unsubscribes_and_does_nothing_else(self):
+        _, reader = self.known["letters_stop"]
+        addresses, twin = list(reader.emails.values_list("address", flat=True)), twin_of(reader)
+        merged(reader, twin)
+        twin.emails.filter(address__in=addresses).delete()
+        assert self.closed() & {"letters_choose", "letters_stop"} == {"letters_choose"}
+
     def test_a_link_that_was_replaced_stays_dead_after_a_merge(self):
         token, reviewer = self.known["guideline_review"]
         twin = twin_of(reviewer)
