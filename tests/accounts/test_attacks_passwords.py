@@ -3,9 +3,11 @@
 import subprocess
 
 import pytest
+import time_machine
 from allauth.account.models import EmailAddress
 from django.core.cache import cache
 from django.test import Client
+from django.utils import timezone
 
 from association.people.models import User
 from cms.settings.databases import with_room
@@ -64,6 +66,17 @@ def test_somebody_elses_bad_passwords_keep_nobody_out(site):
     assert "Trop de tentatives" in sign_in(attacker, user).text
     sign_in(owner, user)
     assert is_signed_in(owner)
+
+
+@pytest.mark.django_db
+def test_nor_do_five_of_them_every_five_minutes_for_an_hour(site):
+    user, owner = UserFactory(), Client(REMOTE_ADDR="198.51.100.4")
+    with time_machine.travel(timezone.now(), tick=False) as clock:
+        for _ in range(11):
+            clock.shift(301)
+            wrong(Client(REMOTE_ADDR="203.0.113.7"), user, PER_ACCOUNT)
+        sign_in(owner, user)
+        assert is_signed_in(owner)
 
 
 @pytest.mark.django_db

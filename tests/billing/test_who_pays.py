@@ -107,6 +107,15 @@ def test_an_employer_pays_for_the_colleague_who_comes_instead(session):
     assert (colleague.fee.price, colleague.fee.payer, colleague.fee.siret) == (150, "employer", SIRET)
 
 
+def test_the_payer_typed_by_an_unknown_account_is_not_that_of_who_comes_instead(session):
+    organisation, _ = employer()
+    (first,) = sent_by(organisation, session)
+    Person.objects.filter(pk=first.person_id).update(to_confirm="identity")
+    Fee.objects.update(billed_to="Un inconnu\n81000 Albi")
+    first = Registration.objects.get(pk=first.pk)
+    assert replace(registration=first, person=professional(2), organisation=organisation).fee.billed_to == ""
+
+
 def test_staff_are_warned_before_invoicing_a_hospital_for_somebody_not_known_there(client, session, staff):
     hospital, _ = employer()
     person = professional()

@@ -15,7 +15,7 @@ from allauth.account.models import EmailAddress
 from django import forms
 from django.contrib.auth.hashers import Argon2PasswordHasher
 from django.db import OperationalError, connection, connections
-from django.http import HttpResponse
+from django.http import HttpResponse, StreamingHttpResponse
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from hypothesis import given
@@ -239,6 +239,16 @@ def test_who_keeps_the_site_at_work_is_told_to_come_back_and_the_others_are_serv
         assert [status(heavy, 5, method, "/vote/") for method in ("GET", "POST")] == [200] * 2
         clock.shift(30)
         assert status(heavy, 5) == 200
+
+
+def test_the_time_a_file_takes_to_leave_is_counted_too(rf):
+    site = OverloadMiddleware(lambda request: StreamingHttpResponse([b"film"]))
+    with time_machine.travel(1000, tick=False) as clock:
+        answer = site(rf.get("/", headers={"X-Forwarded-For": "192.0.2.2", "X-Request-Start": "1000.000"}))
+        clock.shift(7)
+        for close in answer._resource_closers:
+            close()
+        assert site.seconds_taken("192.0.2.2") == 7
 
 
 def test_messages_that_nobody_reads_do_not_pile_up(client, site):
