@@ -90,6 +90,8 @@ def start(stack, folder, env, pages):
     proxied, static = serving.free_port(), serving.free_port()
     addresses = ["--plain", f"127.0.0.1:{proxied}", "--upstream", f"127.0.0.1:{cached}"]
     shipped = serving.python(env, "manage.py", "nginx_conf", *addresses, "--logs", str(folder))
+    # One address plays all the visitors: its requests are counted, and not refused.
+    shipped = shipped.replace("rate=50r/s", "rate=5000000r/s")
     (folder / "maillage.conf").write_text(shipped)
     (folder / "nginx.conf").write_text(NGINX.format(folder=folder, port=static))
     for path, _ in pages.values():

@@ -65,16 +65,6 @@ class Mentions:
             if "@" not in found[0] or plain_address(text[start:end]) in self.addresses:
                 yield start, end
 
-    def naming_parts(self, value):
-        """Of a value ready for JSON, the texts that name the person, where they stand; None if none does."""
-        if isinstance(value, dict):
-            return {key: part for key, one in value.items() if (part := self.naming_parts(one))} or None
-        if isinstance(value, (list, tuple)):
-            return list(filter(None, map(self.naming_parts, value))) or None
-        if (inside := json_in(value)) is not None:
-            return self.naming_parts(inside)
-        return value if self.found_in(value) else None
-
     def found_in(self, *values, apart=False):
         """Whether the values (texts, or JSON) name the person.
 

@@ -8,6 +8,7 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 
 from association.people.services import staff as team
+from association.people.services.account_recovery import recover_account, sign_in_addresses
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
@@ -43,7 +44,7 @@ def test_an_administrator_who_recognised_them_takes_it_away(client, staff, colle
     client.post(address)
     assert second_factors(colleague) == {"totp", "recovery_codes"}
 
-    page = client.post(address, {"recognised": "on"}, follow=True)
+    page = client.post(address, {"recognised": "on", "theirs": colleague.email}, follow=True)
     assert "Second facteur : non" in shown(page)
     assert second_factors(colleague) == set()
     assert "Second facteur retiré" in mailed(colleague.email)[0].subject
@@ -74,7 +75,7 @@ def test_a_professional_is_let_back_in_from_their_page(client, site, staff):
     reauthenticate(client)
     address = f"/admin/equipe/{known.user.pk}/second-facteur/"
     assert address in shown(client.get(f"/admin/person/inspect/{known.pk}/"))
-    page = client.post(address, {"recognised": "on"}, follow=True)
+    page = client.post(address, {"recognised": "on", "theirs": known.user.email}, follow=True)
     assert second_factors(known.user) == set()
     assert address not in shown(page)
 
@@ -93,3 +94,35 @@ def test_a_card_that_an_intruder_joined_is_taken_away_though_it_is_alone():
     SocialAccount.objects.create(user=account, provider="psc", uid="810003456786")
     team.remove_second_factors(user=account, by=None)
     assert not SocialAccount.objects.exists()
+
+
+THIEF = "intrus@ailleurs.invalid"
+
+
+@pytest.mark.parametrize("made_main", [False, True])
+def test_an_intruder_does_not_come_back_by_the_address_he_added(office, colleague, made_main):
+    hers, record = colleague.email, person(email=THIEF, user=colleague)
+    if made_main:
+        colleague.emailaddress_set.update(primary=False)
+        type(colleague).objects.filter(pk=colleague.pk).update(email=THIEF)
+    colleague.emailaddress_set.create(email=THIEF, verified=True, primary=made_main)
+    screen = f"/admin/equipe/{colleague.pk}/second-facteur/"
+    assert THIEF in shown(office.get(screen))
+    office.post(screen, {"recognised": "on", "theirs": hers})
+
+    Client().post("/compte/password/reset/", {"email": THIEF})
+    assert "est retirée" in mailed(THIEF)[0].subject
+    assert not any("/reset/key/" in one.text for one in mailed(THIEF))
+    assert any("Second facteur retiré" in one.subject for one in mailed(hers))
+    record.refresh_from_db()
+    assert (record.emails.get().address, record.user.email) == (hers, hers)
+    assert record.handed_back_at, "the personal links that he was sent end"
+
+
+def test_nobody_gives_an_address_that_way_nor_removes_one_above_their_rank(colleague, florence, staff):
+    colleague.emailaddress_set.create(email=THIEF, verified=True)
+    for by, theirs in ((florence, florence.email), (staff(Role.NEWSLETTER_MANAGER), THIEF)):
+        with pytest.raises(Refusal):
+            recover_account(user=colleague, theirs=[theirs], by=by)
+    assert sign_in_addresses(colleague) == {colleague.email, THIEF}
+    assert mailed(colleague.email) == []

@@ -131,6 +131,8 @@ def test_she_hears_that_the_instruction_of_her_proxy_was_changed(hers):
     for _ in range(2):
         proxies.give(giver=hers, holder=taker, instruction="Contre", via="staff")
     assert [subject.partition(" pour")[0] for subject in told(hers)] == ["La consigne d’un pouvoir a changé"]
+    proxies.give(giver=hers, holder=taker, instruction="Libre", via="link", by=hers.person)
+    assert len(told(hers)) == 2, "one way of changing it does not silence another"
 
 
 @pytest.mark.parametrize("hers_is_kept", [True, False])

@@ -77,6 +77,18 @@ def test_who_left_is_not_among_the_others_who_are_for(secretary):
     assert "Adoptée : 3 voix pour, à l’unanimité" in read(secretary.post(call, {"fin": "1"}, headers=HTMX))
 
 
+def test_a_vote_by_telephone_is_the_member_s_though_the_console_guessed_it_first(secretary):
+    meeting = sitting(colleges=["Hôpitaux"])
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    call = f"{at(meeting, 'roll_call')}?scrutin={ballot.pk}"
+    his = ballot.electors.filter(participant=line(meeting, "Hôpitaux 1"))
+    secretary.post(call, {"contre": his.get().pk})
+    assert his.get().by_call
+    votes(ballot, meeting, "Hôpitaux 1", AGAINST)
+    secretary.post(call, {"pour": his.get().pk})
+    assert his.get().choice == [AGAINST]
+
+
 def again_(ballot):
     return type(ballot).objects.get(pk=ballot.pk)
 

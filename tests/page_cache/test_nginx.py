@@ -1,11 +1,12 @@
 """Through nginx as shipped, in front of gunicorn: pages come from files, and never one that is over."""
 
+import re
 import socket
 import subprocess
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 import pytest
@@ -275,6 +276,26 @@ def test_nginx_sends_the_documents_of_everybody_by_itself(visit, site, doors, se
     assert visit(film.url)[0].status == 302
 
 
+def answers_to_many(port, path, visitor):
+    """The statuses given to 150 requests written at once on a connection."""
+    received = b""
+    with socket.create_connection(("127.0.0.1", port), 60, (visitor, 0)) as link:
+        link.sendall(f"HEAD {path} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode() * 150)
+        with suppress(ConnectionResetError):
+            while more := link.recv(65536):
+                received += more
+    return [int(one) for one in re.findall(rb"HTTP/1.1 (\d+)", received)]
+
+
+@pytest.mark.parametrize(("path", "visitor"), [("/", "127.0.0.8"), ("/static/x", "127.0.0.9")])
+def test_requests_written_at_once_end_with_the_first_that_is_refused(visit, doors, path, visitor):
+    settle(visit, "/")
+    connections = [answers_to_many(doors[1], path, visitor) for _ in range(80)]
+    assert max(map(len, connections)) == 100
+    assert max(one.count(429) for one in connections) == 1
+    assert visit("/")[0].status == 200
+
+
 def announce(port, path, size, cookie="", method="POST"):
     """A connection where a file is announced, and does not come yet."""
     link = socket.create_connection(("localhost", port), timeout=3)
@@ -341,4 +362,4 @@ def test_the_shipped_configuration_with_https_is_well_formed(doors, tmp_path):
     assert said.returncode == 0, said.stderr
     assert "warn" not in said.stderr
     text = (tmp_path / "maillage.conf").read_text()
-    assert "@" not in text.replace("@…@", "").replace("@site", "")
+    assert "@" not in text.replace("@…@", "").replace("@site", "").replace("@too_many", "")

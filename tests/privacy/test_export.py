@@ -1,6 +1,7 @@
 """Everything held of a person is in their export, field by field."""
 
 import json
+from datetime import date
 
 import pytest
 from django.core.serializers.json import DjangoJSONEncoder
@@ -28,6 +29,11 @@ def test_every_text_of_every_table_is_in_the_export():
     assert sorted({where for mark, where in marks.items() if mark not in text}) == []
 
 
+def is_another_s(row):
+    """One that quotes the person, or that they handled."""
+    return "Vous cite" in row or all(isinstance(one, date) for one in row.values())
+
+
 def test_every_table_of_the_person_is_in_it_and_says_why_and_what_was_written():
     made = somebody.make()
     told = export.as_json(subject_of(user=made.user))
@@ -38,6 +44,7 @@ def test_every_table_of_the_person_is_in_it_and_says_why_and_what_was_written():
         table["table"]
         for table in told["tables"]
         if somebody.CANARY not in json.dumps(table["rows"], cls=DjangoJSONEncoder).lower()
+        and not all(map(is_another_s, table["rows"]))
     ]
     # Days, addresses of machines and marks of state: nothing written by or about the person.
     assert set(silent) <= {

@@ -160,18 +160,18 @@ def test_a_record_that_bears_one_s_address_does_not_give_away_its_internal_notes
     clinic = factories.OrganisationFactory(email="anne@chu.invalid", notes="Exclusion envisagée")
     audit.record(clinic, "wagtail.edit", changes={"notes": ["Cotisation contestée", clinic.notes]})
     copy = client.get("/espace/donnees/telecharger/").json()
-    assert {"Adresse": "anne@chu.invalid"} in [row for table in copy["tables"] for row in table["rows"]]
+    assert "Vous cite" in str(copy)
     assert "Exclusion" not in str(copy) and "contestée" not in str(copy)
 
 
-def test_one_reads_one_s_own_answer_to_a_form_and_of_another_s_only_what_quotes_one(client, person):
+def test_one_reads_one_s_own_answer_to_a_form_and_of_another_s_nothing(client, person):
     page = Page.objects.last()
     FormSubmission.objects.create(page=page, form_data={"e-mail": "Anne@chu.invalid", "texte": "Ma question"})
     FormSubmission.objects.create(
         page=page, form_data={"nom": "Durand", "texte": "Suivie par anne@chu.invalid"}
     )
     copy = client.get("/espace/donnees/telecharger/").text
-    assert ("Ma question" in copy, "Suivie par" in copy, "Durand" in copy) == (True, True, False)
+    assert ("Ma question" in copy, "Suivie par" in copy, "Durand" in copy) == (True, False, False)
 
 
 def in_one_another(times):

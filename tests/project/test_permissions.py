@@ -132,6 +132,7 @@ def test_no_address_is_named_twice():
     wrapped = [
         "/compte/email/",
         "/compte/password/reset/",
+        "/compte/second-facteur/totp/deactivate/",
         key,
         codes,
         f"{codes}generate/",

@@ -6,7 +6,7 @@ from wagtail.admin.widgets import AdminTimeInput
 from association.groups.attendance_form import PRESENT, AttendanceForm
 from association.groups.models import Decision, GroupMeeting, WorkingGroup
 from association.groups.notes_form import NotesForm
-from association.people.backoffice.fields import PersonField
+from association.people.backoffice.fields import PersonField, refuse_impostor
 from association.records.meetings import span
 from cms.backoffice.days import DayField
 from cms.cleaners import at_most_lines
@@ -57,7 +57,7 @@ class PlanForm(MeetingForm):
 
 
 class InviteForm(forms.Form):
-    person = PersonField()
+    person = PersonField(validators=[refuse_impostor])
 
 
 class CancelForm(forms.Form):

@@ -27,7 +27,7 @@ def known_by(text):
         Q(organisation__in=members) | Q(organisation__parent__in=members), person=OuterRef("pk")
     )
     found = list(named(text.strip()).filter(Exists(posts)).distinct()[:2])
-    if len(found) != 1 or found[0].has_unrecognised_account or not ("@" in text or rpps_is_trusted(found[0])):
+    if len(found) != 1 or found[0].may_be_impostor or not ("@" in text or rpps_is_trusted(found[0])):
         return None
     return found[0]
 

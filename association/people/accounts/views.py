@@ -5,6 +5,7 @@ from allauth.account.internal.flows.login import record_authentication
 from allauth.account.views import EmailView as AllauthEmailView
 from allauth.account.views import PasswordResetView as AllauthPasswordResetView
 from allauth.mfa.adapter import get_adapter as get_mfa_adapter
+from allauth.mfa.totp.views import DeactivateTOTPView
 from allauth.mfa.webauthn.views import RemoveWebAuthnView
 from allauth.usersessions.models import UserSession
 from django.contrib import messages
@@ -158,7 +159,20 @@ def enter_back_office(request, user):
     return response
 
 
-class RemoveKeyView(RemoveWebAuthnView):
+class OneRemovalAtATime:
+    """Two factors removed at once are judged one after the other: each would count on the other to stay."""
+
+    @transaction.atomic
+    def dispatch(self, request, *args, **kwargs):
+        User.objects.select_for_update().filter(pk=request.user.pk).first()
+        return super().dispatch(request, *args, **kwargs)
+
+
+class RemoveApplicationView(OneRemovalAtATime, DeactivateTOTPView):
+    pass
+
+
+class RemoveKeyView(OneRemovalAtATime, RemoveWebAuthnView):
     """allauth's, which does not ask whether the key is the last second factor of who must have one."""
 
     def get_object(self, queryset=None):
@@ -169,9 +183,7 @@ class RemoveKeyView(RemoveWebAuthnView):
 
     def dispatch(self, request, *args, **kwargs):
         try:
-            with transaction.atomic():  # two removals at once are judged one after the other
-                User.objects.select_for_update().filter(pk=request.user.pk).first()
-                return super().dispatch(request, *args, **kwargs)
+            return super().dispatch(request, *args, **kwargs)
         except Refusal as refusal:
             messages.error(request, str(refusal))
             return redirect("mfa_list_webauthn")

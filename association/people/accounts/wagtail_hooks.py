@@ -63,10 +63,9 @@ def tell_of_new_credentials(request, user):
     changed = {Kind.ADDRESS_CHANGED: user.email != address, Kind.PASSWORD_CHANGED: user.password != password}
     for kind in filter(changed.get, changed):
         journal.record(kind, user=user)
-    if user.email != address:  # it may be taken back from a thief, who added addresses of their own
+    if any(changed.values()):  # it may be taken back from a thief, who added addresses of their own
         user.emailaddress_set.exclude(email=user.email.lower()).delete()
         staff.end_sessions(user=user)
-    if any(changed.values()):
         said = {"by": request.user, "address": user.email if user.email != address else ""}
         write(
             kind="people.account_notice",

@@ -7,7 +7,7 @@ from association.organisations.backoffice.organisations import organisation_choo
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Consent, ConsentPurpose, Person
 from association.people.services import affiliations, consents, duplicates, public_profiles
-from association.records.dated import today
+from association.records.dated import ends_after, today
 from cms.backoffice.days import DayField
 from cms.backoffice.transitions import TransitionView
 from cms.french import NO_DATE
@@ -98,7 +98,7 @@ class RecogniseView(OnPerson):
 
     def consequences(self):
         person = self.object
-        work = (person.professions, person.specialties, person.affiliations.active())
+        work = (person.professions, person.specialties, person.affiliations.filter(ends_after(today())))
         said = [person.formal_name, *(str(one) for rows in work for one in rows.all())]
         namesakes = Person.objects.filter(pk__in=duplicates.namesakes_of(person)[:3])
         return [

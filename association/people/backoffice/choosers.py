@@ -1,13 +1,19 @@
 """Choosing a person in a form: found among those of the same name, or recorded on the spot."""
 
+from django.db.models import Case, When
+
 from association.people.backoffice.new_person import NewPersonForm
 from association.people.in_words import professions, with_work
 from association.people.models import Person
 from cms.backoffice.choosers import RecordChooserViewSet
 
 
+def with_doubt(person, words):
+    return " · ".join(filter(None, ("Identité non vérifiée" if person.is_unrecognised else "", words)))
+
+
 class PersonChooserViewSet(RecordChooserViewSet):
-    """Two people may bear one name, and anybody may open an account under another's: the address tells."""
+    """Anybody may open an account under another's name: who was never recognised is marked, and last."""
 
     model = Person
     icon = "user"
@@ -18,17 +24,18 @@ class PersonChooserViewSet(RecordChooserViewSet):
     creation_form_class = NewPersonForm
     creation_tab_label = "Nouvelle personne"
     beside = (
-        ("Profession", professions),
+        ("Profession", lambda person: with_doubt(person, professions(person))),
         ("Exerce à", "main_organisation"),
         ("Adresse e-mail", "preferred_email"),
     )
 
     def get_object_list(self):
-        people = Person.objects.with_main_post()
+        doubt = Case(When(to_confirm=Person.ToConfirm.IDENTITY, then=1), default=0)
+        people = Person.objects.with_main_post().order_by(doubt, *Person._meta.ordering)
         return people.prefetch_related("professions", "emails")
 
     def in_words(self, person):
-        return with_work(person)
+        return with_doubt(person, with_work(person))
 
 
 person_chooser = PersonChooserViewSet("person_chooser")

@@ -17,3 +17,9 @@ class OrganisationField(forms.ModelChoiceField):
     def __init__(self, label="Organisation", **options):
         widget = organisation_chooser.widget_class
         super().__init__(Organisation.objects.all(), label=label, widget=widget, **options)
+
+
+def refuse_impostor(person):
+    """A validator, for a field that opens private papers to the person chosen."""
+    if person.may_be_impostor:
+        raise forms.ValidationError(person.unrecognised_in_words)

@@ -29,7 +29,7 @@ class KnowinglyForm(forms.Form):
         said = self.known | data | {"start_on": data.get("start_on") or data.get("on")}
         asked = {name: said.get(name) for name in self.asked}
         remarks = self.terms.remarks(**asked) if all(asked.values()) else []
-        if (person := asked.get("person")) and person.has_unrecognised_account:
+        if (person := asked.get("person")) and person.may_be_impostor:
             remarks = [*remarks, person.unrecognised_in_words]
         if remarks:
             self.fields["anyway"].widget = forms.CheckboxInput()

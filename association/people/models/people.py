@@ -180,9 +180,14 @@ class Person(ClusterableModel):
         return self.user_id is not None and self.is_unrecognised
 
     @property
+    def may_be_impostor(self):
+        """The same, or a member typed this name beside a mailbox, which may open an account tomorrow."""
+        return self.is_unrecognised and (self.user_id is not None or self.source == PersonEmail.FROM_TRAINING)
+
+    @property
     def unrecognised_in_words(self):
         return (
-            f"Personne n’a encore vérifié que ce compte est bien celui de {self}\u00a0: faites d’abord "
+            f"Personne n’a encore vérifié que cette fiche est bien celle de {self}\u00a0: faites d’abord "
             "confirmer son identité, sur sa fiche."
         )
 

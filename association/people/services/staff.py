@@ -76,7 +76,7 @@ def grant_role(*, user, role, by, start_on=None, end_on=None):
     Raises Refusal for a role above the giver's rank, for oneself, and for a role already held.
     """
     start_on = start_on or today()
-    user, by = _alone(user, by)
+    user, by = locked_accounts(user, by)
     if by is not None:
         _refuse_acting(by, user)
         if not staff_ranks.may_grant(rank_of(by), role):
@@ -120,7 +120,7 @@ def end_role(*, holding, by, on=None):
     administrator of an installation without an active superuser.
     """
     on = on or today()
-    user, by = _alone(holding.user, by)
+    user, by = locked_accounts(holding.user, by)
     holding = RoleHolding.objects.select_for_update().get(pk=holding.pk)
     _refuse_acting(by, user)
     if holding.end_on and holding.end_on <= today():
@@ -156,7 +156,7 @@ def _revoke_invitations(user, role):
 @transaction.atomic
 def close_account(*, user, by):
     """Close an account: nobody signs in to it any more, and its sessions end at once."""
-    user, by = _alone(user, by)
+    user, by = locked_accounts(user, by)
     _refuse_acting(by, user)
     if not user.is_active:
         raise Refusal("Ce compte est déjà fermé.")
@@ -179,7 +179,7 @@ def shut(user, by):
 @transaction.atomic
 def reopen_account(*, user, by):
     """Open a closed account again, with the roles that have not ended meanwhile."""
-    user, by = _alone(user, by)
+    user, by = locked_accounts(user, by)
     _refuse_acting(by, user)
     if user.is_active:
         raise Refusal("Ce compte est déjà ouvert.")
@@ -268,7 +268,7 @@ def remove_second_factors(*, user, by):
     by: the colleague who recognised them; None for who administers the server. Raises Refusal for oneself,
     somebody of higher rank, and an account that has none.
     """
-    user, by = _alone(user, by)
+    user, by = locked_accounts(user, by)
     if by is not None:
         _refuse_acting(by, user)
     if not sum(model.objects.filter(user=user).delete()[0] for model in (Authenticator, SocialAccount)):
@@ -302,7 +302,7 @@ def _role_groups(user):
     return [name for name in user.groups.values_list("name", flat=True) if name in ROLE_BY_GROUP]
 
 
-def _alone(user, by):
+def locked_accounts(user, by):
     """The two accounts as they are now, once no other act on the staff is under way."""
     list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
     found = User.objects.select_for_update().order_by("pk").in_bulk([one.pk for one in (user, by) if one])

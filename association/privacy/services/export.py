@@ -16,7 +16,6 @@ from django.utils.text import capfirst
 from association.people.models import Person, User
 from association.privacy.services.subjects import subjects_of
 from cms.privacy.handling import Erasure, handlings
-from cms.privacy.mentions import Mentions
 
 FORMAT, VERSION = "maillage-mes-donnees", 1
 #: Of one table, for who reads them by themselves: they may have made them in a loop.
@@ -45,8 +44,8 @@ def sections_of(subject):
 
 
 def _rows(handling, subject):
-    """Their own rows whole; of those that only quote them, the texts that do; of those they handled, the
-    dates: the rest is somebody else's."""
+    """Their own rows whole; of those they handled, the dates; of those that quote them, only that they do:
+    minutes that hold an address speak of others too."""
     columns = handling.describe or _columns(handling)
     related = {*handling.related, *_records_read(handling.model_class, columns.values())}
     rows = handling.rows_of(subject).select_related(*(related or [None]))
@@ -62,7 +61,7 @@ def _rows(handling, subject):
             yield said
         else:
             dates = {label: one for label, one in said.items() if handling.handled and isinstance(one, date)}
-            yield dates | (Mentions(subject).naming_parts(said) or {}) or {"Vous cite": True}
+            yield dates or {"Vous cite": "Le réseau vous envoie le passage sur demande."}
 
 
 def _first_rows(rows, columns, bounded):

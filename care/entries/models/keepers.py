@@ -82,5 +82,5 @@ class Keeper(Dated):
     def clean(self):
         super().clean()
         is_new = self.person_id and not Keeper.objects.filter(pk=self.pk, person=self.person_id).exists()
-        if is_new and self.person.has_unrecognised_account:
+        if is_new and self.person.may_be_impostor:
             raise ValidationError({"person": self.person.unrecognised_in_words})

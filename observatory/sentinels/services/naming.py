@@ -24,7 +24,7 @@ def name_sentinel(*, organisation, person, role, user=None):
         raise Refusal(f"{person} a déjà ce rôle pour «\u00a0{organisation}\u00a0».")
     if person.gone_on:
         raise Refusal(f"{person} ne participe plus à la vie du réseau.")
-    if person.has_unrecognised_account:
+    if person.may_be_impostor:
         raise Refusal(person.unrecognised_in_words)
     for leaving in there.open():
         if leaving.role == role or leaving.person_id == person.pk:

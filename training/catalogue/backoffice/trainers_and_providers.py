@@ -8,6 +8,7 @@ from wagtail.admin.ui.tables import BooleanColumn, Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.people.backoffice.choosers import person_chooser
+from association.people.backoffice.fields import refuse_impostor
 from association.people.backoffice.new_person import NewPersonForm
 from cms.backoffice import audit
 from cms.backoffice.choosers import RecordChooserViewSet
@@ -61,7 +62,9 @@ class TrainerForm(WagtailAdminModelForm):
     def clean_person(self):
         """Charters name trainers: another person would speak under them without having declared anything."""
         person = self.cleaned_data["person"]
-        if self.instance.pk and person.pk != self.instance.person_id:
+        if not self.instance.pk:
+            refuse_impostor(person)
+        elif person.pk != self.instance.person_id:
             raise forms.ValidationError("Un intervenant reste la même personne\u00a0: ajoutez-en un autre.")
         return person
 

@@ -4,6 +4,7 @@ from django.db import transaction
 
 from association.governance.bodies.services.seat_warnings import sitters_warned
 from association.governance.models import Mandate
+from association.membership.models import Representative
 from association.people.models.reference import GENERAL_PRACTICE
 from association.records.term_services import TermService
 from association.records.terms import Objection
@@ -70,7 +71,7 @@ class MandateService(TermService):
         if row.pk is None or "organisation" in changed:
             check_college(row.seat, row.organisation, row.start_on)
         if row.pk is None or "person" in changed:
-            check_practice(row.seat, row.person)
+            check_sitter(row.seat, row.person)
         super()._refuse(row, changed)
 
 
@@ -90,8 +91,10 @@ def may_sit(seat, person):
     return not seat.for_general_practitioner or person.specialties.filter(code__in=GENERAL_PRACTICE).exists()
 
 
-def check_practice(seat, person):
-    """Raise Refusal unless somebody may sit there."""
+def check_sitter(seat, person):
+    """Raise Refusal unless somebody may sit there. A member answers for who represents it."""
+    if person.may_be_impostor and not Representative.objects.active().filter(person=person).exists():
+        raise Refusal(person.unrecognised_in_words)
     if not may_sit(seat, person):
         raise Refusal(
             f"Ce siège est réservé à un médecin généraliste\u00a0: la fiche de {person} n’a pas cette "

@@ -6,9 +6,7 @@ from django.utils import timezone
 from wagtail.admin.widgets import AdminTimeInput
 
 from association.governance.models import Body, Meeting
-from association.people.backoffice.choosers import person_chooser
-from association.people.backoffice.fields import OrganisationField
-from association.people.models import Person
+from association.people.backoffice.fields import OrganisationField, PersonField, refuse_impostor
 from association.records.dated import today
 from association.records.meetings import span
 from cms.backoffice.days import DayField
@@ -82,12 +80,8 @@ class ConvocationForm(forms.Form):
 
 
 class GuestForm(forms.Form):
-    person = forms.ModelChoiceField(label="Personne", queryset=Person.objects.all())
+    person = PersonField(validators=[refuse_impostor])
     organisation = OrganisationField("Au titre de", required=False, help_text="Facultatif.")
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["person"].widget = person_chooser.widget_class()
 
 
 class CancelForm(forms.Form):

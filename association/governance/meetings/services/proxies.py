@@ -57,7 +57,7 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
                 standing.save(update_fields=["instruction"])
                 log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
                 hour = f"{timezone.now():%Y%m%d%H}"  # one warning says it, however often it changes
-                warn_of_act(giver, by, f"reworded{standing.pk}:{hour}", via=via, reworded=standing)
+                warn_of_act(giver, by, f"reworded{standing.pk}:{hour}:{via}", via=via, reworded=standing)
             return standing
         _end([standing], Proxy.End.REPLACED)
     if via != Answer.Via.STAFF and giver.given.count() >= MOST_PROXIES:

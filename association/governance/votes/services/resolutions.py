@@ -2,7 +2,7 @@
 
 from django.db import transaction
 
-from association.governance.bodies.services.mandates import check_college, check_practice
+from association.governance.bodies.services.mandates import check_college, check_sitter
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.opening_and_closing import note
@@ -123,7 +123,7 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
     for seat in row.seats.select_related("college")[:1]:
         check_college(seat, organisation, day_of(row.item.meeting))
         for one in filter(None, (person, deputy)):
-            check_practice(seat, one)
+            check_sitter(seat, one)
     if deputy is not None and deputy == person:
         raise Refusal("Le suppléant est une autre personne que le candidat.")
     former = row.candidates.filter(person=person).first()

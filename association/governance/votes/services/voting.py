@@ -41,7 +41,7 @@ def cast(*, ballot, casters, electors, choice, sending="", by_code=False):
     now = lines[0].ballot
     keys = {line.pk: key_of(sending, line.pk) for line in lines}
     receipts = [receipt_of(key) for key in keys.values()] if now.secret else []
-    if all(line.voted for line in lines):
+    if all(line.voted and not line.by_call for line in lines):
         now.refresh_from_db()
         if _arrived(now, lines, receipts, choice):
             return receipts

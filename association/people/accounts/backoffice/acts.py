@@ -11,7 +11,7 @@ from association.people.accounts.middleware import AsksWhoIsThere
 from association.people.accounts.second_factors import second_factors
 from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
-from association.people.services import invitations, staff
+from association.people.services import account_recovery, invitations, staff
 from cms.backoffice import sheet_buttons
 from cms.backoffice.days import DayField
 from cms.backoffice.roles import Role
@@ -123,7 +123,11 @@ class ReopenAccountView(AsksWhoIsThere, OnAccount):
     done_message = "Le compte est rouvert."
 
     def consequences(self):
-        return ["La personne peut de nouveau se connecter, avec les rôles qui n’ont pas pris fin."]
+        addresses = ", ".join(sorted(account_recovery.sign_in_addresses(self.subject)))
+        return [
+            "La personne peut de nouveau se connecter, avec les rôles qui n’ont pas pris fin.",
+            f"Vérifiez qu’elle seule lit ce qui ouvre ce compte\u00a0: {addresses}.",
+        ]
 
     def perform(self, data):
         staff.reopen_account(user=self.subject, by=self.request.user)
@@ -134,12 +138,24 @@ class RecognisedForm(forms.Form):
         label="J’ai reconnu cette personne, en face ou de vive voix",
         help_text="Un message ou un appel d’un numéro inconnu ne suffit pas\u00a0: rappelez-la.",
     )
+    theirs = forms.MultipleChoiceField(
+        label="Adresses qu’elle reconnaît comme les siennes",
+        widget=forms.CheckboxSelectMultiple,
+        help_text="Épelez-les-lui. Les autres quittent son compte et sa fiche\u00a0: un intrus reviendrait "
+        "par elles. Aucune n’est la sienne\u00a0? Fermez le compte, ou détachez-le de sa fiche.",
+    )
 
 
 class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
     label, icon, serious = "Retirer le second facteur", "cross", True
     form_class = RecognisedForm
     done_message = "Le second facteur est retiré."
+
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        addresses = sorted(account_recovery.addresses_to_check(self.subject))
+        form.fields["theirs"].choices = [(one, one) for one in addresses]
+        return form
 
     def consequences(self):
         return [
@@ -156,7 +172,7 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
         return reverse("person:inspect", args=[self.subject.person.pk])
 
     def perform(self, data):
-        staff.remove_second_factors(user=self.subject, by=self.request.user)
+        account_recovery.recover_account(user=self.subject, theirs=data["theirs"], by=self.request.user)
 
 
 @sheet_buttons.register

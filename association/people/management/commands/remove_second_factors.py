@@ -3,6 +3,7 @@
 from django.core.management.base import BaseCommand, CommandError
 
 from association.people.models import User
+from association.people.services.account_recovery import sign_in_addresses
 from association.people.services.staff import remove_second_factors
 from cms.backoffice.errors import Refusal
 
@@ -21,7 +22,8 @@ class Command(BaseCommand):
             remove_second_factors(user=user, by=None)
         except Refusal as refusal:
             raise CommandError(str(refusal)) from None
+        addresses = ", ".join(sorted(sign_in_addresses(user)))
         self.stdout.write(
             f"Fait : un message en avertit {user.email}, dont le mot de passe suffit pour choisir un autre "
-            "second facteur."
+            f"second facteur. Adresses qui ouvrent ce compte\u00a0: {addresses}."
         )

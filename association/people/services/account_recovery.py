@@ -1,0 +1,72 @@
+"""Gives an account back to its owner, without the mailboxes by which an intruder would come back."""
+
+from django.db import transaction
+
+from association.people.models import Person, PersonEmail, User
+from association.people.services import staff
+from association.people.services.account_detaching import hand_back
+from association.people.services.address_proofs import confirmed_addresses, proved_addresses
+from cms.backoffice import audit
+from cms.backoffice.errors import Refusal
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
+from cms.outbox.services import write
+
+
+def sign_in_addresses(user):
+    """The addresses that may choose a password for an account, as a set."""
+    return {user.email, *confirmed_addresses(user)}
+
+
+def addresses_to_check(user):
+    """The same, and those that the account added to its record: they receive its personal links."""
+    return {user.email, *proved_addresses(user)}
+
+
+@transaction.atomic
+def recover_account(*, user, theirs, by):
+    """Remove the second factors of an account, and the addresses that its owner does not know.
+
+    theirs: those of addresses_to_check() that the owner confirmed. None is added: `by` could give their own.
+    Raises Refusal where none of them opens the account, and as staff.remove_second_factors() does.
+    """
+    user, by = staff.locked_accounts(user, by)
+    kept = sign_in_addresses(user) & set(theirs)
+    if not kept:
+        raise Refusal(
+            "Aucune des adresses cochées n’ouvre ce compte\u00a0: fermez-le, ou détachez-le de sa fiche."
+        )
+    if strange := sorted(addresses_to_check(user) - set(theirs)):
+        _remove_from_account(user, strange, main=user.email if user.email in kept else min(kept))
+        _remove_from_record(user, strange, by)
+    return staff.remove_second_factors(user=user, by=by)
+
+
+def _remove_from_account(user, addresses, main):
+    """Each is written to: it may have been left out by mistake."""
+    if User.objects.filter(email=main).exclude(pk=user.pk).exists():
+        raise Refusal(f"Un autre compte a déjà l’adresse {main}\u00a0: fermez celui-ci en attendant.")
+    user.emailaddress_set.filter(email__in=addresses).delete()
+    user.emailaddress_set.filter(email=main).update(primary=True)
+    user.email = main
+    user.save(update_fields=["email"])
+    journal.record(SecurityEvent.Kind.ADDRESS_CHANGED, user=user)
+    for address in addresses:
+        write(
+            kind="people.account_notice",
+            to=address,
+            template="account/address_removed",
+            context={},
+            recipient=user,
+        )
+
+
+def _remove_from_record(user, addresses, by):
+    person = Person.objects.select_for_update().filter(user=user).first()
+    if person is None:
+        return
+    person.emails.filter(address__in=addresses).delete()
+    if not person.emails.filter(preferred=True).exists():
+        PersonEmail.objects.update_or_create(person=person, address=user.email, defaults={"preferred": True})
+    audit.record(person, "people.remove_email", user=by, changes={"emails": [addresses, None]})
+    hand_back(person)

@@ -1,0 +1,67 @@
+"""A stranger took the name of somebody to whom staff are about to give a place."""
+
+import pytest
+from django.urls import reverse
+
+from association.governance.meetings.backoffice.forms import GuestForm
+from association.governance.meetings.services import agendas
+from association.governance.models import Body
+from association.governance.votes.services import resolutions
+from association.groups.backoffice.meeting_forms import InviteForm
+from association.membership.models import Representative
+from association.people.models import Person, PersonEmail
+from cms.backoffice.errors import Refusal
+from tests import factories
+from tests.backoffice.forms import shown
+from tests.governance import making
+
+pytestmark = pytest.mark.django_db
+
+NAME = {"first_name": "Quentin", "last_name": "Viguier"}
+DOUBT = "Personne n’a encore vérifié"
+
+
+@pytest.fixture(params=[Person.SIGNED_UP, PersonEmail.FROM_TRAINING])
+def impostor(site, request):
+    account = factories.UserFactory() if request.param == Person.SIGNED_UP else None
+    return factories.person(**NAME, source=request.param, to_confirm=Person.ToConfirm.IDENTITY, user=account)
+
+
+@pytest.fixture
+def office(client):
+    client.force_login(factories.UserFactory(is_superuser=True))
+    return client
+
+
+def test_he_is_offered_last_and_marked_before_and_after_he_is_chosen(impostor, office):
+    real = factories.person(**NAME)
+    page = office.get(reverse("person_chooser:choose_results"), {"q": "Viguier"})
+    assert list(page.context["results"]) == [real, impostor]
+    assert page.text.count("Identité non vérifiée") == 1
+    chosen = office.get(reverse("person_chooser:chosen", args=[impostor.pk])).json()
+    assert chosen["result"]["title"].startswith("Identité non vérifiée")
+
+
+def test_he_is_no_trainer(impostor, office):
+    assert DOUBT in shown(
+        office.post(reverse("trainer:add"), {"person": impostor.pk, "qualifications": "Dr"})
+    )
+
+
+@pytest.mark.parametrize("form", [GuestForm, InviteForm])
+def test_he_is_nobody_s_guest(impostor, form):
+    assert DOUBT in form({"person": impostor.pk}).errors["person"][0]
+
+
+def test_he_neither_sits_nor_stands_unless_a_member_answers_for_him(impostor):
+    meeting = making.assembly(each=1, convened=False)
+    seat = making.seat(Body.objects.get(kind="board"))
+    item = agendas.add_item(meeting=meeting, title="Conseil", kind="election")
+    election = resolutions.prepare_election(item=item, seats=[seat])
+    with pytest.raises(Refusal, match=DOUBT):
+        making.mandate(seat, impostor)
+    for who in ({"person": impostor}, {"person": factories.person(), "deputy": impostor}):
+        with pytest.raises(Refusal, match=DOUBT):
+            resolutions.add_candidate(resolution=election, **who)
+    Representative.objects.filter(pk=Representative.objects.first().pk).update(person=impostor)
+    assert making.mandate(seat, impostor).person == impostor

@@ -1,0 +1,17 @@
+"""Somebody whose address stands in a private text opens an account, and asks for their data."""
+
+import pytest
+
+from tests import factories
+from tests.accounts.doing import reauthenticate
+
+
+@pytest.mark.parametrize("page", ["tout", "telecharger"])
+def test_they_learn_that_it_quotes_them_and_read_none_of_it(client, site, page):
+    outsider = factories.UserFactory(email="contact@labo.invalid")
+    factories.OrganisationFactory(notes="Devis de contact@labo.invalid. Directeur en conflit avec la CME.")
+    client.force_login(outsider)
+    reauthenticate(client)
+    said = client.get(f"/espace/donnees/{page}/").text
+    assert "Vous cite" in said
+    assert "conflit" not in said
