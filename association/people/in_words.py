@@ -5,9 +5,14 @@ def professions(person):
     return ", ".join(str(profession) for profession in person.professions.all())
 
 
+def with_doubt(person, words):
+    return " · ".join(filter(None, ("Identité non vérifiée" if person.is_unrecognised else "", words)))
+
+
 def with_work(person):
     """« Anne Martin · Infirmier · CH d’Albi »."""
-    return " · ".join(filter(None, (str(person), professions(person), person.main_organisation)))
+    words = filter(None, (str(person), professions(person), person.main_organisation))
+    return with_doubt(person, " · ".join(words))
 
 
 def with_work_and_address(person):

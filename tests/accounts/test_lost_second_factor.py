@@ -126,3 +126,11 @@ def test_nobody_gives_an_address_that_way_nor_removes_one_above_their_rank(colle
             recover_account(user=colleague, theirs=[theirs], by=by)
     assert sign_in_addresses(colleague) == {colleague.email, THIEF}
     assert mailed(colleague.email) == []
+
+
+@pytest.mark.parametrize("intruded", [False, True])
+def test_her_links_end_after_an_intrusion_and_not_for_a_lost_telephone(colleague, florence, intruded):
+    record = person(email=colleague.email, user=colleague)
+    recover_account(user=colleague, theirs=[colleague.email], intruded=intruded, by=florence)
+    record.refresh_from_db()
+    assert bool(record.handed_back_at) is intruded

@@ -14,6 +14,7 @@ from cms.backoffice.errors import Refusal
 from tests import factories
 from tests.backoffice.forms import shown
 from tests.governance import making
+from training.catalogue.backoffice.trainers_and_providers import NewTrainerForm
 
 pytestmark = pytest.mark.django_db
 
@@ -64,4 +65,17 @@ def test_he_neither_sits_nor_stands_unless_a_member_answers_for_him(impostor):
         with pytest.raises(Refusal, match=DOUBT):
             resolutions.add_candidate(resolution=election, **who)
     Representative.objects.filter(pk=Representative.objects.first().pk).update(person=impostor)
-    assert making.mandate(seat, impostor).person == impostor
+    with pytest.raises(Refusal, match=DOUBT):
+        making.mandate(seat, impostor)
+    member = Representative.objects.get(person=impostor).organisation
+    assert making.mandate(seat, impostor, organisation=member).person == impostor
+
+
+def test_nor_is_he_taken_for_a_trainer_whose_name_is_typed(impostor):
+    form = NewTrainerForm(NAME | {"qualifications": "Dr", "same_person": str(impostor.pk)}, prefix="")
+    assert DOUBT in form.non_field_errors()[0]
+    assert form.fields["same_person"].choices[0][1].startswith("Identité non vérifiée")
+
+
+def test_he_coordinates_no_tumour_board(impostor, office):
+    assert DOUBT in shown(office.post("/admin/tumorboard/new/", {"coordinator": impostor.pk}))

@@ -3,13 +3,9 @@
 from django.db.models import Case, When
 
 from association.people.backoffice.new_person import NewPersonForm
-from association.people.in_words import professions, with_work
+from association.people.in_words import professions, with_doubt, with_work
 from association.people.models import Person
 from cms.backoffice.choosers import RecordChooserViewSet
-
-
-def with_doubt(person, words):
-    return " · ".join(filter(None, ("Identité non vérifiée" if person.is_unrecognised else "", words)))
 
 
 class PersonChooserViewSet(RecordChooserViewSet):
@@ -35,7 +31,7 @@ class PersonChooserViewSet(RecordChooserViewSet):
         return people.prefetch_related("professions", "emails")
 
     def in_words(self, person):
-        return with_doubt(person, with_work(person))
+        return with_work(person)
 
 
 person_chooser = PersonChooserViewSet("person_chooser")

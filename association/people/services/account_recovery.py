@@ -5,7 +5,7 @@ from django.db import transaction
 from association.people.models import Person, PersonEmail, User
 from association.people.services import staff
 from association.people.services.account_detaching import hand_back
-from association.people.services.address_proofs import confirmed_addresses, proved_addresses
+from association.people.services.address_proofs import confirmed_addresses
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
@@ -19,15 +19,17 @@ def sign_in_addresses(user):
 
 
 def addresses_to_check(user):
-    """The same, and those that the account added to its record: they receive its personal links."""
-    return {user.email, *proved_addresses(user)}
+    """The same, and those of its record: they receive its personal links."""
+    noted = PersonEmail.objects.filter(person__user=user).values_list("address", flat=True)
+    return {*sign_in_addresses(user), *noted}
 
 
 @transaction.atomic
-def recover_account(*, user, theirs, by):
+def recover_account(*, user, theirs, by, intruded=False):
     """Remove the second factors of an account, and the addresses that its owner does not know.
 
     theirs: those of addresses_to_check() that the owner confirmed. None is added: `by` could give their own.
+    intruded: the personal links sent so far end, as they do where an address is removed.
     Raises Refusal where none of them opens the account, and as staff.remove_second_factors() does.
     """
     user, by = staff.locked_accounts(user, by)
@@ -36,9 +38,13 @@ def recover_account(*, user, theirs, by):
         raise Refusal(
             "Aucune des adresses cochées n’ouvre ce compte\u00a0: fermez-le, ou détachez-le de sa fiche."
         )
+    person = Person.objects.select_for_update().filter(user=user).first()
     if strange := sorted(addresses_to_check(user) - set(theirs)):
         _remove_from_account(user, strange, main=user.email if user.email in kept else min(kept))
-        _remove_from_record(user, strange, by)
+        if person:
+            _remove_from_record(person, strange, user.email, by)
+    if person and (strange or intruded):
+        hand_back(person)
     return staff.remove_second_factors(user=user, by=by)
 
 
@@ -61,12 +67,8 @@ def _remove_from_account(user, addresses, main):
         )
 
 
-def _remove_from_record(user, addresses, by):
-    person = Person.objects.select_for_update().filter(user=user).first()
-    if person is None:
-        return
+def _remove_from_record(person, addresses, main, by):
     person.emails.filter(address__in=addresses).delete()
     if not person.emails.filter(preferred=True).exists():
-        PersonEmail.objects.update_or_create(person=person, address=user.email, defaults={"preferred": True})
+        PersonEmail.objects.update_or_create(person=person, address=main, defaults={"preferred": True})
     audit.record(person, "people.remove_email", user=by, changes={"emails": [addresses, None]})
-    hand_back(person)

@@ -8,6 +8,7 @@ from wagtail.admin.ui.tables import Column
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation, TumourSite
 from association.people.backoffice.choosers import person_chooser
+from association.people.backoffice.fields import refuse_impostor
 from association.reference.backoffice import VocabularyViewSet
 from care.boards.forms import BoardForm
 from care.boards.session_forms import SESSION_FORMS, RestoreForm
@@ -37,6 +38,12 @@ class StaffBoardForm(BoardForm):
         attached = Organisation.objects.filter(pk__in=CentreAttachment.objects.active().values("facility"))
         self._offer("co_organisers", Organisation.objects.open().authorised() | attached)
         self._offer("centre", Organisation.objects.open().filter(type__code=CENTRE))
+
+    def clean_coordinator(self):
+        person = self.cleaned_data["coordinator"]
+        if person and "coordinator" in self.changed_data:
+            refuse_impostor(person)
+        return person
 
 
 class SessionAct(TransitionView):

@@ -29,6 +29,11 @@ class NewTrainerForm(NewPersonForm):
         help_text=Trainer._meta.get_field("qualifications").help_text,
     )
 
+    def recognised(self, data):
+        if person := super().recognised(data):
+            refuse_impostor(person)
+        return person
+
     @transaction.atomic
     def save(self):
         qualifications = self.cleaned_data["qualifications"]

@@ -71,7 +71,7 @@ class MandateService(TermService):
         if row.pk is None or "organisation" in changed:
             check_college(row.seat, row.organisation, row.start_on)
         if row.pk is None or "person" in changed:
-            check_sitter(row.seat, row.person)
+            check_sitter(row.seat, row.person, row.organisation)
         super()._refuse(row, changed)
 
 
@@ -91,9 +91,10 @@ def may_sit(seat, person):
     return not seat.for_general_practitioner or person.specialties.filter(code__in=GENERAL_PRACTICE).exists()
 
 
-def check_sitter(seat, person):
-    """Raise Refusal unless somebody may sit there. A member answers for who represents it."""
-    if person.may_be_impostor and not Representative.objects.active().filter(person=person).exists():
+def check_sitter(seat, person, organisation):
+    """Raise Refusal unless somebody may sit there, for an organisation or None: it answers for its own."""
+    represents = Representative.objects.active().filter(person=person, organisation=organisation)
+    if person.may_be_impostor and not represents.exists():
         raise Refusal(person.unrecognised_in_words)
     if not may_sit(seat, person):
         raise Refusal(

@@ -123,7 +123,7 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
     for seat in row.seats.select_related("college")[:1]:
         check_college(seat, organisation, day_of(row.item.meeting))
         for one in filter(None, (person, deputy)):
-            check_sitter(seat, one)
+            check_sitter(seat, one, organisation)
     if deputy is not None and deputy == person:
         raise Refusal("Le suppléant est une autre personne que le candidat.")
     former = row.candidates.filter(person=person).first()

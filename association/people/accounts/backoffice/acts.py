@@ -144,6 +144,11 @@ class RecognisedForm(forms.Form):
         help_text="Épelez-les-lui. Les autres quittent son compte et sa fiche\u00a0: un intrus reviendrait "
         "par elles. Aucune n’est la sienne\u00a0? Fermez le compte, ou détachez-le de sa fiche.",
     )
+    intruded = forms.BooleanField(
+        label="Quelqu’un d’autre est entré dans ce compte",
+        required=False,
+        help_text="Comme lorsqu’une adresse est retirée, ses liens personnels déjà envoyés ne servent plus.",
+    )
 
 
 class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
@@ -172,7 +177,9 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
         return reverse("person:inspect", args=[self.subject.person.pk])
 
     def perform(self, data):
-        account_recovery.recover_account(user=self.subject, theirs=data["theirs"], by=self.request.user)
+        account_recovery.recover_account(
+            user=self.subject, theirs=data["theirs"], intruded=data["intruded"], by=self.request.user
+        )
 
 
 @sheet_buttons.register
