@@ -96,6 +96,7 @@ def test_each_state_offers_what_is_done_in_it(secretary):
     assert buttons(secretary, meeting) == [
         "Ordre du jour",
         "Relancer",
+        "Remplacer un lien de convocation",
         "Préparer une résolution",
         "Préparer une élection",
         "Changer la date ou le lieu",
