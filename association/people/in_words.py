@@ -6,6 +6,7 @@ def professions(person):
 
 
 def with_doubt(person, words):
+    """The words, after « Identité non vérifiée » if the network never recognised the person."""
     return " · ".join(filter(None, ("Identité non vérifiée" if person.is_unrecognised else "", words)))
 
 

@@ -181,7 +181,7 @@ class Person(ClusterableModel):
 
     @property
     def may_be_impostor(self):
-        """The same, or a member typed this name beside a mailbox, which may open an account tomorrow."""
+        """Whether they were never recognised, and have an account or were signed up by a colleague."""
         return self.is_unrecognised and (self.user_id is not None or self.source == PersonEmail.FROM_TRAINING)
 
     @property

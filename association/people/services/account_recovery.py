@@ -19,7 +19,7 @@ def sign_in_addresses(user):
 
 
 def addresses_to_check(user):
-    """The same, and those of its record: they receive its personal links."""
+    """The sign-in addresses of an account and those of its record, which receive personal links: a set."""
     noted = PersonEmail.objects.filter(person__user=user).values_list("address", flat=True)
     return {*sign_in_addresses(user), *noted}
 
@@ -49,7 +49,7 @@ def recover_account(*, user, theirs, by, intruded=False):
 
 
 def _remove_from_account(user, addresses, main):
-    """Each is written to: it may have been left out by mistake."""
+    """Remove the addresses and write to each, in case of a mistake. main: the account's address now."""
     if User.objects.filter(email=main).exclude(pk=user.pk).exists():
         raise Refusal(f"Un autre compte a déjà l’adresse {main}\u00a0: fermez celui-ci en attendant.")
     user.emailaddress_set.filter(email__in=addresses).delete()

@@ -92,7 +92,10 @@ def may_sit(seat, person):
 
 
 def check_sitter(seat, person, organisation):
-    """Raise Refusal unless somebody may sit there, for an organisation or None: it answers for its own."""
+    """Raise Refusal unless somebody may hold a seat on behalf of an organisation (None: of nobody).
+
+    A person whose identity is in doubt may only if they already represent that organisation.
+    """
     represents = Representative.objects.active().filter(person=person, organisation=organisation)
     if person.may_be_impostor and not represents.exists():
         raise Refusal(person.unrecognised_in_words)
