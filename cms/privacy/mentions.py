@@ -27,6 +27,8 @@ DEEPEST, A_LAYER = 45, 12
 FEW_ROWS = 20
 #: Characters of one table, for who reads their own data; more than is shown to them. Erasure reads all.
 MOST_SEARCHED = 600_000
+#: The Latin letters of European names, and how many letters of a name the database is asked for.
+ACCENTED, MOST_SPELT = [chr(code) for code in range(0xC0, 0x180)], 12
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 
@@ -51,6 +53,8 @@ class Mentions:
         for address in subject.emails:
             if not address.isascii():  # SQLite knows the capitals of ASCII only, and JSON may escape the rest
                 self.hints += [address, address.upper(), json.dumps(address)[1:-1]]
+        # Slower than the hints: for an erasure, not for who reads their own data.
+        self.spellings = [] if self.is_bounded else [any_accents(last) for _, last in self.names]
 
     def places_in(self, text):
         """Yield (start, end) of what names the person in a text.
@@ -117,6 +121,8 @@ class Mentions:
         for column in columns:
             for hint in self.hints:
                 found |= Q(**{f"{column}__icontains": hint})
+            for spelling in self.spellings:
+                found |= Q(**{f"{column}__iregex": spelling})
         return found
 
     def blank(self, rows, *columns):
@@ -156,6 +162,23 @@ def words(text):
 def plain_run(text):
     """The longest run of plain letters: found whatever the accents, and however JSON escapes them."""
     return max(re.findall(r"[a-zA-Z0-9]+", text), key=len, default=text)
+
+
+def any_accents(name):
+    """A pattern for the longest of the folded words of a name, with accents that its record lacks, as it is
+    typed or as JSON escapes it: « lefevre » finds « Lefèvre »."""
+    letters = re.findall("oe|ae|.", max(name, key=len))[:MOST_SPELT]
+    return "".join(map(_spelt, letters))
+
+
+def _spelt(letter):
+    """The pattern of a folded letter, or for the two of a ligature."""
+    accented = [one for one in ACCENTED if folded(one) == letter]
+    plain = "".join(map(_spelt, letter)) if len(letter) == 2 else letter
+    if not accented:
+        return plain
+    escapes = "|".join(f"{ord(one):04x}" for one in accented)
+    return rf"(?:{plain}|[{''.join(accented)}]|\\{{1,4}}u(?:{escapes}))"
 
 
 def json_in(value):

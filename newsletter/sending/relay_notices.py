@@ -95,9 +95,9 @@ def kind_of_event(event):
         return Kind.COMPLAINT
     if event.event_type not in (EventType.BOUNCED, EventType.REJECTED):
         return None
-    if kind := kind_of(event.mta_response):
+    if kind := kind_of(str(event.mta_response or "")):
         return kind
-    error = event.esp_event.get("error")
+    error = str(event.esp_event.get("error"))
     if event.reject_reason == RejectReason.INVALID or error in NOBODY_THERE:
         return Kind.GONE
     return Kind.POLICY if error in REFUSED_TO_US else Kind.FULL

@@ -303,3 +303,12 @@ def test_erasing_somebody_blanks_the_former_versions_of_pages(site):
     erase_person(person=person)
     revision.refresh_from_db()
     assert "[effacé] raconte sa maladie" in str(revision.as_object().body)
+
+
+def test_the_alias_of_a_page_deleted_since_comes_back_as_a_draft(site, editor):
+    """Who may read it was said by that page."""
+    alias = site.missions.create_alias(parent=site.home, update_slug="copie")
+    delete_page(editor, alias)
+    site.missions.delete()
+    put_back(editor, alias.title)
+    assert not Page.objects.get(pk=alias.pk).live

@@ -277,9 +277,37 @@ def test_she_hears_that_she_is_withdrawn_from_an_item(hers):
     assert told(hers)[0].startswith("Un retrait est noté")
 
 
-@pytest.mark.parametrize("put_out", [attendance.leave, attendance.undo_arrival])
-def test_she_hears_that_staff_noted_her_departure(hers, put_out):
+@pytest.mark.parametrize(
+    ("put_out", "said"),
+    [(attendance.leave, "Un départ est noté"), (attendance.undo_arrival, "Une arrivée est annulée")],
+)
+def test_she_hears_that_staff_noted_her_departure(hers, put_out, said):
     its_hour_comes(hers.meeting)
     attendance.arrive(participant=hers)
     put_out(participant=hers, user=factories.UserFactory())
-    assert [subject.partition(" pour")[0] for subject in told(hers)] == ["Un départ est noté"]
+    assert [subject.partition(" pour")[0] for subject in told(hers)] == [said]
+
+
+def told_to_deputy():
+    sent = mailed("second@membres.invalid")
+    return sorted(one.subject.partition(" pour")[0] for one in sent if one.kind == "governance.acted_for_you")
+
+
+@pytest.mark.parametrize("expected", [True, False])
+def test_a_deputy_who_stayed_at_home_hears_of_all_that_staff_do_in_his_name(hers, expected):
+    """The holder, who counts on him, sees nothing strange in it."""
+    deputy, secretary = deputy_of(hers.organisation), factories.UserFactory()
+    if expected:
+        answers.answer(participant=hers, kind="deputy", deputy=deputy, via="link")
+    its_hour_comes(hers.meeting)
+    attendance.arrive(participant=hers, person=deputy, user=secretary)
+    voting_codes.use(voting_codes.issue(participant=hers), "un téléphone")
+    attendance.undo_arrival(participant=hers, user=secretary)
+    assert told_to_deputy() == ["Claude Second siège", "Un téléphone vote", "Une arrivée est annulée"]
+
+
+def test_a_deputy_hears_of_the_proxy_that_his_link_gives(hers):
+    deputy = deputy_of(hers.organisation)
+    answers.answer(participant=hers, kind="deputy", deputy=deputy, via="link")
+    proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=deputy)
+    assert told_to_deputy() == ["Un pouvoir est donné"]

@@ -260,6 +260,20 @@ def test_the_log_of_the_erasure_itself_names_nobody():
     assert "zzviguier" not in " ".join(AuditEntry.objects.values_list("label", flat=True)).lower()
 
 
+@pytest.mark.parametrize(
+    ("recorded", "typed"), [("LEFEVRIER", "Lefèvrier"), ("Etoelle", "ÉTŒLLE"), ("Noel-Lenoel", "Noël Lenoël")]
+)
+def test_a_name_recorded_without_its_accents_is_found_with_them(recorded, typed):
+    person = factories.person(first_name="HELENE", last_name=recorded)
+    college = factories.CollegeFactory(description=f"Voir Hélène {typed}")
+    audit.record(college, "wagtail.edit", user=None, changes={"description": ["", college.description]})
+    subject = subject_of(person=person)
+    assert AuditEntry._meta.label in leftovers_of(subject)
+    erase_person(person=person)
+    left = leftovers_of(subject)
+    assert left[college._meta.label]["fields"] == ["description"] and AuditEntry._meta.label not in left
+
+
 def test_it_ends_by_saying_where_the_name_still_is(staff, client):
     """In texts nobody thought of, with the address where staff correct them; nothing kept says the name."""
     person = factories.person(

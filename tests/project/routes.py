@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from functools import cache
 
 from django.urls import Resolver404, URLPattern, get_resolver, resolve
 from django.urls.resolvers import RoutePattern
@@ -51,6 +52,7 @@ def _without_groups(text):
     return text.replace("^", "").replace("$", "").replace("\\", "")
 
 
+@cache
 def pattern_of(path):
     """The pattern, as written in the table, of the route that answers a path; "" where none does."""
     try:

@@ -15,6 +15,7 @@ from tests import factories
 from tests.outbox.reading import link_in, mailed
 from tests.registration.writing import professional, signed_up, without_a_worker
 from tests.training import making
+from training.billing.models import Fee
 from training.quality.yearly_figures import followed
 from training.registration.models import Certificate, Registration
 from training.registration.services import attendance, replacing
@@ -109,6 +110,18 @@ def test_who_only_says_they_work_somewhere_gives_no_place_away(client, session):
     assert "Donner ma place" not in client.get(link).text
     client.post(link, typed("noe@exemple.invalid") | {"act": "replace"})
     assert session.registrations.get(state="confirmed") == holder
+
+
+def test_an_employer_does_not_give_away_a_place_that_the_person_pays_for(client, session):
+    holder, lead = session.registrations.get(state="confirmed"), professional(4)
+    Fee.objects.update_or_create(registration=holder, defaults={"price": 90, "payer": Fee.Payer.PERSON})
+    representatives.designate(
+        organisation=holder.organisation, person=lead, kind="holder", start_on=making.today()
+    )
+    client.force_login(lead.user)
+    address = reverse("espace_replace", args=[holder.pk])
+    assert address not in client.get(reverse("espace_sign_up_others", args=[session.pk])).text
+    assert client.post(address, typed("noe@exemple.invalid")).status_code == 404
 
 
 def test_a_member_and_the_network_replace_somebody_too(client, session, staff):

@@ -3,6 +3,7 @@
 from contextlib import contextmanager
 from urllib.parse import urlsplit
 
+from allauth.core import context
 from allauth.mfa.adapter import get_adapter
 from allauth.mfa.base import forms as codes
 from allauth.mfa.models import Authenticator
@@ -42,7 +43,7 @@ def refuse_another_site(credential):
         signed_on = parse_authentication_response(credential).response.client_data.origin
     except (KeyError, TypeError, ValueError):
         raise get_adapter().validation_error("incorrect_code") from None
-    if urlsplit(signed_on).hostname != get_adapter().get_public_key_credential_rp_entity()["id"]:
+    if urlsplit(signed_on).netloc != context.request.get_host():
         raise get_adapter().validation_error("incorrect_code")
 
 

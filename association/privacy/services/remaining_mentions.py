@@ -13,7 +13,7 @@ from wagtail.fields import StreamField
 
 from association.people.models import Person
 from cms.privacy.handling import Erasure, handlings
-from cms.privacy.mentions import FEW_ROWS, Mentions, json_in
+from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
 
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
 #: Rows told of each table: the first ones show what kind of text it is.
@@ -77,7 +77,7 @@ def _suspected(model, fields, mentions):
 
 
 def _hinted(text, mentions):
-    return any(hint.lower() in str(text).lower() for hint in mentions.hints)
+    return any(folded(hint) in folded(str(text)) for hint in mentions.hints)
 
 
 def _read(text):

@@ -39,7 +39,7 @@ def put_under(rows, model, key, above, user):
     path, address, depth = page["path"], page["url_path"], page["depth"]
     page["slug"] = _free_slug(parent, page["slug"])
     new_path, new_address = _free_path(parent, path), f"{parent.url_path}{page['slug']}/"
-    publishes = comes_back_published(parent, above, user)
+    publishes = comes_back_published(parent, above, user, rows)
     for fields in pages.values():
         fields["path"] = new_path + fields["path"][len(path) :]
         fields["url_path"] = new_address + fields["url_path"][len(address) :]
@@ -52,8 +52,15 @@ def put_under(rows, model, key, above, user):
     Page.objects.filter(pk=parent.pk).update(numchild=F("numchild") + 1)
 
 
-def comes_back_published(parent, above, user):
-    """Whether a page of the bin that was published is so again, under this page."""
+def comes_back_published(parent, above, user, rows):
+    """Whether a page of the bin that was published is so again, under this page.
+
+    Not with the alias of a page that is gone among its rows: the restrictions went with that page.
+    """
+    sources = {row["pk"]: row["fields"]["alias_of"] for row in rows if row["model"] == PAGE}
+    outside = set(sources.values()) - {None, *sources}
+    if Page.objects.filter(pk__in=outside).count() < len(outside):
+        return False
     return parent.pk == above[0] and parent.permissions_for_user(user).can_publish_subpage()
 
 

@@ -64,7 +64,9 @@ class RestoreView(TransitionView):
         pages = [row["fields"] for row in self.object.rows if row["model"] == page_places.PAGE]
         said = [f"Dans «\u00a0{parent}\u00a0»\u00a0: {counted(len(pages), 'page')}, avec l’historique."]
         if published := sum(page["live"] for page in pages):
-            back = page_places.comes_back_published(parent, self.object.above, self.request.user)
+            back = page_places.comes_back_published(
+                parent, self.object.above, self.request.user, self.object.rows
+            )
             then = "de nouveau sur le site" if back else "en brouillon, à faire publier"
             said.append(f"{counted(published, 'page publiée')}\u00a0: {then}.")
         return said

@@ -83,12 +83,14 @@ class ColleaguesView(RegisterView):
 
     def get_context_data(self, **kwargs):
         sent = self.session.registrations.not_over().filter(organisation__in=self.organisations)
-        sent = sent.filter(person__isnull=False).select_related("person").order_by("person__search_text")
+        sent = (
+            sent.filter(person__isnull=False).select_related("person", "fee").order_by("person__search_text")
+        )
         return super().get_context_data(**kwargs) | {
             "asked": self.asked,
             "many": self.people.count() > SHOWN,
             "known": None,
-            "replaceable": [one.pk for one in sent if replacing.needs_no_approval(one)],
+            "replaceable": [one.pk for one in sent if replacing.employer_may_give(one)],
             "sent": sent,
         }
 

@@ -28,6 +28,12 @@ def needs_no_approval(registration):
     return is_possible(registration) and registration.organisation_id is not None and not moderated
 
 
+def employer_may_give(registration):
+    """Not a place that the person pays for: it is theirs."""
+    fee = getattr(registration, "fee", None)
+    return needs_no_approval(registration) and not (fee and fee.payer == fee.Payer.PERSON)
+
+
 def may_give_own_place(registration):
     """Not before the network knows who they are: a stranger would fill a session with invented colleagues."""
     return needs_no_approval(registration) and not registration.person.awaits_recognition
@@ -65,7 +71,8 @@ def replace_by_colleague(*, registration, person=None, newcomer=None, user=None)
     organisation = registration.organisation
     # Only the organisation says who works there.
     vouched = bool(user and organisation) and Organisation.objects.represented_by(user).contains(organisation)
-    if not (needs_no_approval if vouched else may_give_own_place)(registration):
+    as_employer = vouched and registration.person.user_id != user.pk
+    if not (employer_may_give if as_employer else may_give_own_place)(registration):
         raise Refusal("Cette place ne se donne pas en ligne\u00a0: écrivez au contact de la formation.")
     given = registration.session.registrations.filter(replaces__person=registration.person)
     if not vouched and given.exists():

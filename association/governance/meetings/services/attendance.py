@@ -79,8 +79,8 @@ def leave(*, participant, presence=None, user=None):
 def undo_arrival(*, participant, user=None):
     """Take back an arrival noted by mistake: the member never came, and the proxy it gave holds again.
 
-    Returns whether there was one. Raises Refusal once the quorum was stamped with this member in the
-    room: the stamp stays, and so does what it counted; and once they voted.
+    Returns whether there was one; a voter is written to. Raises Refusal once the quorum was stamped with this
+    member in the room: the stamp stays, and so does what it counted; and once they voted.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
     here = _in_the_room(meeting).filter(participant=participant).first()
@@ -96,8 +96,8 @@ def undo_arrival(*, participant, user=None):
     # One printed before waits for whoever will come.
     participant.voting_codes.filter(issued_at__gte=here.arrived_at).delete()
     log(meeting, "governance.undo_arrival", user, data={"presence": here.pk, "participant": participant.pk})
-    if participant.votes and here.recorded_by_id in (None, here.person and here.person.user_id) and user:
-        warn_of_act(participant, None, f"left{here.pk}", leaves=True)  # they noted it themselves
+    if participant.votes and user:
+        warn_of_act(participant, None, f"absent{here.pk}", absent=True)
     here.delete()
     return True
 

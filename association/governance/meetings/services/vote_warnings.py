@@ -19,19 +19,21 @@ from association.people.services.gone import last_address
 from cms.backoffice import merged_records
 from cms.outbox.services import write
 
-NO_ACT = dict.fromkeys(("given", "reworded", "ends", "declines", "code", "leaves", "sits", "withdraws_from"))
+NO_ACT = dict.fromkeys(
+    ("given", "reworded", "ends", "declines", "code", "leaves", "absent", "sits", "withdraws_from")
+)
 #: The messages that give somebody a link to answer by.
-CONVENING = ("convocation", "reminder", "meeting_changed", "new_link")
+CONVENING = ("convocation", "reminder", "meeting_changed", "new_link", "deputy_expected")
 
 
 def warn_of_act(line, by, occasion, *, via=None, **what):
-    """Write to whoever was convened for a line, and to its holder, that its vote was used.
+    """Write to whoever was convened for a line or sat for it, and to its holder, that its vote was used.
 
     by: the Person who acted or is told already, None for staff. Today's address is spared, unless another
     record was merged into theirs (its links open theirs since), or `via` is Answer.Via.LINK (a convocation
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
-    one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, the name of
-    who `sits`, or the item it `withdraws_from`.
+    one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
+    `absent` after all, the name of who `sits`, or the item it `withdraws_from`.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None
@@ -53,12 +55,14 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
 
 
 def _entrusted(line, but):
-    """{address: Person} of those who were convened for a line and of its holder: where each was convened, and
-    where they are written to today. but: the key of a person whose address of today is left out."""
+    """{address: Person} of those who were convened for a line or sat for it, and of its holder: where each
+    was convened, and where they are written to today. but: the key of a person whose address of today is left
+    out."""
     convened = _convocations(line)
     holder = speaking_for(line.meeting, [line])[0].holder
+    sitters = line.presences.values_list("person", flat=True)
     found = {}
-    for key in {*convened, line.person_id, holder and holder.pk} - {None}:
+    for key in {*convened, *sitters, line.person_id, holder and holder.pk} - {None}:
         if person := merged_records.find_by_link(Person.objects.not_erased(), key):
             today = _address_today(person)
             spared = today if key == but else None
