@@ -12,7 +12,7 @@ from django.db.models.signals import pre_delete
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
 from wagtail.log_actions import get_active_log_context
-from wagtail.models import ReferenceIndex
+from wagtail.models import ReferenceIndex, Revision
 
 from association.membership.models import FoundingText
 from cms.pages.image_form import ImageForm
@@ -32,7 +32,8 @@ def why_kept(file, user):
     guideline = published.first() or _under_review(file, uses)
     sheets = DrugSheetPage.objects.live().filter(pk__in=uses, validated_on__isnull=False)
     kept = guideline or next(
-        (sheet for sheet in sheets if not sheet.permissions_for_user(user).can_publish()), None
+        (one for one in [*sheets, *_scheduled(file)] if not one.permissions_for_user(user).can_publish()),
+        None,
     )
     if kept is None:
         return ""
@@ -55,11 +56,19 @@ def _under_review(file, uses):
     uses: the keys of the pages that show it; the draft of a published page is not among them.
     """
     read = GuidelinePage.objects.filter(standing__state__in=[*State.reviewed(), State.VALIDATED])
-    return read.filter(pk__in=uses).first() or next((page for page in read if _draft_shows(page, file)), None)
+    drafts = (page for page in read if _shows(page.get_latest_revision_as_object(), file))
+    return read.filter(pk__in=uses).first() or next(drafts, None)
 
 
-def _draft_shows(page, file):
-    shown = ReferenceIndex._extract_references_from_object(page.get_latest_revision_as_object())
+def _scheduled(file):
+    """The drug sheets of which a version, approved for a later day, shows the file."""
+    kind = ContentType.objects.get_for_model(DrugSheetPage)
+    waiting = Revision.objects.filter(content_type=kind, approved_go_live_at__isnull=False)
+    return [sheet for sheet in map(Revision.as_object, waiting) if _shows(sheet, file)]
+
+
+def _shows(page, file):
+    shown = ReferenceIndex._extract_references_from_object(page)
     wanted = (ContentType.objects.get_for_model(file).pk, str(file.pk))
     return any(one[:2] == wanted for one in shown)
 

@@ -52,7 +52,13 @@ def test_what_was_sent_once_serves_no_more(passkey):
 
 @pytest.mark.parametrize(
     "origin",
-    ["https://ailleurs.invalid", "http://testserver", "https://blog.testserver", "https://testserver:8443"],
+    [
+        "https://ailleurs.invalid",
+        "http://testserver",
+        "https://blog.testserver",
+        "https://testserver:8443",
+        "https://[",
+    ],
 )
 def test_what_another_site_had_signed_opens_nothing(passkey, origin):
     client = Client()

@@ -5,6 +5,7 @@ from django.core.exceptions import ValidationError
 
 from association.membership.models import College, DuesRate
 from cms.bank_accounts import holds_iban
+from training.billing.models import BillingSettings
 
 
 @pytest.mark.parametrize(
@@ -30,3 +31,8 @@ def test_the_decision_printed_on_a_call_for_dues_holds_none():
 def test_nor_does_the_name_of_a_college():
     with pytest.raises(ValidationError, match="IBAN"):
         College(name="Hôpitaux, à régler sur FR7630006000011234567890189").clean()
+
+
+def test_nor_does_the_name_of_who_signs_agreements():
+    with pytest.raises(ValidationError, match="IBAN"):
+        BillingSettings(signatory="Régler sur FR7630006000011234567890189").clean()

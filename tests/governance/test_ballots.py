@@ -9,7 +9,7 @@ from association.governance.votes.redo_result import redo
 from association.governance.votes.result_wording import result_in_words
 from association.governance.votes.rules.secrecy import announced
 from association.governance.votes.rules.tallies import AGAINST, FOR, Tally, Urn
-from association.governance.votes.services import ballots, counting, interests, voting
+from association.governance.votes.services import ballots, corrections, counting, interests, voting
 from cms.backoffice.errors import Refusal
 from tests.factories import UserFactory
 from tests.governance.making import again, line, presides
@@ -61,6 +61,15 @@ def test_colleges_that_do_not_weigh_the_same_are_counted_apart():
     ]
     ballot = counting.enter_count(ballot=ballot, tallies=[hands(0, 4), hands(3, 1)], user=None)
     assert result_in_words(ballot).startswith("Adoptée\u00a0: 9 voix pour, 7 contre")
+
+
+def test_a_tie_that_was_voted_on_again_is_not_settled_afterwards():
+    meeting = sitting()
+    presides(meeting, "Libéraux 1")
+    tied = by_hand(meeting, hands(4, 4))
+    corrections.hold_again(ballot=tied, because="Des mains mal comptées")
+    with pytest.raises(Refusal, match="pas à égalité"):
+        counting.cast_deciding_vote(ballot=tied, in_favour=True)
 
 
 def test_a_tie_is_for_who_presides_to_settle():

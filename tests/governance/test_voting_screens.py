@@ -12,6 +12,7 @@ from association.governance.votes.result_wording import ballot_in_words
 from association.governance.votes.rules.tallies import FOR
 from association.governance.votes.services import ballots, corrections, counting
 from association.people.models import Person
+from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from tests.documents.reading import read as read_pdf
 from tests.governance.coming_in import account_of
@@ -230,15 +231,35 @@ def test_alone_at_the_console_the_assessor_counts_from_their_telephone(secretary
     assert "Les deux comptes diffèrent : Pour. Recomptez" in read(wrong)
     done = read(phone.post(mine, papers | {"scrutin": ballot.pk}, follow=True))
     assert "Adoptée : 5 voix pour, 3 contre" in done
+    ballot.refresh_from_db()
+    screens = other.get("/espace/instances/voter/"), secretary.get(at(meeting, "projector"))
+    for said in (*map(read, screens), ballot_in_words(ballot)):
+        assert "(Libéraux 1)" in said.partition("8 bulletins de papier, comptés par")[2]
 
 
-@pytest.mark.parametrize("is_guest", [False, True])
-def test_neither_a_guest_nor_an_unknown_account_gives_the_second_count(secretary, is_guest):
+def test_who_came_late_to_count_the_papers_stays_in_the_minutes():
+    meeting = sitting(present=["Hôpitaux 1", "Hôpitaux 2", "Libéraux 1"])
+    ballots.open_ballot(resolution=resolution(meeting), secret=True)
+    late = line(meeting, "Libéraux 2")
+    here = attendance.arrive(participant=late)
+    assert late.pk in attendance.undoable_arrivals(meeting)
+    presides(meeting, "Hôpitaux 1", assessors=[here])
+    presides(meeting, "Hôpitaux 1")  # as if he had been named by mistake
+    assert late.pk not in attendance.undoable_arrivals(meeting)
+    with pytest.raises(Refusal, match="assesseur"):
+        attendance.undo_arrival(participant=late)
+
+
+@pytest.mark.parametrize("who", ["unknown", "guest", "without a vote"])
+def test_only_a_known_voter_gives_the_second_count(secretary, who):
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     assessor, phone = line(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 1")
-    if is_guest:
+    if who == "guest":
         assessor = meeting.participants.create(person=assessor.person, guest=True, voices=0)
+    elif who == "without a vote":
+        assessor.presences.update(person=assessor.person)
+        meeting.participants.filter(pk=assessor.pk).update(voices=0)
     else:
         assessor.presences.update(person=assessor.person)
         Person.objects.filter(pk=assessor.person_id).update(to_confirm="identity")

@@ -1,9 +1,12 @@
 """A validated text stays what was validated, its images and its documents too."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
 
@@ -52,6 +55,15 @@ def test_the_file_of_a_drug_sheet_changes_by_whoever_publishes_the_sheet(site, r
     page = replace(client, "wagtaildocs", file, new)
     assert ("montre ce fichier" in page.text) is not may
     assert (Document.objects.get().file_size == new.size) is may
+
+
+def test_the_file_of_a_sheet_approved_for_next_week_stays_what_was_approved(site, officer):
+    page = sheets.sheet(sheets.drug_index(site), sheets.drug(), validated_on="2026-05-12")
+    page.pdf = document("Démotinib", "demotinib.pdf", b"%PDF-1.4 relu")
+    page.go_live_at = timezone.now() + timedelta(days=7)
+    page.save_revision().publish()
+    new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
+    assert "montre ce fichier" in replace(officer, "wagtaildocs", page.pdf, new).text
 
 
 @pytest.mark.parametrize("published_before", [False, True])

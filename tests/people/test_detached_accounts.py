@@ -193,3 +193,13 @@ def test_his_form_that_was_under_way_writes_nothing_on_her_record(wrong_merge, r
     consents = hers.consents.count()
     assert resolve(request.path).func(request).url == reverse("espace_home")
     assert (published_profiles().count(), hers.consents.count()) == (0, consents)
+
+
+def test_her_card_does_not_bring_her_record_back_to_the_thief_of_her_account():
+    number, stolen = "10003456786", factories.UserFactory(email=HIS)
+    hers = factories.person(first_name="Éva", last_name="Durand", email=HERS, user=stolen, rpps=number)
+    said = {"userinfo": {"SubjectNameID": f"8{number}", "given_name": "Éva", "family_name": "Durand"}}
+    stolen.socialaccount_set.create(provider="psc", uid=f"8{number}", extra_data=said)
+    detach_account(person=hers, user=None)
+    Person.objects.filter(pk=hers.pk).update(rpps=number)  # as the screen tells staff to
+    assert link_by_verified_address(user=stolen) != hers

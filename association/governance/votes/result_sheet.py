@@ -46,6 +46,7 @@ def sheet_of(ballot, tallies, others, assessors):
         "present": all_votes(ballot),
         "electors": _electors(ballot),
         "assessors": assessors,
+        "papers": sum(one.ballots for one in others) if ballot.secret else 0,
         "by_code": ballot.voters_by_code,
         "receipts": receipts_of(ballot),
         "corrections": ballot.corrections,

@@ -34,6 +34,8 @@ def ballot_in_words(ballot):
     way += _turnout(ballot.sheet)
     decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (Outcome.ADOPTED, Outcome.REJECTED)
     said = [f"{way}\u00a0: {_figures(ballot)}." if decides else f"{way}. {result_in_words(ballot)}."]
+    if papers := papers_in_words(ballot):
+        said.append(papers)
     if dissenters := ballot.sheet.get("dissenters"):
         said.append(
             f"Compte retenu\u00a0: celui de {enumeration(ballot.sheet['assessors'])}\u00a0; celui de "
@@ -46,6 +48,15 @@ def ballot_in_words(ballot):
         for former, why in ballot.corrections
     ]
     return " ".join(said)
+
+
+def papers_in_words(ballot):
+    """How many papers are in a result and who counted them, or "". The room reads it: staff could give both
+    counts, by a second account."""
+    if not (papers := ballot.sheet.get("papers")):
+        return ""
+    found = "1 bulletin de papier, compté" if papers == 1 else f"{papers} bulletins de papier, comptés"
+    return f"{found} par {enumeration(ballot.sheet['assessors'])}."
 
 
 def _turnout(sheet):

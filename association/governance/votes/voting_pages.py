@@ -17,7 +17,7 @@ from association.governance.meetings.services.badge_codes import in_groups
 from association.governance.models import AgendaItem, Ballot, Elector, Proxy
 from association.governance.votes.choices import still_standing
 from association.governance.votes.receipts import own_receipts, remember, token_of
-from association.governance.votes.result_wording import result_in_words
+from association.governance.votes.result_wording import papers_in_words, result_in_words
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import voting
 from cms.backoffice.errors import Refusal
@@ -181,6 +181,7 @@ class VotingPage(TemplateView):
         return {
             "question": ballot.resolution,
             "said": result_in_words(ballot),
+            "papers": papers_in_words(ballot),
             "by_code": ballot.sheet.get("by_code", []),
             "found": [in_groups(one) for one in own if one in counted],
             "lacking": [in_groups(one) for one in own if one not in counted],

@@ -40,10 +40,10 @@ def refuse_another_site(credential):
     could pass on what its visitors signed there.
     """
     try:
-        signed_on = parse_authentication_response(credential).response.client_data.origin
+        signed_on = urlsplit(parse_authentication_response(credential).response.client_data.origin)
     except (KeyError, TypeError, ValueError):
         raise get_adapter().validation_error("incorrect_code") from None
-    if urlsplit(signed_on).netloc != context.request.get_host():
+    if signed_on.netloc != context.request.get_host():
         raise get_adapter().validation_error("incorrect_code")
 
 

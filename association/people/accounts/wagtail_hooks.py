@@ -63,8 +63,9 @@ def tell_of_new_credentials(request, user):
     changed = {Kind.ADDRESS_CHANGED: user.email != address, Kind.PASSWORD_CHANGED: user.password != password}
     for kind in filter(changed.get, changed):
         journal.record(kind, user=user)
-    if any(changed.values()):  # it may be taken back from a thief, who added addresses of their own
+    if any(changed.values()):  # it may be taken back from a thief, who added an address or a card
         user.emailaddress_set.exclude(email=user.email.lower()).delete()
+        user.socialaccount_set.all().delete()
         staff.end_sessions(user=user)
         said = {"by": request.user, "address": user.email if user.email != address else ""}
         write(

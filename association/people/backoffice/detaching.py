@@ -54,6 +54,10 @@ class DetachAccountView(AsksWhoIsThere, OnPerson):
             "La fiche publique, s’il y en a une, quitte le site. Les liens personnels déjà envoyés "
             "(convocation, inscription…) ne servent plus\u00a0: renvoyez ceux dont elle a besoin.",
         ]
+        if account.socialaccount_set.exists():
+            said.append(
+                "La carte Pro Santé Connect n’ouvre plus ce compte\u00a0: qui la détient la relie au sien."
+            )
         if person.rpps:
             said.append(
                 f"Le n°\u00a0RPPS {person.rpps} est retiré\u00a0: s’il est bien le sien, saisissez-le de "

@@ -20,6 +20,7 @@ def detach_account(*, person, user, keep=None):
 
     The record loses what would link the two again: its RPPS number, which may be a namesake's, and every
     address but those to keep (PersonEmail rows, likely_theirs() by default); the account's go in any case.
+    The account loses its professional card, which may be the person's and would link them again too.
     Both are written to. Raises Refusal where there is no account, for one of the staff, and for somebody who
     is gone, whom nothing could warn.
     """
@@ -38,6 +39,7 @@ def detach_account(*, person, user, keep=None):
     going.delete()
     person.user = None
     person.save()
+    account.socialaccount_set.all().delete()
     staff.end_sessions(user=account)
     journal.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
     audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)

@@ -27,6 +27,8 @@ WORDS = {
     "sessions": "Sessions",
     "new_browser": "Nouveau navigateur",
     "closed_account": "Compte fermé",
+    "superuser": "Superutilisateur",
+    "active": "Compte ouvert",
     "file": "Fichier",
     "person": "Fiche n°",
     "account": "Compte effacé n°",

@@ -9,13 +9,14 @@ from association.governance.meetings.console.live_state import Sitting
 from association.governance.meetings.console.pages import OfSitting
 from association.governance.meetings.services.arrival_code import arrival_code
 from association.governance.models import Ballot
+from association.governance.votes.result_wording import papers_in_words
 from association.records.meetings import when_in_words
 from cms.documents.qr_codes import qr_code_data_url
 
 
 class Projected(OfSitting, TemplateView):
-    """This screen shows figures, and names those alone who voted with a code: they see that nobody voted for
-    them."""
+    """This screen shows figures, and names those alone who voted with a code or counted papers: they see that
+    nobody did it for them."""
 
     def get_context_data(self, **kwargs):
         sitting = self.sitting
@@ -33,6 +34,7 @@ class Projected(OfSitting, TemplateView):
             "quorums": [(one, in_one_sentence(one)) for one in shown],
             "question": question,
             "by_phone": by_phone,
+            "papers": papers_in_words(question.last) if question and not question.running else "",
             "by_code": question.last.voters_by_code if question and not by_phone else [],
             "code": f"{code[:3]}\u00a0{code[3:]}",
             "address": address.partition("//")[2].rstrip("/"),

@@ -9,7 +9,7 @@ from association.governance.meetings.services import officers, proxies
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import may_speak_for
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Answer, Elector, Presence, Proxy
+from association.governance.models import Answer, Elector, Officer, Presence, Proxy
 from cms.backoffice.errors import Refusal
 
 
@@ -80,7 +80,8 @@ def undo_arrival(*, participant, user=None):
     """Take back an arrival noted by mistake: the member never came, and the proxy it gave holds again.
 
     Returns whether there was one; a voter is written to. Raises Refusal once the quorum was stamped with this
-    member in the room: the stamp stays, and so does what it counted; and once they voted.
+    member in the room: the stamp stays, and so does what it counted; and once they voted, or could count
+    papers.
     """
     meeting = locked(participant.meeting, Act.CHECK_IN)
     here = _in_the_room(meeting).filter(participant=participant).first()
@@ -92,6 +93,8 @@ def undo_arrival(*, participant, user=None):
         )
     if here.voted:
         raise Refusal(f"{participant} a pris part à un vote\u00a0: notez plutôt son départ.")
+    if here.assessed:
+        raise Refusal(f"{participant} est assesseur d’un vote secret\u00a0: notez plutôt son départ.")
     proxies.reinstate(participant, ended_since=here.arrived_at)
     # One printed before waits for whoever will come.
     participant.voting_codes.filter(issued_at__gte=here.arrived_at).delete()
@@ -104,12 +107,13 @@ def undo_arrival(*, participant, user=None):
 
 def undoable_arrivals(meeting):
     """The keys of the participants whose arrival undo_arrival() would take back, as a set."""
-    return set(_in_the_room(meeting).filter(stamped=False, voted=False).values_list("participant", flat=True))
+    undoable = _in_the_room(meeting).filter(stamped=False, voted=False, assessed=False)
+    return set(undoable.values_list("participant", flat=True))
 
 
 def _in_the_room(meeting):
-    """The open presences, with whether the quorum was `stamped` since each arrival, and whether it
-    `voted`.
+    """The open presences, with whether the quorum was `stamped` since each arrival, whether it `voted`,
+    and whether it `assessed` a secret ballot.
     """
     since = OuterRef("arrived_at")
     votes = Elector.objects.filter(
@@ -117,8 +121,12 @@ def _in_the_room(meeting):
         caster=OuterRef("participant"),
         voted=True,
     )
+    counts = officers.secret_ballots_since(meeting, since)
+    named = meeting.officers.filter(presence=OuterRef("pk"), role=Officer.Role.ASSESSOR)
     return Presence.objects.filter(participant__meeting=meeting, left_at=None).annotate(
-        stamped=Exists(meeting.stamps.filter(stamped_at__gte=since)), voted=Exists(votes)
+        stamped=Exists(meeting.stamps.filter(stamped_at__gte=since)),
+        voted=Exists(votes),
+        assessed=Exists(named) & Exists(counts),
     )
 
 

@@ -3,12 +3,13 @@
 from datetime import timedelta
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import day_of
-from association.governance.models import Body, Mandate, Officer, Presence, Seat
+from association.governance.models import Ballot, Body, Mandate, Officer, Presence, Seat
 from association.people.models import Person
 from cms.backoffice.errors import Refusal
 from cms.french import french_hour
@@ -58,14 +59,15 @@ def chair_of(meeting):
 def counting_assessors():
     """The assessors who may enter a count of papers, in any meeting: Officers, as a query.
 
-    They are in the room for a member, and the network knows who they are. A guest may not: whoever holds the
-    console could invite a second account of their own.
+    They are in the room for a member who votes, and the network knows who they are. Whoever holds the console
+    could invite a second account of their own, or give it a seat without a vote.
     """
     rows = Officer.objects.filter(
         role=Role.ASSESSOR,
         until=None,
         presence__left_at=None,
         presence__participant__guest=False,
+        presence__participant__voices__gt=0,
         presence__person__user__is_active=True,
     )
     return rows.exclude(presence__person__to_confirm=Person.ToConfirm.IDENTITY)
@@ -122,11 +124,18 @@ def end(rows, meeting, at):
     """
     last = meeting.stamps.order_by("-stamped_at").values_list("stamped_at", flat=True).first()
     for row in rows:
-        if at - row.since < SLIP and (last is None or last < row.since):
+        could_count = row.role == Role.ASSESSOR and secret_ballots_since(meeting, row.since).exists()
+        if at - row.since < SLIP and (last is None or last < row.since) and not could_count:
             row.delete()
         else:
             row.until = at
             row.save(update_fields=["until"])
+
+
+def secret_ballots_since(meeting, moment):
+    """The secret ballots of a meeting that were not closed before a moment, as a query."""
+    ballots = Ballot.objects.filter(resolution__item__meeting=meeting, secret=True)
+    return ballots.filter(Q(closed_at=None) | Q(closed_at__gte=moment))
 
 
 def signers(meeting):

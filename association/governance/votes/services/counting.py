@@ -95,7 +95,7 @@ def cast_deciding_vote(*, ballot, in_favour, user=None):
     vote in favour that is nobody's.
     """
     row = held(ballot)
-    if row.outcome != Outcome.TIED:
+    if (row.state, row.outcome) != (Ballot.State.CLOSED, Outcome.TIED):
         raise Refusal("Les voix ne sont pas à égalité.")
     chair = casting_chair(row)
     if in_favour and chair is None:
