@@ -172,7 +172,7 @@ def any_accents(name):
 
 
 def _spelt(letter):
-    """The pattern of a folded letter, or for the two of a ligature."""
+    """The pattern of a folded letter, or of the two of a ligature."""
     accented = [one for one in ACCENTED if folded(one) == letter]
     plain = "".join(map(_spelt, letter)) if len(letter) == 2 else letter
     if not accented:

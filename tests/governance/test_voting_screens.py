@@ -7,6 +7,7 @@ from django.test import Client
 
 from association.governance.meetings.services import attendance
 from association.governance.models import Ballot, ItemKind, Proxy, Resolution
+from association.governance.votes.decision_documents import extract_pdf
 from association.governance.votes.redo_result import redo
 from association.governance.votes.result_wording import ballot_in_words
 from association.governance.votes.rules.tallies import FOR
@@ -205,6 +206,7 @@ def test_papers_already_counted_are_never_thrown_away_by_ending_the_vote(secreta
     (dissenter,) = ballot.sheet["dissenters"]
     assert "équipe du réseau, compte n°" in dissenter
     assert f"celui de {dissenter} en différait" in ballot_in_words(ballot)
+    assert "équipe du réseau" not in read_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
 
     corrections.hold_again(ballot=ballot, because="Une urne oubliée", secret=True)
     sheet = secretary.get(f"/admin/resolution/resultat/{ballot.pk}/feuille/").content

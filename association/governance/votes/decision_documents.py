@@ -30,7 +30,7 @@ def extract_pdf(resolution):
             "item": resolution.item.title,
             "text": resolution.text,
             "state": resolution.get_state_display(),
-            "ballots": [ballot_in_words(one) for one in ballots if one.sheet],
+            "ballots": [ballot_in_words(one, names_counters=False) for one in ballots if one.sheet],
             "quorum": ballots[-1].quorum if ballots else "",
             "register": str(entry) if entry else "",
             "approved": french_date(meeting.minutes_approved_on) if meeting.minutes_approved_on else "",

@@ -23,8 +23,11 @@ def voting_method(ballot):
     )
 
 
-def ballot_in_words(ballot):
-    """A ballot as minutes and extracts tell it, under what was decided: how people voted, and the count."""
+def ballot_in_words(ballot, *, names_counters=True):
+    """A ballot as minutes and extracts tell it, under what was decided: how people voted, and the count.
+
+    names_counters: False for an extract, which the public may read.
+    """
     way = voting_method(ballot)
     way = f"Tour {ballot.round}, {way}" if ballot.resolution.elects else capfirst(way)
     if ballot.state == Ballot.State.VOID:
@@ -34,9 +37,9 @@ def ballot_in_words(ballot):
     way += _turnout(ballot.sheet)
     decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (Outcome.ADOPTED, Outcome.REJECTED)
     said = [f"{way}\u00a0: {_figures(ballot)}." if decides else f"{way}. {result_in_words(ballot)}."]
-    if papers := papers_in_words(ballot):
+    if names_counters and (papers := papers_in_words(ballot)):
         said.append(papers)
-    if dissenters := ballot.sheet.get("dissenters"):
+    if names_counters and (dissenters := ballot.sheet.get("dissenters")):
         said.append(
             f"Compte retenu\u00a0: celui de {enumeration(ballot.sheet['assessors'])}\u00a0; celui de "
             f"{enumeration(dissenters)} en différait."
