@@ -77,7 +77,8 @@ def _suspected(model, fields, mentions):
 
 
 def _hinted(text, mentions):
-    return any(folded(hint) in folded(str(text)) for hint in mentions.hints)
+    plain = folded(str(text))
+    return any(folded(hint) in plain for hint in mentions.hints)
 
 
 def _read(text):

@@ -55,7 +55,7 @@ def put_under(rows, model, key, above, user):
 def comes_back_published(parent, above, user, rows):
     """Whether a page of the bin that was published is so again, under this page.
 
-    Not with the alias of a page that is gone among its rows: the restrictions went with that page.
+    False if its rows hold an alias whose source was deleted since: the alias would lose its restrictions.
     """
     sources = {row["pk"]: row["fields"]["alias_of"] for row in rows if row["model"] == PAGE}
     outside = set(sources.values()) - {None, *sources}

@@ -29,7 +29,7 @@ def needs_no_approval(registration):
 
 
 def employer_may_give(registration):
-    """Not a place that the person pays for: it is theirs."""
+    """Whether the employer may give the place to a colleague: not if the person pays for it."""
     fee = getattr(registration, "fee", None)
     return needs_no_approval(registration) and not (fee and fee.payer == fee.Payer.PERSON)
 

@@ -121,12 +121,12 @@ def _in_the_room(meeting):
         caster=OuterRef("participant"),
         voted=True,
     )
-    counts = officers.secret_ballots_since(meeting, since)
+    secret_ballots = officers.secret_ballots_since(meeting, since)
     named = meeting.officers.filter(presence=OuterRef("pk"), role=Officer.Role.ASSESSOR)
     return Presence.objects.filter(participant__meeting=meeting, left_at=None).annotate(
         stamped=Exists(meeting.stamps.filter(stamped_at__gte=since)),
         voted=Exists(votes),
-        assessed=Exists(named) & Exists(counts),
+        assessed=Exists(named) & Exists(secret_ballots),
     )
 
 
