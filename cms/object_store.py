@@ -5,11 +5,12 @@ import io
 from storages.backends.s3 import S3Storage
 
 from cms.object_reader import ObjectReader
+from cms.unique_file_names import UniqueFileNames
 
 BUFFER = 256 * 1024
 
 
-class ObjectStore(S3Storage):
+class ObjectStore(UniqueFileNames, S3Storage):
     """Files are read as they come: django-storages fetches the whole of one before its first byte is read."""
 
     def _open(self, name, mode="rb"):

@@ -9,6 +9,7 @@ from django.test import Client
 
 from association.people.services import staff as team
 from association.people.services.account_recovery import recover_account, sign_in_addresses
+from association.people.services.invitations import invite
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
@@ -47,7 +48,7 @@ def test_an_administrator_who_recognised_them_takes_it_away(client, staff, colle
     page = client.post(address, {"recognised": "on", "theirs": colleague.email}, follow=True)
     assert "Second facteur : non" in shown(page)
     assert second_factors(colleague) == set()
-    assert "Second facteur retiré" in mailed(colleague.email)[0].subject
+    assert "est réinitialisé" in mailed(colleague.email)[0].subject
     assert AuditEntry.objects.filter(action="people.remove_second_factors", user=administrator).exists()
     assert sign_in(Client(), colleague).status_code == 200, "an intruder may know the password"
     theirs.post("/compte/password/reset/", {"email": colleague.email})
@@ -77,7 +78,7 @@ def test_a_professional_is_let_back_in_from_their_page(client, site, staff):
     assert address in shown(client.get(f"/admin/person/inspect/{known.pk}/"))
     page = client.post(address, {"recognised": "on", "theirs": known.user.email}, follow=True)
     assert second_factors(known.user) == set()
-    assert address not in shown(page)
+    assert page.wsgi_request.path == f"/admin/person/inspect/{known.pk}/"
 
 
 def test_nobody_does_so_for_oneself_nor_above_oneself(colleague, staff):
@@ -113,7 +114,7 @@ def test_an_intruder_does_not_come_back_by_the_address_he_added(office, colleagu
     Client().post("/compte/password/reset/", {"email": THIEF})
     assert "est retirée" in mailed(THIEF)[0].subject
     assert not any("/reset/key/" in one.text for one in mailed(THIEF))
-    assert any("Second facteur retiré" in one.subject for one in mailed(hers))
+    assert any("est réinitialisé" in one.subject for one in mailed(hers))
     record.refresh_from_db()
     assert (record.emails.get().address, record.user.email) == (hers, hers)
     assert record.handed_back_at, "the personal links that he was sent end"
@@ -134,3 +135,20 @@ def test_her_links_end_after_an_intrusion_and_not_for_a_lost_telephone(colleague
     recover_account(user=colleague, theirs=[colleague.email], intruded=intruded, by=florence)
     record.refresh_from_db()
     assert bool(record.handed_back_at) is intruded
+
+
+def test_an_intruder_who_added_no_factor_is_put_out_with_the_invitation_he_sent_himself(florence, staff):
+    robbed = staff(Role.NETWORK_ADMINISTRATOR)
+    his = invite(email=THIEF, first_name="", last_name="Intrus", roles=[Role.TRAINING_MANAGER], by=robbed)
+    assert not recover_account(user=robbed, theirs=[robbed.email], by=florence).has_usable_password()
+    his.refresh_from_db()
+    assert his.revoked_at
+
+
+def test_a_members_account_is_closed_and_reopened_from_their_page(office):
+    known = person(user=UserFactory())
+    page = office.get(f"/admin/person/inspect/{known.pk}/")
+    for act in ("fermer", "rouvrir", "fermer"):
+        address = f"/admin/equipe/{known.user.pk}/{act}/"
+        assert address in shown(page)
+        page = office.post(address, follow=True)

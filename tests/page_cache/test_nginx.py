@@ -232,7 +232,7 @@ def test_the_log_stops_before_what_opens_a_page(visit, doors):
         time.sleep(0.05)
     written = log.read_text()
     assert "GET /seances/*** HTTP" in written
-    assert "?next=%2Fseances%2F*** HTTP" in written
+    assert "/compte/login/?*** HTTP" in written
     for each in doors[0].glob("*.log"):
         assert secret not in each.read_text()
 
@@ -247,7 +247,7 @@ def test_no_other_writing_of_an_address_brings_its_key_into_the_log(visit, doors
     log = doors[0] / "maillage.access.log"
     while "/adherents/?*** HTTP" not in log.read_text():
         time.sleep(0.05)
-    assert '?next=%2Fseances%2F*** HTTP/1.1" 429' in log.read_text()
+    assert '/compte/login/?*** HTTP/1.1" 429' in log.read_text()
     assert max(map(len, log.read_text().splitlines())) < 500
     for each in doors[0].glob("*.log"):
         assert secret not in each.read_text()

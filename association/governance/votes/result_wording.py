@@ -39,10 +39,12 @@ def ballot_in_words(ballot, *, names_counters=True):
     said = [f"{way}\u00a0: {_figures(ballot)}." if decides else f"{way}. {result_in_words(ballot)}."]
     if names_counters and (papers := papers_in_words(ballot)):
         said.append(papers)
-    if names_counters and (dissenters := ballot.sheet.get("dissenters")):
+    if dissenters := ballot.sheet.get("dissenters"):
         said.append(
             f"Compte retenu\u00a0: celui de {enumeration(ballot.sheet['assessors'])}\u00a0; celui de "
             f"{enumeration(dissenters)} en différait."
+            if names_counters
+            else "Un autre compte différait de celui qui est retenu."
         )
     if ballot.state == Ballot.State.REDONE:
         said.insert(0, f"Ce vote a été refait, et ne vaut plus\u00a0: {ballot.void_because.rstrip('.')}.")

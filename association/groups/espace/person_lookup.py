@@ -26,8 +26,8 @@ def known_by(text):
     posts = Affiliation.objects.active().filter(
         Q(organisation__in=members) | Q(organisation__parent__in=members), person=OuterRef("pk")
     )
-    found = list(named(text.strip()).filter(Exists(posts)).distinct()[:2])
-    if len(found) != 1 or found[0].may_be_impostor or not ("@" in text or rpps_is_trusted(found[0])):
+    found = [one for one in named(text.strip()).filter(Exists(posts)) if not one.may_be_impostor]
+    if len(found) != 1 or not ("@" in text or rpps_is_trusted(found[0])):
         return None
     return found[0]
 

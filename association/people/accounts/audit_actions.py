@@ -12,7 +12,7 @@ audit.register(
         "people.end_role": "Rôle terminé",
         "people.close_account": "Compte fermé",
         "people.reopen_account": "Compte rouvert",
-        "people.remove_second_factors": "Seconds facteurs retirés",
+        "people.remove_second_factors": "Accès réinitialisé",
         "people.invite": "Invitation envoyée",
         "people.invite_again": "Invitation renvoyée",
         "people.revoke_invitation": "Invitation annulée",

@@ -29,7 +29,7 @@ urlpatterns = [
     path("<int:pk>/", pages.StaffAccountView.as_view(), name="staff_account"),
     path("<int:pk>/role/", acts.GrantRoleView.as_view(), name="staff_grant"),
     path("<int:pk>/fermer/", acts.CloseAccountView.as_view(), name="staff_close"),
-    path("<int:pk>/second-facteur/", acts.RemoveSecondFactorsView.as_view(), name="staff_remove_factors"),
+    path("<int:pk>/second-facteur/", acts.ResetAccessView.as_view(), name="staff_remove_factors"),
     path("<int:pk>/rouvrir/", acts.ReopenAccountView.as_view(), name="staff_reopen"),
     path("roles/<int:pk>/terminer/", acts.EndRoleView.as_view(), name="staff_end_role"),
     path("invitations/<int:pk>/renvoyer/", acts.InviteAgainView.as_view(), name="staff_invite_again"),
@@ -65,8 +65,7 @@ def tell_of_new_credentials(request, user):
         journal.record(kind, user=user)
     if any(changed.values()):  # it may be taken back from a thief, who added an address or a card
         user.emailaddress_set.exclude(email=user.email.lower()).delete()
-        user.socialaccount_set.all().delete()
-        staff.end_sessions(user=user)
+        staff.revoke_access(user=user)
         said = {"by": request.user, "address": user.email if user.email != address else ""}
         write(
             kind="people.account_notice",

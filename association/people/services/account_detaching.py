@@ -39,8 +39,7 @@ def detach_account(*, person, user, keep=None):
     going.delete()
     person.user = None
     person.save()
-    account.socialaccount_set.all().delete()
-    staff.end_sessions(user=account)
+    staff.revoke_access(user=account)
     journal.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
     audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)
     for address in {account.email, *lost}:

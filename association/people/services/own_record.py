@@ -2,6 +2,7 @@
 
 from django.db import transaction
 
+from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail
 from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
@@ -19,8 +20,8 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
 
     rpps: only while none is noted; a number already noted is corrected by the network. Raises
     Refusal for a number mistyped or borne by another record, and for a name that holds an address.
-    Whoever the network knows, or an application named, keeps their name, and does not make themselves doctor
-    or professor: official pages show it. Staff confirm a profession that is added.
+    Whoever the network knows, an application named, or a member is represented by, keeps their name, and does
+    not make themselves doctor or professor: official pages show it. Staff confirm an added profession.
     """
     person = Person.objects.locked(person)
     typed = [
@@ -40,7 +41,7 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
         changes["rpps"] = [None, person.rpps]
     renamed = name_key(person.last_name, person.first_name) != known_as or _is_academic(changes)
     known = not person.is_unrecognised or person.source == PersonEmail.FROM_APPLICATION
-    if renamed and known:
+    if renamed and (known or Organisation.objects.represented_by(user).exists()):
         raise Refusal("Le réseau vous connaît sous un autre nom ou titre\u00a0: écrivez-lui pour en changer.")
     for name, wanted in (("professions", professions), ("specialties", specialties)):
         before = set(getattr(person, name).all())

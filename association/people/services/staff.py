@@ -6,8 +6,6 @@ administrators who end each other's role at once do not both succeed.
 """
 
 from allauth.account.models import EmailAddress
-from allauth.mfa.models import Authenticator
-from allauth.socialaccount.models import SocialAccount
 from allauth.usersessions.models import UserSession
 from django.contrib.auth.models import Group
 from django.db import transaction
@@ -95,20 +93,20 @@ def grant_role(*, user, role, by, start_on=None, end_on=None):
     )
     audit.record(user, "people.grant_role", user=by, data={"role": role, "holding": holding.pk})
     if by is not None and role == Role.NETWORK_ADMINISTRATOR:
-        _tell_of_administrator(holding)
+        tell_of_administrator(user=user, by=by, end_on=end_on)
     sync_groups(user=user)
     return holding
 
 
-def _tell_of_administrator(holding):
+def tell_of_administrator(*, user, by, end_on=None):
     """Write to the other administrators: the new one may be a second mailbox of who gave the role."""
-    others = alerts.administrators().exclude(pk__in=[holding.user_id, holding.granted_by_id])
+    others = alerts.administrators().exclude(pk__in=[user.pk, by.pk])
     for address in others.values_list("email", flat=True):
         write(
             kind="backoffice.security_alert",
             to=address,
             template="security/new_administrator",
-            context={"holding": holding},
+            context={"account": user, "by": by, "end_on": end_on},
         )
 
 
@@ -206,6 +204,14 @@ def end_sessions(*, user, but=None):
     return _end(user, UserSession.objects.filter(user=user).exclude(session_key=but))
 
 
+def revoke_access(*, user):
+    """End what an intruder would come back by: the account's sessions, its card, the invitations it sent."""
+    user.socialaccount_set.all().delete()
+    sent = Invitation.objects.filter(invited_by=user, accepted_at=None, revoked_at=None)
+    sent.update(revoked_at=timezone.now())
+    end_sessions(user=user)
+
+
 def end_session(*, user, pk):
     """Sign the account out of one of its sessions. Returns whether there was such a session."""
     return _end(user, UserSession.objects.filter(user=user, pk=pk)) > 0
@@ -266,17 +272,18 @@ def remove_second_factors(*, user, by):
 
     They are signed out everywhere, and set up another one when they next enter the back office.
     by: the colleague who recognised them; None for who administers the server. Raises Refusal for oneself,
-    somebody of higher rank, and an account that has none.
+    somebody of higher rank, and, on the server, an account that has none.
     """
     user, by = locked_accounts(user, by)
     if by is not None:
         _refuse_acting(by, user)
-    if not sum(model.objects.filter(user=user).delete()[0] for model in (Authenticator, SocialAccount)):
+    elif not (user.authenticator_set.exists() or user.socialaccount_set.exists()):
         raise Refusal("Ce compte n’a pas de second facteur.")
+    user.authenticator_set.all().delete()
     if by is not None:  # on the server, it may be the way back in while no mail leaves
         user.set_unusable_password()
         user.save(update_fields=["password"])
-    end_sessions(user=user)
+    revoke_access(user=user)
     audit.record(user, "people.remove_second_factors", user=by)
     journal.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)
     write(

@@ -90,7 +90,7 @@ class ColleaguesView(RegisterView):
             "asked": self.asked,
             "many": self.people.count() > SHOWN,
             "known": None,
-            "replaceable": [one.pk for one in sent if replacing.employer_may_give(one)],
+            "replaceable": [one.pk for one in sent if replacing.employer_may_give(one, self.request.user)],
             "sent": sent,
         }
 

@@ -39,7 +39,7 @@ class ReplaceView(SpacePage, FormView):
         rows = Registration.objects.filter(organisation__in=mine, person__isnull=False)
         rows = rows.select_related("session__course__sign_up_terms", "person", "organisation")
         registration = get_object_or_404(rows, pk=self.kwargs["pk"])
-        if not replacing.employer_may_give(registration):
+        if not replacing.employer_may_give(registration, self.request.user):
             raise Http404
         return registration
 

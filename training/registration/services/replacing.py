@@ -28,8 +28,10 @@ def needs_no_approval(registration):
     return is_possible(registration) and registration.organisation_id is not None and not moderated
 
 
-def employer_may_give(registration):
-    """Whether the employer may give the place to a colleague: not if the person pays for it."""
+def employer_may_give(registration, user):
+    """Whether a user who represents the employer may give the place: not if somebody else pays their own."""
+    if registration.person and registration.person.user_id == user.pk:
+        return may_give_own_place(registration)
     fee = getattr(registration, "fee", None)
     return needs_no_approval(registration) and not (fee and fee.payer == fee.Payer.PERSON)
 
@@ -71,8 +73,7 @@ def replace_by_colleague(*, registration, person=None, newcomer=None, user=None)
     organisation = registration.organisation
     # Only the organisation says who works there.
     vouched = bool(user and organisation) and Organisation.objects.represented_by(user).contains(organisation)
-    as_employer = vouched and registration.person.user_id != user.pk
-    if not (employer_may_give if as_employer else may_give_own_place)(registration):
+    if not (employer_may_give(registration, user) if vouched else may_give_own_place(registration)):
         raise Refusal("Cette place ne se donne pas en ligne\u00a0: écrivez au contact de la formation.")
     given = registration.session.registrations.filter(replaces__person=registration.person)
     if not vouched and given.exists():

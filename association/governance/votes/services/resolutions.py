@@ -117,7 +117,7 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
 
     organisation: on whose behalf; deputy: who would sit in their absence; list_name: their list, after those
     who are on it. Raises Refusal for a member of another college than the seats', for somebody who stands
-    already, and while people vote.
+    already, or again on other terms than those voted on, and while people vote.
     """
     row = _open_to_candidates(resolution)
     for seat in row.seats.select_related("college")[:1]:
@@ -137,6 +137,13 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
         "list_name": list_name.strip(),
         "withdrawn": False,
     }
+    if former and former.pk and row.ballots.exclude(state=Ballot.State.VOID).exists():
+        voted_for = (former.organisation, former.deputy, former.list_name)
+        if voted_for != (organisation, deputy, list_name.strip()):
+            raise Refusal(
+                f"Un tour a eu lieu\u00a0: {person} garde la même organisation, le même suppléant et la "
+                "même liste."
+            )
     made, _ = Candidate.objects.update_or_create(resolution=row, person=person, defaults=values)
     _log(row, "governance.stand", user, row.item.meeting, candidate=[None, str(person)])
     return made

@@ -144,9 +144,14 @@ class ApplicationInspectView(RecordInspectView):
         rows = []
         for role, label in (("holder", "Titulaire"), ("deputy", "Suppléant")):
             parts = (getattr(self.object, f"{role}_{name}") for name in ("first_name", "last_name", "email"))
-            rows += [[label, link_to_record(person), person.reference] for person in known_people(*parts)[:5]]
+            rows += [
+                [label, link_to_record(one), one.reference, "non vérifiée" if one.may_be_impostor else ""]
+                for one in known_people(*parts)[:5]
+            ]
         known = rows if self.request.user.has_perm("people.view_person") else []
-        return Listing("Personnes déjà connues", ["Rôle", "Personne", "Référence"], known, "Aucune.")
+        return Listing(
+            "Personnes déjà connues", ["Rôle", "Personne", "Référence", "Identité"], known, "Aucune."
+        )
 
 
 class ApplicationFilterSet(WagtailFilterSet):

@@ -1,4 +1,4 @@
-"""Actions on the staff: invite, give or end a role, close an account, remove second factors."""
+"""Actions on the staff: invite, give or end a role, close an account, reset its access."""
 
 from django import forms
 from django.shortcuts import get_object_or_404
@@ -8,7 +8,6 @@ from wagtail.admin.widgets.button import Button
 
 from association.people.accounts.backoffice.pages import staff_accounts
 from association.people.accounts.middleware import AsksWhoIsThere
-from association.people.accounts.second_factors import second_factors
 from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
 from association.people.services import account_recovery, invitations, staff
@@ -90,7 +89,11 @@ class InviteView(AsksWhoIsThere, StaffAct):
 
 class OnAccount(StaffAct):
     def back_url(self):
-        return reverse("staff_account", args=[self.kwargs["pk"]])
+        """The page of the account, for the staff; that of the person, for others."""
+        if staff_accounts().filter(pk=self.subject.pk).exists():
+            return reverse("staff_account", args=[self.subject.pk])
+        person = getattr(self.subject, "person", None)
+        return reverse("person:inspect", args=[person.pk]) if person else super().back_url()
 
 
 class GrantRoleView(AsksWhoIsThere, OnAccount):
@@ -151,10 +154,10 @@ class RecognisedForm(forms.Form):
     )
 
 
-class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
-    label, icon, serious = "Retirer le second facteur", "cross", True
+class ResetAccessView(AsksWhoIsThere, OnAccount):
+    label, icon, serious = "Réinitialiser l’accès", "resubmit", True
     form_class = RecognisedForm
-    done_message = "Le second facteur est retiré."
+    done_message = "L’accès est réinitialisé."
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -164,17 +167,13 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
 
     def consequences(self):
         return [
-            "À faire si votre collègue a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
-            "intrus a ajouté les siens. Pro Santé Connect est détaché du compte aussi.",
+            "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
+            "intrus est entré dans son compte.",
+            "Son second facteur et Pro Santé Connect sont retirés. Ses invitations à rejoindre l’équipe qui "
+            "attendent encore sont annulées.",
             "Ses sessions se ferment, et un message l’en avertit.",
             "Son mot de passe ne sert plus\u00a0: «\u00a0Mot de passe oublié\u00a0» en donne un autre.",
         ]
-
-    def back_url(self):
-        """The page of the account, for the staff; that of the person, for others."""
-        if staff_accounts().filter(pk=self.subject.pk).exists():
-            return super().back_url()
-        return reverse("person:inspect", args=[self.subject.person.pk])
 
     def perform(self, data):
         account_recovery.recover_account(
@@ -183,16 +182,21 @@ class RemoveSecondFactorsView(AsksWhoIsThere, OnAccount):
 
 
 @sheet_buttons.register
-def let_back_in(record, user):
-    """On the page of a person who signs in with a second factor or a card, which they may lose."""
-    if not (isinstance(record, Person) and record.user and user.has_perm("people.manage_roleholding")):
+def account_buttons(record, user):
+    """On the page of a person who has an account: they may lose its factor, or have it stolen."""
+    account = record.user if isinstance(record, Person) and not record.is_gone() else None
+    if account in (None, user) or not user.has_perm("people.manage_roleholding"):
         return []
-    if record.user == user or not (
-        second_factors(record.user).exists() or record.user.socialaccount_set.exists()
-    ):
+    if account.is_superuser and not user.is_superuser:
         return []
-    url = reverse("staff_remove_factors", args=[record.user_id])
-    return [Button("Retirer le second facteur", url=url, icon_name="cross", priority=60)]
+    acts = [
+        ("staff_remove_factors", ResetAccessView),
+        ("staff_close", CloseAccountView) if account.is_active else ("staff_reopen", ReopenAccountView),
+    ]
+    return [
+        Button(view.label, url=reverse(name, args=[account.pk]), icon_name=view.icon, priority=60)
+        for name, view in acts
+    ]
 
 
 class EndRoleView(AsksWhoIsThere, StaffAct):

@@ -6,14 +6,20 @@ from wagtail.admin import messages
 from wagtail.users.views import groups, users
 
 from association.people.services import staff
+from cms.backoffice.security import alerts
 
 
 class WithItsHooks:
-    """Wagtail commits, then runs the hooks that write the journal and the warning (wagtail_hooks.py)."""
+    """Saves an account, its journal and its warnings together: Wagtail commits before it runs the hooks."""
 
     @transaction.atomic
     def form_valid(self, form):
-        return super().form_valid(form)
+        administered = alerts.administrators().filter(pk=form.instance.pk).exists()
+        response = super().form_valid(form)
+        promoted = "is_superuser" in form.changed_data and self.object.is_superuser
+        if promoted or (not administered and alerts.administrators().contains(self.object)):
+            staff.tell_of_administrator(user=self.object, by=self.request.user)
+        return response
 
 
 class CreateView(WithItsHooks, users.CreateView):
