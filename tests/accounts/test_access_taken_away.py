@@ -84,3 +84,11 @@ def test_she_hears_of_a_password_chosen_from_her_former_mailbox(anne, client):
     form = client.get(link_in(mailed(FORMER)[-1], "/compte/password/reset/key/")).url
     client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
     assert [one.subject for one in mailed(NEW)] == ["Votre mot de passe a changé"]
+
+
+def test_administrators_hear_once_of_a_new_superuser(superuser, florence):
+    user = factories.UserFactory()
+    form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
+    for _ in range(2):
+        superuser.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | {"is_superuser": "on"})
+    assert [one.subject for one in mailed(florence.email)] == ["Une personne de plus administre le site"]

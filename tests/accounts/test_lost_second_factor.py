@@ -152,3 +152,5 @@ def test_a_members_account_is_closed_and_reopened_from_their_page(office):
         address = f"/admin/equipe/{known.user.pk}/{act}/"
         assert address in shown(page)
         page = office.post(address, follow=True)
+
+    assert mailed(known.user.email)[-1].subject == "Votre compte est fermé"

@@ -334,3 +334,13 @@ def test_vacant_seats_come_first_and_those_nobody_votes_on_are_left_out(secretar
     item = meeting.items.get(kind="election")
     secretary.post(act(meeting, "election"), {"item": item.pk, "seats": [vacant.pk]})
     assert item.resolutions.get().seats.get() == vacant
+
+
+def test_who_was_voted_for_does_not_stand_again_with_another_deputy(meeting):
+    held = election(meeting)
+    one = stands(held, "Hôpitaux 1")
+    round_of(held, Hôpitaux_1=[one], Hôpitaux_2=[one], Hôpitaux_3=[one])
+    resolutions.withdraw_candidate(candidate=one)
+    with pytest.raises(Refusal, match="le même suppléant"):
+        stands(held, "Hôpitaux 1", deputy=line(meeting, "Hôpitaux 2").person)
+    assert stands(held, "Hôpitaux 1") == one

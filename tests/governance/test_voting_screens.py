@@ -206,6 +206,7 @@ def test_papers_already_counted_are_never_thrown_away_by_ending_the_vote(secreta
     (dissenter,) = ballot.sheet["dissenters"]
     assert "équipe du réseau, compte n°" in dissenter
     assert f"celui de {dissenter} en différait" in ballot_in_words(ballot)
+    assert "Un autre compte différait" in ballot_in_words(ballot, names_counters=False)
     assert "équipe du réseau" not in read_pdf(extract_pdf(ballot.resolution)).words, "the public reads it"
 
     corrections.hold_again(ballot=ballot, because="Une urne oubliée", secret=True)

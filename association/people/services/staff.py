@@ -153,13 +153,14 @@ def _revoke_invitations(user, role):
 
 @transaction.atomic
 def close_account(*, user, by):
-    """Close an account: nobody signs in to it any more, and its sessions end at once."""
+    """Close an account: nobody signs in to it any more, its sessions end at once, its owner is told."""
     user, by = locked_accounts(user, by)
     _refuse_acting(by, user)
     if not user.is_active:
         raise Refusal("Ce compte est déjà fermé.")
     if user.is_superuser or Role.NETWORK_ADMINISTRATOR in roles_of(user):
         _refuse_leaving_nobody(user)
+    write(kind="people.account_notice", to=user.email, template="account/closed", context={}, recipient=user)
     return shut(user, by)
 
 

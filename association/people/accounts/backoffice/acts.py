@@ -115,7 +115,10 @@ class CloseAccountView(AsksWhoIsThere, OnAccount):
     done_message = "Le compte est fermé."
 
     def consequences(self):
-        return ["Personne ne peut plus s’y connecter.", "Ses sessions ouvertes se ferment aussitôt."]
+        return [
+            "Personne ne peut plus s’y connecter.",
+            "Ses sessions se ferment, et un message l’en avertit.",
+        ]
 
     def perform(self, data):
         staff.close_account(user=self.subject, by=self.request.user)
