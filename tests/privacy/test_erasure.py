@@ -305,6 +305,7 @@ def test_nobody_of_the_staff_is_erased_while_at_work(staff):
         with pytest.raises(Refusal, match="confiez ses tâches"):
             requests.ask_erasure(user=user)
     close_account(user=at_work, by=staff(Role.NETWORK_ADMINISTRATOR))
+    Message.objects.update(state=State.ACCEPTED)  # they were told of it
     erase_person(user=at_work)
     assert not User.objects.filter(pk=at_work.pk).exists()
 
