@@ -108,7 +108,8 @@ declare_table(
         "Séance": "giver__meeting",
         "Pouvoir": str,
         "Donné le": "given_at",
-        "Consigne": "instruction",
+        # Until the meeting, a line may still name a representative who was replaced.
+        "Consigne": lambda row: row.instruction if row.giver.meeting.closed_at else "",
     },
     related=[
         f"{side}__{of}" for side in ("giver", "holder") for of in ("organisation", "person", "seat__body")

@@ -43,7 +43,12 @@ PAGE_PERMISSIONS = frozenset(
     f"wagtailcore.{codename}_page"
     for codename in ("add", "change", "publish", "bulk_delete", "lock", "unlock", "view")
 )
-COLLECTION_APPS = ("wagtailimages.", "wagtaildocs.")
+COLLECTION_PREFIXES = (
+    "wagtailimages.",
+    "wagtaildocs.",
+    "wagtailcore.add_collection",
+    "wagtailcore.change_collection",
+)
 
 _granted = {role: {"wagtailadmin.access_admin"} for role in Role}
 #: role → {what is granted of the pages below one of a type: (type, permission)}.
@@ -121,7 +126,7 @@ def sync_roles():
             raise LookupError(f"{role.label} is granted unknown permissions: {', '.join(unknown)}")
         group, _ = Group.objects.get_or_create(name=role.label)
         on_pages = {known[name] for name in wanted if name in PAGE_PERMISSIONS}
-        on_files = {known[name] for name in wanted if name.startswith(COLLECTION_APPS)}
+        on_files = {known[name] for name in wanted if name.startswith(COLLECTION_PREFIXES)}
         group.permissions.set({known[name] for name in wanted} - on_pages - on_files)
         root, files = Page.get_first_root_node(), Collection.get_first_root_node()
         below = {

@@ -1,5 +1,6 @@
 """Serves the images of pages at their reduced sizes; original files are not public."""
 
+import re
 from pathlib import PurePath
 
 from django.core.files.storage import default_storage
@@ -11,6 +12,8 @@ from wagtail.models import CollectionViewRestriction
 from wagtail.permissions import policy_registry
 
 FOLDER = "images"
+#: No folder but that of cms/unique_file_names.py: "./" or "../" would give a file a second name.
+NAME = re.compile(r"(?:[A-Za-z0-9]{8}/)?[^/\\]+")
 CONTENT_TYPES = {
     ".avif": "image/avif",
     ".gif": "image/gif",
@@ -29,8 +32,7 @@ def page_image(request, path):
     Everybody else is told that it does not exist. No proxy may serve these files by itself.
     """
     content_type = CONTENT_TYPES.get(PurePath(path).suffix.lower())
-    # Wagtail keeps them side by side: a folder in the name would be another name for one of them.
-    if content_type is None or "/" in path or "\\" in path:
+    if content_type is None or not NAME.fullmatch(path):
         raise Http404
     name = f"{FOLDER}/{path}"
     restrictions, image = _held_back(name)

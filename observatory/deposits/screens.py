@@ -37,6 +37,8 @@ MOST_ALIASES = 2000
 
 #: The page carries it, in a form that must leave room for the choices.
 LONGEST_DRAFT = MOST_LETTERS - 20_000
+#: Outside the staff: a year of a hundred weekly boards. Each confirmation reads them all again.
+MOST_KEEPER_LINES = 5_300
 
 
 class Depositing:
@@ -105,7 +107,9 @@ class DepositView(Depositing, TemplateView):
         return self.preview(ChoicesForm(draft=draft, directory=self.directory), draft.packed(request.user))
 
     def preview(self, form, packed, changed=False):
-        if self.by_keeper and len(packed) > LONGEST_DRAFT:
+        if self.by_keeper and (
+            len(packed) > LONGEST_DRAFT or len(form.draft.table.lines) > MOST_KEEPER_LINES
+        ):
             return self.ask_for_a_file("Ce fichier a trop de séances\u00a0: déposez une année à la fois.")
         plan = None if form.errors else Plan(form.draft, form.choices())
         boards = self.directory.boards

@@ -92,3 +92,10 @@ def test_administrators_hear_once_of_a_new_superuser(superuser, florence):
     for _ in range(2):
         superuser.post(reverse("wagtailusers_users:edit", args=[user.pk]), form | {"is_superuser": "on"})
     assert [one.subject for one in mailed(florence.email)] == ["Une personne de plus administre le site"]
+
+
+def test_and_of_an_administrator_named_among_others(superuser, florence):
+    together = reverse("wagtail_bulk_action", args=["people", "user", "assign_role"])
+    role = Group.objects.get(name=Role.NETWORK_ADMINISTRATOR.label)
+    superuser.post(f"{together}?id={factories.UserFactory().pk}", {"role": role.pk})
+    assert [one.subject for one in mailed(florence.email)] == ["Une personne de plus administre le site"]

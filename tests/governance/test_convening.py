@@ -9,6 +9,7 @@ from django.utils import timezone
 from association.governance.meetings.services import (
     agendas,
     answers,
+    attendance,
     convocation,
     email_batches,
     proxies,
@@ -16,7 +17,7 @@ from association.governance.meetings.services import (
 )
 from association.governance.meetings.services.meeting_emails import messages_about
 from association.governance.models import Answer, Body, EmailBatch, Participant, Proxy
-from association.governance.votes.services import resolutions
+from association.governance.votes.services import resolutions, voting_codes
 from association.membership.models import College
 from association.membership.representatives.models import Representative
 from cms.backoffice.errors import Refusal
@@ -170,6 +171,19 @@ def test_another_day_keeps_the_notice_and_asks_everybody_again(secretary):
     assert convocation.remind(meeting=meeting).written == 4
     answers.answer(participant=first, kind="present", via=LINK)
     assert Answer.objects.count() == 3, "the same words again are a new answer"
+
+
+def test_who_came_to_a_meeting_that_is_postponed_is_no_longer_in_the_room(time_machine):
+    meeting = assembly(each=1)
+    came = line(meeting, "Hôpitaux 1")
+    time_machine.move_to(meeting.starts_at - timedelta(minutes=10))
+    attendance.arrive(participant=came)
+    voting_codes.issue(participant=came)
+    later = timedelta(weeks=3)
+    rescheduling.move_meeting(
+        meeting=meeting, starts_at=meeting.starts_at + later, ends_at=meeting.ends_at + later
+    )
+    assert not came.presences.exists() and not came.voting_codes.exists()
 
 
 def test_a_meeting_held_at_a_distance_after_all_asks_again():

@@ -64,6 +64,8 @@ def test_a_hundred_honest_files_are_read_with_their_total(read_here):
         (files.as_xlsx(SHEET, parts={files.PARTS[0]: "<records/>"}), Rule.PIVOT_CACHE),
         (files.as_csv(files.NAMELESS["age and sex"](SHEET[0], SHEET[1:])), Rule.FORBIDDEN_WORD),
         (files.as_csv(files.NAMELESS["typed one a line"](SHEET[0], SHEET[1:])), Rule.LINE_PER_FILE),
+        (files.as_xlsx([["Date", "RCP", "dossiers " + '"' * 32_700], SHEET[1][:3]]), Rule.FREE_TEXT),
+        (files.as_csv([["Date", "RCP", *["dossiers"] * 197], SHEET[1][:3]]), Rule.UNREADABLE),
         (files.as_csv([SHEET[0], [*SHEET[1][:2], 501]]), Rule.WRONG_VALUE),
         (files.as_csv([["Du", "Au", "RCP", "Dossiers"], ["01/10/2026", "31/10/2026", "RCP sein", 80]]),
         Rule.LONG_PERIODS),

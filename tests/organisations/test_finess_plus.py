@@ -174,6 +174,12 @@ DAMAGED[len(DAMAGED) // 2] ^= 0xFF
             json_file(pmej(1, ege(1)))[:-1] + b', "a": ' + b"[" * 99 + b"]" * 99 + b"}",
             "n’est pas celui",
         ),
+        pytest.param(
+            "s.json",
+            json_file(pmej(1, ege(1)))[:-1] + b', "' + b"a" * 300_000 + b'": 1}',
+            "n’est pas celui",
+            id="long key",
+        ),
         ("s.json", b'{"pmej": [' + b"[" * 1_000_000, "n’est pas celui des structures"),
         ("s.json", b'{"pmej": [' + b'["]\\"]",' * 200_000, "n’est pas celui des structures"),
     ],

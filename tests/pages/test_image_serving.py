@@ -156,3 +156,11 @@ def test_nginx_asks_the_site_for_every_image_and_document(settings):
     documents = text.partition("location /documents/ {")[2].partition("}")[0]
     assert "proxy_pass" in documents and "alias" not in documents
     assert str(settings.MEDIA_ROOT) not in text
+
+
+@pytest.mark.parametrize(
+    ("role", "status"), [(Role.NETWORK_ADMINISTRATOR, 200), (Role.TRAINING_MANAGER, 302)]
+)
+def test_an_administrator_restricts_a_collection(client, site, staff, role, status):
+    client.force_login(staff(role))
+    assert client.get(f"/admin/collections/{reserve(picture()).pk}/privacy/").status_code == status

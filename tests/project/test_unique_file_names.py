@@ -4,6 +4,7 @@ from django.core.files.base import ContentFile
 from django.core.files.storage import InMemoryStorage
 
 from cms.unique_file_names import UniqueFileNames
+from tests.public_site import picture
 
 
 class Store(UniqueFileNames, InMemoryStorage):
@@ -18,3 +19,10 @@ def test_a_restored_public_document_does_not_lead_to_the_restricted_one_of_the_s
     restricted = store.upload(b"restricted")
     assert not store.exists(public)
     assert restricted.split("/")[::2] == ["documents", "rapport.pdf"]
+
+
+def test_the_image_of_a_page_is_served_from_its_folder(client, site, settings):
+    settings.STORAGES = settings.STORAGES | {"default": {"BACKEND": f"{__name__}.Store"}}
+    address = picture().get_rendition("width-100|format-webp").url
+    assert address.count("/") == 4
+    assert client.get(address).getvalue().startswith(b"RIFF")

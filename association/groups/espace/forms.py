@@ -72,11 +72,12 @@ class FindForm(forms.Form):
         label=WHO, max_length=254, help_text="En entier\u00a0: on ne cherche pas ici par le nom."
     )
 
-    def clean_who(self):
-        person = known_by(self.cleaned_data["who"])
-        if person is None:
-            raise ValidationError(UNKNOWN)
-        return person
+    def clean(self):
+        """Nobody is looked for while another field is wrong: addresses could be tried without a trace."""
+        if not self.errors:
+            self.cleaned_data["who"] = known_by(self.cleaned_data["who"])
+            if self.cleaned_data["who"] is None:
+                raise ValidationError({"who": UNKNOWN})
 
 
 class MemberForm(FindForm):

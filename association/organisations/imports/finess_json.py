@@ -19,6 +19,8 @@ HEAD = 4096
 BLOCK = 16 * 1024
 #: The files go down to ten levels or so; reading a level costs as much as the levels above it.
 MAX_DEPTH = 40
+#: Bytes of one text: a key is copied at each level below it.
+MAX_TEXT = 256 * 1024
 BRACKET = re.compile(rb"[][{}]")
 GENERATED = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
@@ -62,11 +64,11 @@ class Node:
 
 
 class Shallow(Unfolded):
-    """The bytes of a JSON file, refused where its brackets open too deep (those in texts do not count)."""
+    """The bytes of a JSON file, refused where its brackets open too deep or a text is too long."""
 
     def __init__(self, file, too_long):
         super().__init__(file, too_long)
-        self._depth, self._in_text, self._held = 0, 0, b""
+        self._depth, self._in_text, self._text_length, self._held = 0, 0, 0, b""
 
     def read(self, size=-1):
         data = super().read(size)
@@ -76,6 +78,9 @@ class Shallow(Unfolded):
         pieces = plain.removesuffix(b"\\").replace(rb"\"", b"").split(b'"')
         outside = b"".join(pieces[self._in_text :: 2])
         self._in_text = (self._in_text + len(pieces) - 1) % 2
+        self._text_length = self._text_length + len(data) if self._in_text and len(pieces) == 1 else 0
+        if self._text_length > MAX_TEXT:
+            raise Refusal(self._too_long)
         for bracket in BRACKET.findall(outside):
             self._depth += 1 if bracket in b"[{" else -1
             if self._depth > MAX_DEPTH:

@@ -5,10 +5,11 @@ Here they are counted by account, from all addresses, and more are allowed: this
 A browser the account was opened in before has a count of its own, which others cannot fill.
 """
 
+from allauth.account.models import EmailAddress
 from allauth.core import context
 from allauth.core.internal import ratelimit
 from django.core.cache import cache
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
 from association.people.accounts import known_browsers
 from association.people.models import User
@@ -21,10 +22,10 @@ RESET_HERE = "password_reset_of"
 
 
 def account_of(email):
-    """The account somebody signs in to with this address, or None."""
+    """The account somebody signs in to with this address, or None. One that proved it comes first."""
     email = User.objects.normalize_email(email)
-    theirs = Q(email=email) | Q(emailaddress__email=email, emailaddress__verified=True)
-    return User.objects.filter(theirs).order_by("pk").first()
+    proved = Exists(EmailAddress.objects.filter(user=OuterRef("pk"), email=email, verified=True))
+    return User.objects.filter(Q(email=email) | proved).order_by(proved.desc()).first()
 
 
 def count_attempt(request, email):

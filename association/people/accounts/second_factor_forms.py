@@ -15,10 +15,14 @@ from association.people.accounts import code_attempts, password_attempts, second
 from association.people.accounts.forms import ShallowCredential
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.backoffice.security.alerts import FROM_ONE_ADDRESS
+from cms.pages.rate_limits import HOUR, is_over_limit
 
 
 def note_wrong_key(user):
-    journal.record(SecurityEvent.Kind.FACTOR_REFUSED, user=user)
+    """A refusal that names nobody costs nothing to send: only enough to raise the alert are logged."""
+    if user or not is_over_limit(context.request, "refused keys", limit=FROM_ONE_ADDRESS, seconds=HOUR):
+        journal.record(SecurityEvent.Kind.FACTOR_REFUSED, user=user)
 
 
 @contextmanager

@@ -1,6 +1,7 @@
 """Logs sign-ins and changes of accounts in the security journal."""
 
 from contextlib import suppress
+from datetime import timedelta
 from functools import partial
 
 from allauth.account import signals as account
@@ -11,6 +12,7 @@ from allauth.socialaccount import signals as social
 from django.contrib.auth.models import Group
 from django.core.cache import cache
 from django.db.models.signals import m2m_changed
+from django.utils import timezone
 
 from association.people.accounts import known_browsers, password_attempts
 from association.people.models import PersonEmail, User
@@ -29,7 +31,8 @@ RECOVERY = Authenticator.Type.RECOVERY_CODES
 def signed_in(request, response, user, **kwargs):
     """Note the sign-in, and write to the person if the browser is new to an account that had another."""
     new = not known_browsers.knows(request, user)
-    came_before = SecurityEvent.objects.filter(user=user, kind=Kind.SIGNED_IN).exists()
+    is_old = user.date_joined < timezone.now() - timedelta(days=30)  # its sign-ins may have been purged
+    came_before = is_old or SecurityEvent.objects.filter(user=user, kind=Kind.SIGNED_IN).exists()
     event = journal.record(Kind.SIGNED_IN, user=user, new_browser=new)
     known_browsers.remember(request, response, user)
     # Once an hour from one address: a browser that forgets its cookies does not fill a mailbox.

@@ -10,6 +10,7 @@ from association.people.models import User
 from association.people.services import staff
 from cms.backoffice.menu import AllowedItem
 from cms.backoffice.models import SecurityEvent
+from cms.backoffice.roles import Role
 from cms.backoffice.security import journal
 from cms.outbox.services import write
 
@@ -81,6 +82,16 @@ def note_closed_or_opened_together(request, action_type, objects, action):
     if action_type == "set_active_state":
         for user in User.objects.filter(pk__in=[one.pk for one in objects]):
             note_edited_by_hand(request, user)
+
+
+@hooks.register("after_bulk_action")
+def tell_of_administrators_named_together(request, action_type, objects, action):
+    if (
+        action_type == "assign_role"
+        and action.cleaned_form.cleaned_data["role"].name == Role.NETWORK_ADMINISTRATOR.label
+    ):
+        for user in objects:
+            staff.tell_of_administrator(user=user, by=request.user)
 
 
 @hooks.register("before_edit_user")

@@ -23,6 +23,8 @@ MEETINGS_A_DAY, ONES = 3, 5
 MOST_NAMES = 1000
 #: Letters of a board's name with its place; lines of a file: ten years of a hundred weekly boards.
 LONGEST_NAME, MOST_LINES = 250, 52_000
+#: Letters of a heading; columns that hold numbers or answers. The preview asks about each.
+LONGEST_HEADING, MOST_COLUMNS = 150, 30
 TOTALS = re.compile(r"(?:sous )?tota(?:l|ux)\b|somme de|ensemble\b")
 NAMING = (BOARD, PLACE, DATE, UNTIL)
 FILES = {Measure.CASES, Measure.FIRST, Measure.NEW, Measure.RECORDED, Measure.DISCUSSED}
@@ -94,6 +96,8 @@ class _Reader:
             ]
         self.days = {rank: one for rank, one in enumerate(self.meanings) if not isinstance(one, str)}
         self.kept = [rank for rank, one in enumerate(self.meanings) if one in (*Measure, HELD, QUORUM)]
+        if len(self.kept) > MOST_COLUMNS:
+            raise Refused(Rule.UNREADABLE, f"plus de {MOST_COLUMNS} colonnes de comptes")
         if self.days:
             self._check_days_across()
             self.table = Table([("", Measure.CASES.value)])
@@ -109,6 +113,8 @@ class _Reader:
         """A kind of column, the day that heads it, or "" for one without a heading, which must stay empty."""
         if not name:
             return ""
+        if len(name) > LONGEST_HEADING:
+            raise Refused(Rule.FREE_TEXT, where)
         with suppress(ValueError):
             return cells.day_of(name, self.today)
         if meaning := headings.meaning_of(name):

@@ -226,7 +226,8 @@ class MoveView(TellsView):
             f"{messages_leaving(self.number_reached)} pour annoncer le changement\u00a0; le rendez-vous "
             "joint remplace le premier.",
             "Si le jour change, le délai de convocation court de nouveau (au plus tôt le "
-            f"{earliest:%d/%m/%Y}), et les réponses et les pouvoirs sont redemandés.",
+            f"{earliest:%d/%m/%Y}), et les réponses et les pouvoirs sont redemandés. L’émargement et les "
+            "codes de vote sont alors à refaire, comme si la séance passe toute sur place ou à distance.",
         ]
 
     def perform(self, data):

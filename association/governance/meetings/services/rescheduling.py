@@ -10,7 +10,7 @@ from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import expected_deputies, recipients
 from association.governance.meetings.services.meeting_state import locked, log, take_values
 from association.governance.meetings.services.participants import day_of, sync_participants
-from association.governance.models import Meeting, Proxy
+from association.governance.models import Meeting, Presence, Proxy, VotingCode
 
 
 @transaction.atomic
@@ -19,7 +19,7 @@ def move_meeting(*, meeting, user=None, **values):
 
     values: any of starts_at, ends_at, mode, place and link. Everybody convened is told, with an appointment
     that replaces the first. On another day the notice is checked again, the rules and the roll are those of
-    that day, and answers and proxies are asked again; so are they when the way somebody said they would
+    that day, and answers, proxies and arrivals start again; so they do when the way somebody said they would
     come is gone. Raises Refusal where nothing changes, for what a convocation sent today would be refused
     for, and once the meeting is open.
     """
@@ -44,7 +44,12 @@ def move_meeting(*, meeting, user=None, **values):
 
 
 def _ask_again(meeting):
-    """What was answered for another day is kept, and does not count; nor do the proxies."""
+    """What was answered for another day is kept, and does not count; nor do the proxies.
+
+    Those who had already arrived are noted again when they come, and get another voting code.
+    """
+    for model in (Presence, VotingCode):
+        model.objects.filter(participant__meeting=meeting).delete()
     meeting.asked_again_at = timezone.now()
     standing = Proxy.objects.filter(giver__meeting=meeting, ended_at=None)
     standing.update(ended_at=meeting.asked_again_at, end=Proxy.End.MOVED)
