@@ -10,7 +10,8 @@ from pathlib import Path
 
 from django.conf import settings
 from django.contrib.staticfiles.finders import BaseFinder
-from django.core.files.storage import FileSystemStorage
+from django.core.files.base import ContentFile
+from django.core.files.storage import InMemoryStorage
 
 NAME = "css/site.css"
 LAYERS = (
@@ -28,10 +29,6 @@ def sheet():
 class LayersFinder(BaseFinder):
     """Among STATICFILES_FINDERS."""
 
-    @property
-    def storage(self):
-        return FileSystemStorage(location=Path(settings.DATA_DIR, "stylesheet"))
-
     def check(self, **kwargs):
         return []
 
@@ -42,12 +39,14 @@ class LayersFinder(BaseFinder):
         return [found] if find_all else found
 
     def list(self, ignore_patterns):
-        self._written()
-        yield NAME, self.storage
+        """From memory: root collects the files, and must follow no link left in DATA_DIR."""
+        storage = InMemoryStorage()
+        storage.save(NAME, ContentFile(sheet().encode()))
+        yield NAME, storage
 
     def _written(self):
         """The file, brought up to date; processes that start together write the same one."""
-        path = Path(self.storage.path(NAME))
+        path = Path(settings.DATA_DIR, "stylesheet", NAME)
         content = sheet()
         if not path.exists() or path.read_text() != content:
             path.parent.mkdir(parents=True, exist_ok=True)

@@ -42,6 +42,7 @@ ACCOUNT_RATE_LIMITS = {
 MFA_RATE_LIMITS = {"webauthn_login": ACCOUNT_RATE_LIMITS["login"]}
 MFA_ADAPTER = "association.people.accounts.second_factors.MFAAdapter"
 MFA_FORMS = {
+    "activate_totp": "association.people.accounts.second_factor_forms.ActivateApplicationForm",
     "authenticate": "association.people.accounts.second_factor_forms.AuthenticateForm",
     "reauthenticate": "association.people.accounts.second_factor_forms.ReauthenticateForm",
     "authenticate_webauthn": "association.people.accounts.second_factor_forms.AuthenticateKeyForm",

@@ -299,3 +299,13 @@ def test_a_key_goes_with_the_other_sessions_unless_it_is_the_last_factor(
     answer = client.post(f"/compte/second-facteur/webauthn/keys/{key.pk}/remove/")
     assert answer.headers["Location"] == "/compte/second-facteur/webauthn/"
     assert ("webauthn" in second_factors(user), is_signed_in(elsewhere)) == (not has_another,) * 2
+
+
+def test_neither_the_cookie_nor_the_code_seen_while_she_sets_it_up_opens_her_account(client, site):
+    user, thief = UserFactory(), Client()
+    sign_in(client, user)
+    cookie, seen = client.session.session_key, code(client.get(ACTIVATE).context["form"].secret)
+    client.post(ACTIVATE, {"code": seen})
+    assert is_signed_in(client) and client.session.session_key != cookie
+    thief.post(sign_in(thief, user).url, {"code": seen})
+    assert not is_signed_in(thief)

@@ -78,6 +78,8 @@ def test_who_has_no_password_is_sent_a_code(client, site):
     page = client.post("/compte/reauthenticate/code/", {"recipient": user.email}, follow=True)
     assert "Donnez le code reçu" in page.text
     (code,) = re.findall(r"^[A-Z0-9-]{6,9}$", mailed(user.email)[-1].text, re.MULTILINE)
+    client.post("/compte/reauthenticate/code/confirm/", {"code": "FAUX"})
+    assert SecurityEvent.objects.filter(user=user, kind="refused").count() == 1
     client.post("/compte/reauthenticate/code/confirm/", {"code": code, "next": "/compte/email/"})
     assert mailed("autre@chu.invalid")
 

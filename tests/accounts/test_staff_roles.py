@@ -93,7 +93,7 @@ class TestOnTheScreens:
         assert enters(louis)
 
     def test_each_act_says_what_follows_before(self, office, louis):
-        assert "Ses sessions ouvertes se ferment aussitôt." in shown(
+        assert "Ses sessions se ferment, et un message l’en avertit." in shown(
             office.get(f"/admin/equipe/{louis.pk}/fermer/")
         )
         holding = louis.role_holdings.get()

@@ -185,6 +185,7 @@ def test_who_was_elected_may_decline(meeting):
     one = stands(held, "Hôpitaux 1")
     round_of(held, Hôpitaux_1=[one], Hôpitaux_2=[one], Hôpitaux_3=[one])
     resolutions.withdraw_candidate(candidate=one)
+    assert mailed(one.person.preferred_email)[-1].subject == "Votre candidature est retirée"
     assert closed(again(meeting)).closed_at
 
 

@@ -150,9 +150,9 @@ def keep_last_proofs(request, **kwargs):
 
 @receiver(authentication_step_completed)
 def renew_session_key(request, reauthenticated=False, **kwargs):
-    """Give the session a new key after the user confirmed their identity (ASVS 7.2.4)."""
+    """Give the session a new key after the user confirmed their identity or set up a factor (ASVS 7.2.4)."""
     former = request.session.session_key
-    if reauthenticated and former:
+    if former and (reauthenticated or kwargs.get("type") == "set_up"):
         request.session.cycle_key()
         follow_new_key(request, former)
 

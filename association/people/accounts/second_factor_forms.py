@@ -7,6 +7,7 @@ from allauth.core import context
 from allauth.mfa.adapter import get_adapter
 from allauth.mfa.base import forms as codes
 from allauth.mfa.models import Authenticator
+from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn import forms as keys
 from allauth.mfa.webauthn.internal.auth import parse_authentication_response
 from django.core.exceptions import ValidationError
@@ -93,6 +94,14 @@ class AuthenticateForm(CodeServesOnce, UnreadableApplication, codes.Authenticate
 
 class ReauthenticateForm(CodeServesOnce, UnreadableApplication, codes.ReauthenticateForm):
     pass
+
+
+class ActivateApplicationForm(ActivateTOTPForm):
+    def clean_code(self):
+        """The code that sets the application up does not sign in afterwards."""
+        code = super().clean_code()
+        second_factors.served_before(self.user, code)
+        return code
 
 
 class NotedKey(ShallowCredential):

@@ -67,7 +67,7 @@ def factor_removed(request, user, authenticator, **kwargs):
     staff.end_sessions(user=user, but=request.session.session_key)
 
 
-def account_changed(kind, user, **kwargs):
+def note_event(kind, user, **kwargs):
     journal.record(kind, user=user)
 
 
@@ -107,11 +107,12 @@ def groups_changed(instance, action, reverse, pk_set, **kwargs):
 
 LISTENERS = [
     (account.user_logged_in, signed_in),
+    (account.login_code_rejected, partial(note_event, Kind.REFUSED)),
     (account.password_reset, password_reset),
-    (account.password_changed, partial(account_changed, Kind.PASSWORD_CHANGED)),
-    (account.password_set, partial(account_changed, Kind.PASSWORD_CHANGED)),
-    (account.email_changed, partial(account_changed, Kind.ADDRESS_CHANGED)),
-    (account.email_added, partial(account_changed, Kind.ADDRESS_CHANGED)),
+    (account.password_changed, partial(note_event, Kind.PASSWORD_CHANGED)),
+    (account.password_set, partial(note_event, Kind.PASSWORD_CHANGED)),
+    (account.email_changed, partial(note_event, Kind.ADDRESS_CHANGED)),
+    (account.email_added, partial(note_event, Kind.ADDRESS_CHANGED)),
     (account.email_removed, address_removed),
     (mfa.authenticator_used, factor_used),
     (mfa.authenticator_added, partial(factor_changed, Kind.FACTOR_ADDED)),

@@ -11,6 +11,7 @@ from association.governance.models import Ballot, Candidate, ItemKind, Resolutio
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.outbox.services import write
 
 Kind, State = Resolution.Kind, Resolution.State
 
@@ -152,12 +153,20 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
 @transaction.atomic
 def withdraw_candidate(*, candidate, user=None):
     """Take a candidate away, or somebody elected who declines. Returns the Resolution. Raises Refusal once
-    the election is proclaimed, and while people vote."""
+    the election is proclaimed, and while people vote. After a round, the candidate is written to."""
     row = _open_to_candidates(candidate.resolution)
     held = row.candidates.get(pk=candidate.pk)
     held.withdrawn, held.elected = True, False
     held.save(update_fields=["withdrawn", "elected"])
     _log(row, "governance.stand_down", user, row.item.meeting, candidate=[str(held), None])
+    if held.person.preferred_email and row.ballots.exists():
+        write(
+            kind="governance.candidate_withdrawn",
+            to=held.person.preferred_email,
+            template="governance/candidate_withdrawn",
+            context={"person": held.person, "resolution": row},
+            recipient=held.person,
+        )
     return row
 
 
