@@ -26,6 +26,20 @@ LINE = re.compile(
 MOST_LINES = 4
 #: Python reads a head again from its beginning at each of them.
 MOST_SEMICOLONS = 12
+#: Characters of a header; of those that browsers and relays make longer.
+LONGEST_HEADER = 400
+LONGER_HEADERS = {"HTTP_COOKIE": 8_192, "HTTP_REFERER": 4_096, "HTTP_AUTHORIZATION": 2_048}
+
+
+@receiver(request_started)
+def forget_long_headers(environ, **kwargs):
+    """Drop the headers that no browser makes so long: some take a third of a second to parse.
+
+    Those of the proxy stay: limits by address depend on them.
+    """
+    for name in [one for one in environ if one.startswith("HTTP_") and "_X_FORWARDED_" not in one]:
+        if len(environ[name]) > LONGER_HEADERS.get(name, LONGEST_HEADER):
+            del environ[name]
 
 
 @receiver(request_started)
@@ -38,7 +52,7 @@ def forget_charsets(environ, **kwargs):
     kind, *parameters = environ.get("CONTENT_TYPE", "").split(";")
     if parameters:
         boundary = [one for one in parameters if one.strip().lower().startswith("boundary=")]
-        environ["CONTENT_TYPE"] = ";".join([kind, *boundary[:1]])
+        environ["CONTENT_TYPE"] = ";".join([kind, *boundary[:1]])[:LONGEST_HEADER]
     if re.search("['%]", environ.get("HTTP_ACCEPT", "")):  # how a parameter names its charset (RFC 2231)
         del environ["HTTP_ACCEPT"]
 

@@ -11,6 +11,7 @@ from wagtail.log_actions import log
 from cms.backoffice import active_filters as active_filters
 from cms.backoffice import audit
 from cms.backoffice import backup_card as backup_card
+from cms.backoffice import collection_history as collection_history
 from cms.backoffice.bin import deletions
 from cms.backoffice.bin.screens import bin_screens
 from cms.backoffice.changes import LoggedEditAction

@@ -18,7 +18,8 @@ CHUNK = 1024 * 1024
 DAMAGED = "Cette archive est abîmée ou incomplète : rien n’a été touché. Prenez-en une autre."
 FORGED = (
     "Cette archive n’a pas été faite par cette installation, ou a été modifiée : rien n’a été touché. "
-    "Si elle a été faite avec une autre SECRET_KEY, ajoutez celle-ci à SECRET_KEY_FALLBACKS et recommencez."
+    "Si elle a été faite avec une autre SECRET_KEY, ajoutez celle-ci à SECRET_KEY_FALLBACKS et recommencez, "
+    "puis retirez-la si elle a fuité."
 )
 
 

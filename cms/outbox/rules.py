@@ -63,7 +63,7 @@ def envelope_address(address):
 
     A domain with accents travels in its ASCII form (RFC 5891). A part before the @ with accents
     would need every server on the way to know SMTPUTF8 (RFC 6531): it is not an address here. Nor is one
-    in quotes, which spells a mailbox in as many ways as one likes.
+    in quotes or encoded words, which spell a mailbox in as many ways as one likes.
     """
     local, at, domain = address.rpartition("@")
     try:
@@ -71,7 +71,9 @@ def envelope_address(address):
     except UnicodeError:
         return None
     told = f"{local}@{domain}"
-    possible = LOCAL_PART.fullmatch(local) and not re.search('[<>@"]', local) and DOMAIN.fullmatch(domain)
+    possible = (
+        LOCAL_PART.fullmatch(local) and not re.search(r'[<>@"]|=\?', local) and DOMAIN.fullmatch(domain)
+    )
     return told if at and possible and len(told) <= LONGEST_ADDRESS else None
 
 

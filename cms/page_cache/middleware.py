@@ -1,4 +1,4 @@
-"""The page cache, before all other middleware but the reference of the request."""
+"""The page cache, before sessions and all other middleware that costs."""
 
 from django.conf import settings
 from django.core.exceptions import DisallowedHost, MiddlewareNotUsed

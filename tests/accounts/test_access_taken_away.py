@@ -8,6 +8,7 @@ from django.urls import reverse
 from association.people.services import emails, invitations
 from association.people.services import staff as team
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import CHOSEN, reauthenticate
@@ -99,3 +100,19 @@ def test_and_of_an_administrator_named_among_others(superuser, florence):
     role = Group.objects.get(name=Role.NETWORK_ADMINISTRATOR.label)
     superuser.post(f"{together}?id={factories.UserFactory().pk}", {"role": role.pk})
     assert [one.subject for one in mailed(florence.email)] == ["Une personne de plus administre le site"]
+
+
+def test_no_account_is_rewritten_by_copying_it(superuser):
+    user = factories.UserFactory()
+    form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_superuser": "on"}
+    assert superuser.post(f"/admin/users/copy/{user.pk}/", form).status_code == 404
+    assert "/copy/" not in superuser.get("/admin/users/").text
+
+
+@pytest.mark.parametrize(("act", "kind"), [("edit", "account_edited"), ("delete", "role_ended")])
+def test_the_journal_says_whose_group_was_changed(superuser, act, kind):
+    user, form = factories.UserFactory(), {"name": "Invités"}
+    for part in ("page", "image", "document", "collection"):
+        form |= {f"{part}_permissions-{count}_FORMS": 0 for count in ("TOTAL", "INITIAL")}
+    superuser.post(reverse(f"wagtailusers_groups:{act}", args=[user.groups.create(name="Invités").pk]), form)
+    assert SecurityEvent.objects.filter(user=user, kind=kind).exists()

@@ -345,3 +345,11 @@ def test_who_was_voted_for_does_not_stand_again_with_another_deputy(meeting):
     with pytest.raises(Refusal, match="le même suppléant"):
         stands(held, "Hôpitaux 1", deputy=line(meeting, "Hôpitaux 2").person)
     assert stands(held, "Hôpitaux 1") == one
+
+
+def test_nobody_joins_a_list_that_was_voted_on(meeting):
+    held = election(elects(meeting, "winner"))
+    lists = lists_stand(held, A=[1], B=[2])
+    round_of(held, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
+    with pytest.raises(Refusal, match="ne s’allonge plus"):
+        stands(held, "Hôpitaux 3", list_name="A")

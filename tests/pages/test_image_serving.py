@@ -164,3 +164,10 @@ def test_nginx_asks_the_site_for_every_image_and_document(settings):
 def test_an_administrator_restricts_a_collection(client, site, staff, role, status):
     client.force_login(staff(role))
     assert client.get(f"/admin/collections/{reserve(picture()).pk}/privacy/").status_code == status
+
+
+def test_the_history_of_the_site_says_who_opened_a_collection(client, site, staff):
+    client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
+    client.post(f"/admin/collections/{reserve(picture()).pk}/privacy/", {"restriction_type": "none"})
+    client.force_login(UserFactory(is_superuser=True))
+    assert "Interne" in client.get("/admin/reports/site-history/?action=wagtail.view_restriction.delete").text

@@ -371,3 +371,10 @@ def test_who_reads_their_own_data_has_so_much_searched_and_an_erasure_all(db, mo
     meeting, subject = held("Abel"), Subject(emails=("moi@exemple.invalid",), signed_in=by_oneself)
     Decision.objects.bulk_create(Decision(meeting=meeting, text=subject.emails[0], order=n) for n in range(3))
     assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == found
+
+
+@pytest.mark.parametrize("name", ["Accept", "Accept-Language", "If-Match", "If-None-Match", "Cookie"])
+@pytest.mark.parametrize(("length", "is_read"), [(50, True), (8_000, False)])
+def test_a_header_longer_than_browsers_write_is_not_parsed(client, db, name, length, is_read):
+    answer = client.get("/peut-envoyer/", headers={name: ",;" * length})
+    assert (name in answer.wsgi_request.headers) is is_read

@@ -242,9 +242,10 @@ def _item(item, quorums, voted, withdrawn):
 def _voted(meeting):
     """{item: the Resolutions put to the vote}."""
     found = {}
-    rows = Resolution.objects.filter(item__meeting=meeting).exclude(state=Resolution.State.WITHDRAWN)
+    rows = Resolution.objects.filter(item__meeting=meeting)
     for row in rows.prefetch_related("ballots").order_by("order", "pk"):
-        found.setdefault(row.item_id, []).append(row)
+        if row.state != Resolution.State.WITHDRAWN or row.ballots.all():
+            found.setdefault(row.item_id, []).append(row)
     return found
 
 

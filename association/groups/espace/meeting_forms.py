@@ -68,12 +68,13 @@ class AttendanceForm(attendance_form.AttendanceForm):
     )
     also_presence = forms.ChoiceField(label="Elle était", choices=attendance_form.PRESENT, required=False)
 
-    def clean_also(self):
-        text = self.cleaned_data["also"].strip()
-        person = known_by(text) if text else None
-        if text and person is None:
-            raise ValidationError(UNKNOWN)
-        return person
+    def clean(self):
+        """As in forms.FindForm, nobody is looked for while another field is wrong."""
+        super().clean()
+        if not self.errors and (text := self.cleaned_data["also"]):
+            self.cleaned_data["also"] = known_by(text)
+            if self.cleaned_data["also"] is None:
+                raise ValidationError({"also": UNKNOWN})
 
     def others(self, data):
         return [(data["also"], data["also_presence"] or "on_site")] if data["also"] else []

@@ -21,6 +21,8 @@ BLOCK = 16 * 1024
 MAX_DEPTH = 40
 #: Bytes of one text: a key is copied at each level below it.
 MAX_TEXT = 256 * 1024
+#: Of one entry: each pair becomes an object in memory.
+MAX_BRACKETS = 2_000_000
 BRACKET = re.compile(rb"[][{}]")
 GENERATED = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
@@ -69,6 +71,11 @@ class Shallow(Unfolded):
     def __init__(self, file, too_long):
         super().__init__(file, too_long)
         self._depth, self._in_text, self._text_length, self._held = 0, 0, 0, b""
+        self._brackets = 0
+
+    def entry_done(self):
+        super().entry_done()
+        self._brackets = 0
 
     def read(self, size=-1):
         data = super().read(size)
@@ -83,7 +90,8 @@ class Shallow(Unfolded):
             raise Refusal(self._too_long)
         for bracket in BRACKET.findall(outside):
             self._depth += 1 if bracket in b"[{" else -1
-            if self._depth > MAX_DEPTH:
+            self._brackets += 1
+            if self._depth > MAX_DEPTH or self._brackets > MAX_BRACKETS:
                 raise Refusal(self._too_long)
         return data
 

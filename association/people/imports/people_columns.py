@@ -40,7 +40,8 @@ class Addresses(CellWidget):
 
     def clean(self, value, row=None, **kwargs):
         alone = COPIED_ADDRESS.sub(r"\1", value)
-        found = [clean_email(address).lower() for address in re.split(r"[\s;,|]+(?:/\s)?", alone) if address]
+        alone = re.sub(r"(@[\w.-]+)\s*\|+", r"\1 ", alone)  # elsewhere, « | » is part of an address
+        found = [clean_email(address).lower() for address in re.split(r"[\s;,]+(?:/\s)?", alone) if address]
         return list(dict.fromkeys(found))
 
     def render(self, value, obj=None, **kwargs):

@@ -3,6 +3,8 @@
 from collections import defaultdict
 from types import SimpleNamespace
 
+from django.db.models import Prefetch
+
 from association.people.imports.named_records import refuse_unproved
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.imported_posts import Post
@@ -145,8 +147,10 @@ def exported_lines(on=None):
     """A line per person and post, for the export; a person without a post has one line.
 
     on: only the people known and the posts held that day; without it, all there ever were.
+    Addresses that nobody proved are left out: once the file is imported again, they would be the network's.
     """
-    people = Person.objects.known(on).order_by("pk").prefetch_related("professions", "specialties", "emails")
+    sure = Prefetch("emails", PersonEmail.objects.sure())
+    people = Person.objects.known(on).order_by("pk").prefetch_related("professions", "specialties", sure)
     posts = defaultdict(list)
     held = Affiliation.objects.active(on) if on else Affiliation.objects.all()
     for post in held.select_related("organisation").order_by("person_id", "start_on", "pk"):

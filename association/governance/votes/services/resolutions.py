@@ -128,6 +128,10 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
     if deputy is not None and deputy == person:
         raise Refusal("Le suppléant est une autre personne que le candidat.")
     former = row.candidates.filter(person=person).first()
+    was_voted = row.ballots.exclude(state=Ballot.State.VOID).exists()
+    on_list = row.candidates.filter(list_name=list_name.strip()).exclude(list_name="")
+    if was_voted and not former and on_list.exists():
+        raise Refusal("Un tour a eu lieu\u00a0: cette liste ne s’allonge plus. Présentez-en une autre.")
     if former and not former.withdrawn:
         raise Refusal(f"{person} est déjà candidat.")
     if former and not row.ballots.exists():
@@ -138,7 +142,7 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
         "list_name": list_name.strip(),
         "withdrawn": False,
     }
-    if former and former.pk and row.ballots.exclude(state=Ballot.State.VOID).exists():
+    if former and was_voted:
         voted_for = (former.organisation, former.deputy, former.list_name)
         if voted_for != (organisation, deputy, list_name.strip()):
             raise Refusal(

@@ -20,8 +20,9 @@ def staff_accounts():
     """The accounts of the staff, past and present, with what their lines show."""
     second_factor = Authenticator.objects.filter(user=OuterRef("pk"), type__in=SECOND_FACTORS)
     role_groups = Group.objects.filter(name__in=staff.ROLE_BY_GROUP)
+    let_in = Group.objects.filter(permissions__codename="access_admin")
     return (
-        User.objects.filter(Q(is_superuser=True) | Q(groups__in=role_groups) | Q(role_holdings__isnull=False))
+        User.objects.filter(Q(is_superuser=True) | Q(groups__in=let_in) | Q(role_holdings__isnull=False))
         .distinct()
         .annotate(has_second_factor=Exists(second_factor))
         .prefetch_related(

@@ -6,7 +6,8 @@ from wagtail.admin import messages
 from wagtail.users.views import groups, users
 
 from association.people.services import staff
-from cms.backoffice.security import alerts
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import alerts, journal
 
 
 class WithItsHooks:
@@ -39,6 +40,7 @@ class EditView(WithItsHooks, users.EditView):
 class UserViewSet(users.UserViewSet):
     add_view_class = CreateView
     edit_view_class = EditView
+    copy_view_enabled = False  # it would save onto the account it copies, without the hooks
 
 
 class NotForRoles:
@@ -52,11 +54,20 @@ class NotForRoles:
 
 
 class EditGroupView(NotForRoles, groups.EditView):
-    pass
+    def save_instance(self):
+        """The rights of each of its accounts may change."""
+        for user in self.object.user_set.all():
+            journal.record(SecurityEvent.Kind.ACCOUNT_EDITED, user=user, role=self.object.name)
+        return super().save_instance()
 
 
 class DeleteGroupView(NotForRoles, groups.DeleteView):
     http_method_names = ["get", "head", "post"]
+
+    @transaction.atomic
+    def delete_action(self):
+        self.object.user_set.clear()  # which the journal notes
+        super().delete_action()
 
 
 class GroupViewSet(groups.GroupViewSet):
