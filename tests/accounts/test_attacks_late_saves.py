@@ -8,8 +8,12 @@ from allauth.core.context import request_context
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.mfa.models import Authenticator
 from django.contrib.auth.signals import user_logged_in
+from django.core.exceptions import PermissionDenied
 
 from association.people.models import User
+from association.people.services.account_recovery import recover_account
+from association.people.services.invitations import invite
+from cms.backoffice.roles import Role
 from tests.accounts.doing import CHOSEN, code, give_application, is_signed_in, sign_in
 from tests.factories import UserFactory
 
@@ -80,3 +84,18 @@ def test_a_factor_removed_as_it_signs_in_opens_nothing(client, site, meanwhile):
     sign_in(client, user)
     assert client.post("/compte/second-facteur/authenticate/", {"code": code()}).url == "/compte/login/"
     assert not is_signed_in(client)
+
+
+def test_an_intruder_adds_no_invitation_key_or_card_while_the_access_is_reset(client, rf, staff, florence):
+    request, role = rf.post("/"), Role.NETWORK_ADMINISTRATOR
+    request.user, request.session = (robbed := staff(role)), client.session
+    recover_account(user=robbed, theirs=[robbed.email], by=florence)
+    with pytest.raises(PermissionDenied):
+        invite(email="intrus@ailleurs.invalid", first_name="", last_name="Intrus", roles=[role], by=robbed)
+    for rows, values in (
+        (robbed.authenticator_set, {"type": "webauthn", "data": {}}),
+        (robbed.socialaccount_set, {"provider": "psc", "uid": "810003456786"}),
+    ):
+        with request_context(request), pytest.raises(PermissionDenied):
+            rows.create(**values)
+        assert not rows.exists()

@@ -13,18 +13,22 @@ from allauth.account.internal.flows.login import (
 from allauth.account.internal.flows.reauthentication import STATE_SESSION_KEY, is_reauthentication_required
 from allauth.account.signals import authentication_step_completed
 from allauth.core import context
+from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authenticator_added
+from allauth.socialaccount.models import SocialAccount
 from allauth.usersessions.models import UserSession
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import logout
 from django.core.exceptions import PermissionDenied
+from django.db import transaction
 from django.db.models.signals import post_save
 from django.dispatch import receiver
 from django.shortcuts import redirect
 from django.urls import reverse
 
 from association.people.accounts import second_factors
+from association.people.models import User
 from association.people.services import staff
 from cms import cookie_names
 from cms.backoffice.models import SecurityEvent
@@ -110,6 +114,22 @@ def note_listed(instance, **kwargs):
     request = context.request
     if request is not None and request.session.session_key == instance.session_key:
         request.session[LISTED] = True
+
+
+@receiver(post_save, sender=Authenticator)
+@receiver(post_save, sender=SocialAccount)
+def refuse_late_addition(instance, created, **kwargs):
+    """Delete a factor or a card added by a request that began before the account's access was reset."""
+    user = getattr(context.request, "user", None)
+    if not created or user is None or user.pk != instance.user_id:
+        return
+    with transaction.atomic():  # waits for a reset that is under way
+        unchanged = bool(
+            User.objects.select_for_update(no_key=True).filter(pk=user.pk, password=user.password)
+        )
+    if not unchanged:
+        instance.delete()
+        raise PermissionDenied(staff.ACCESS_WAS_RESET)
 
 
 def is_listed(request):

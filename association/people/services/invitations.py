@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from allauth.account.models import EmailAddress
 from django.conf import settings
-from django.contrib.auth.models import Group
 from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -34,8 +33,7 @@ def invite(*, email, first_name, last_name, roles, by, roles_end_on=None):
     """
     email = User.objects.normalize_email(email)
     # One invitation at a time: the second at an address is refused in words, not by the database.
-    list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
-    by = User.objects.get(pk=by.pk)
+    by, _ = staff.locked_accounts(by, by)
     if not roles:
         raise Refusal("Choisissez au moins un rôle.")
     if not all(staff_ranks.may_grant(staff.rank_of(by), role) for role in roles):

@@ -22,6 +22,7 @@ from association.governance.meetings.services.participants import (
     drift,
     sync_participants,
 )
+from association.governance.meetings.services.roll_updates import update_roll
 from association.governance.meetings.services.second_call import earliest_after_first, too_early
 from association.governance.models import Body, ItemKind, Meeting, Participant, Resolution
 from association.people.models import Person
@@ -136,7 +137,7 @@ def convene_newcomers(*, meeting, user=None):
     found = drift(meeting)
     if not found:
         raise Refusal("La liste des convoqués est à jour.")
-    added = sync_participants(meeting)
+    added = update_roll(meeting)
     newcomers = meeting.participants.filter(pk__in=[line.pk for line in [*added, *found.replaced]])
     newcomers.update(invited_at=timezone.now())
     log(meeting, "governance.convene_newcomers", user, data={"participants": [line.pk for line in newcomers]})

@@ -7,8 +7,8 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import OPENS_BEFORE, Act
 from association.governance.meetings.services.attendance import close_presences
 from association.governance.meetings.services.meeting_state import change_state, check_possible, locked, log
-from association.governance.meetings.services.participants import sync_participants
 from association.governance.meetings.services.quorum import live, write_down
+from association.governance.meetings.services.roll_updates import update_roll
 from association.governance.models import Ballot, ItemKind, Meeting, Presence, Proxy, Resolution
 from association.governance.votes.rules.decisions import Outcome
 from association.records.meetings import span
@@ -28,7 +28,7 @@ def open_meeting(*, meeting, user=None):
     now = timezone.now()
     if now < meeting.starts_at - OPENS_BEFORE:
         raise Refusal("La séance s’ouvre au plus tôt trois heures avant son heure.")
-    sync_participants(meeting)
+    update_roll(meeting)
     change_state(meeting, Act.OPEN, "governance.open_meeting", user=user, opened_at=now)
     write_down(meeting, user=user)
     return meeting

@@ -9,7 +9,8 @@ from association.governance.meetings.services.convocation import remarks, remark
 from association.governance.meetings.services.email_batches import send_emails
 from association.governance.meetings.services.meeting_emails import expected_deputies, recipients
 from association.governance.meetings.services.meeting_state import locked, log, take_values
-from association.governance.meetings.services.participants import day_of, sync_participants
+from association.governance.meetings.services.participants import day_of
+from association.governance.meetings.services.roll_updates import update_roll
 from association.governance.models import Meeting, Presence, Proxy, VotingCode
 
 
@@ -37,7 +38,7 @@ def move_meeting(*, meeting, user=None, **values):
         _ask_again(meeting)
     meeting.sequence += 1
     meeting.save()
-    newcomers = sync_participants(meeting) if another_day else []
+    newcomers = update_roll(meeting) if another_day else []
     meeting.participants.filter(invited_at=None).update(invited_at=timezone.now())
     log(meeting, "governance.move_meeting", user, changes=changes)
     return _tell(meeting, {line.pk for line in newcomers}, deputies, again)

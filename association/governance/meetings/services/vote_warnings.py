@@ -20,7 +20,18 @@ from cms.backoffice import merged_records
 from cms.outbox.services import write
 
 NO_ACT = dict.fromkeys(
-    ("given", "reworded", "ends", "declines", "code", "leaves", "absent", "sits", "withdraws_from")
+    (
+        "given",
+        "reworded",
+        "ends",
+        "declines",
+        "code",
+        "leaves",
+        "absent",
+        "sits",
+        "withdraws_from",
+        "right_of",
+    )
 )
 #: The messages that give somebody a link to answer by.
 CONVENING = ("convocation", "reminder", "meeting_changed", "new_link", "deputy_expected")
@@ -33,7 +44,8 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     record was merged into theirs (its links open theirs since), or `via` is Answer.Via.LINK (a convocation
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
     one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
-    `absent` after all, the name of who `sits`, or the item it `withdraws_from`.
+    `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
+    vote has changed: its own, or that of who holds its proxy.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None
