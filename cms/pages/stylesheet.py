@@ -10,8 +10,7 @@ from pathlib import Path
 
 from django.conf import settings
 from django.contrib.staticfiles.finders import BaseFinder
-from django.core.files.base import ContentFile
-from django.core.files.storage import InMemoryStorage
+from django.core.files.storage import FileSystemStorage
 
 NAME = "css/site.css"
 LAYERS = (
@@ -29,6 +28,10 @@ def sheet():
 class LayersFinder(BaseFinder):
     """Among STATICFILES_FINDERS."""
 
+    @property
+    def storage(self):
+        return FileSystemStorage(location=Path(settings.DATA_DIR, "stylesheet"))
+
     def check(self, **kwargs):
         return []
 
@@ -39,14 +42,12 @@ class LayersFinder(BaseFinder):
         return [found] if find_all else found
 
     def list(self, ignore_patterns):
-        """From memory: root collects the files, and must follow no link left in DATA_DIR."""
-        storage = InMemoryStorage()
-        storage.save(NAME, ContentFile(sheet().encode()))
-        yield NAME, storage
+        self._written()
+        yield NAME, self.storage
 
     def _written(self):
         """The file, brought up to date; processes that start together write the same one."""
-        path = Path(settings.DATA_DIR, "stylesheet", NAME)
+        path = Path(self.storage.path(NAME))
         content = sheet()
         if not path.exists() or path.read_text() != content:
             path.parent.mkdir(parents=True, exist_ok=True)
