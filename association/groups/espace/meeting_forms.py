@@ -70,11 +70,11 @@ class AttendanceForm(attendance_form.AttendanceForm):
 
     def clean(self):
         """As in forms.FindForm, nobody is looked for while another field is wrong."""
-        super().clean()
         if not self.errors and (text := self.cleaned_data["also"]):
             self.cleaned_data["also"] = known_by(text)
             if self.cleaned_data["also"] is None:
                 raise ValidationError({"also": UNKNOWN})
+        return super().clean()
 
     def others(self, data):
         return [(data["also"], data["also_presence"] or "on_site")] if data["also"] else []
