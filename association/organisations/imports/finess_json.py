@@ -66,7 +66,7 @@ class Node:
 
 
 class Shallow(Unfolded):
-    """The bytes of a JSON file, refused where its brackets open too deep or a text is too long."""
+    """The bytes of a JSON file, refused where brackets are too deep or too many, or a text is too long."""
 
     def __init__(self, file, too_long):
         super().__init__(file, too_long)

@@ -20,7 +20,7 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
 
     rpps: only while none is noted; a number already noted is corrected by the network. Raises
     Refusal for a number mistyped or borne by another record, and for a name that holds an address.
-    Whoever the network knows, an application named, or a member is represented by, keeps their name, and does
+    People who are recognised, were named in an application or represent a member keep their name, and do
     not make themselves doctor or professor: official pages show it. Staff confirm an added profession.
     """
     person = Person.objects.locked(person)

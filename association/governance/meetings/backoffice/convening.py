@@ -227,7 +227,8 @@ class MoveView(TellsView):
             "joint remplace le premier.",
             "Si le jour change, le délai de convocation court de nouveau (au plus tôt le "
             f"{earliest:%d/%m/%Y}), et les réponses et les pouvoirs sont redemandés. L’émargement et les "
-            "codes de vote sont alors à refaire, comme si la séance passe toute sur place ou à distance.",
+            "codes de vote sont alors à refaire. Il en va de même si la séance passe entièrement sur place "
+            "ou à distance.",
         ]
 
     def perform(self, data):

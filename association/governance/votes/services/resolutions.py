@@ -118,7 +118,7 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
 
     organisation: on whose behalf; deputy: who would sit in their absence; list_name: their list, after those
     who are on it. Raises Refusal for a member of another college than the seats', for somebody who stands
-    already, or again on other terms than those voted on, and while people vote.
+    already, for a change to a candidacy or a list that was voted on, and while people vote.
     """
     row = _open_to_candidates(resolution)
     for seat in row.seats.select_related("college")[:1]:
@@ -128,10 +128,6 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
     if deputy is not None and deputy == person:
         raise Refusal("Le suppléant est une autre personne que le candidat.")
     former = row.candidates.filter(person=person).first()
-    was_voted = row.ballots.exclude(state=Ballot.State.VOID).exists()
-    on_list = row.candidates.filter(list_name=list_name.strip()).exclude(list_name="")
-    if was_voted and not former and on_list.exists():
-        raise Refusal("Un tour a eu lieu\u00a0: cette liste ne s’allonge plus. Présentez-en une autre.")
     if former and not former.withdrawn:
         raise Refusal(f"{person} est déjà candidat.")
     if former and not row.ballots.exists():
@@ -142,13 +138,8 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
         "list_name": list_name.strip(),
         "withdrawn": False,
     }
-    if former and was_voted:
-        voted_for = (former.organisation, former.deputy, former.list_name)
-        if voted_for != (organisation, deputy, list_name.strip()):
-            raise Refusal(
-                f"Un tour a eu lieu\u00a0: {person} garde la même organisation, le même suppléant et la "
-                "même liste."
-            )
+    if row.ballots.exclude(state=Ballot.State.VOID).exists():
+        _check_after_a_round(row, former, organisation, deputy, list_name.strip())
     made, _ = Candidate.objects.update_or_create(resolution=row, person=person, defaults=values)
     _log(row, "governance.stand", user, row.item.meeting, candidate=[None, str(person)])
     return made
@@ -214,6 +205,17 @@ def copy_to(item, other):
                 list_name=one.list_name,
             )
             for one in row.candidates.filter(withdrawn=False)
+        )
+
+
+def _check_after_a_round(row, former, organisation, deputy, list_name):
+    """Raise Refusal for a candidacy that changes what was voted on. former: the person's earlier one."""
+    if not former and list_name and row.candidates.filter(list_name=list_name).exists():
+        raise Refusal("Un tour a eu lieu\u00a0: cette liste ne s’allonge plus. Présentez-en une autre.")
+    if former and (former.organisation, former.deputy, former.list_name) != (organisation, deputy, list_name):
+        raise Refusal(
+            f"Un tour a eu lieu\u00a0: {former.person} garde la même organisation, le même suppléant et la "
+            "même liste."
         )
 
 
