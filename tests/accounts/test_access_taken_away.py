@@ -116,3 +116,21 @@ def test_the_journal_says_whose_group_was_changed(superuser, act, kind):
         form |= {f"{part}_permissions-{count}_FORMS": 0 for count in ("TOTAL", "INITIAL")}
     superuser.post(reverse(f"wagtailusers_groups:{act}", args=[user.groups.create(name="Invités").pk]), form)
     assert SecurityEvent.objects.filter(user=user, kind=kind).exists()
+
+
+def test_the_journal_says_who_invited_whom(florence):
+    sent = invitations.invite(email=NEW, first_name="A", last_name="M", roles=[ROLE], by=florence)
+    key = link_in(mailed(NEW)[0], "/compte/invitation/").split("/")[-2]
+    user = invitations.accept_invitation(key=key, password=CHOSEN)
+    noted = SecurityEvent.objects.filter(details__invitation=sent.pk).values_list("kind", "user")
+    assert dict(noted) == {"invited": florence.pk, "joined": user.pk}
+
+
+def test_a_main_address_that_a_stranger_signed_up_with_is_refused_in_words(anne, client):
+    type(anne.user).objects.create_user(NEW)
+    EmailAddress.objects.create(user=anne.user, email=NEW, verified=True)
+    client.force_login(anne.user)
+    reauthenticate(client)
+    answer = client.post("/compte/email/", {"email": NEW, "action_primary": ""}, follow=True)
+    assert "Un autre compte a été commencé" in answer.text
+    assert EmailAddress.objects.get(user=anne.user, primary=True).email == FORMER

@@ -7,9 +7,12 @@ from allauth.account.adapter import get_adapter
 from allauth.core.context import request_context
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.mfa.models import Authenticator
+from allauth.usersessions.models import UserSession
+from django.contrib.auth.models import Group
 from django.contrib.auth.signals import user_logged_in
 from django.core.exceptions import PermissionDenied
 
+from association.people.accounts import middleware
 from association.people.models import User
 from association.people.services.account_recovery import recover_account
 from association.people.services.invitations import invite
@@ -99,3 +102,23 @@ def test_an_intruder_adds_no_invitation_key_or_card_while_the_access_is_reset(cl
         with request_context(request), pytest.raises(PermissionDenied):
             rows.create(**values)
         assert not rows.exists()
+
+
+PUT_OUT = {
+    "reset": lambda: User.objects.update(password="!"),
+    "demoted": lambda: User.objects.update(is_superuser=False),
+    "signed out": lambda: UserSession.objects.all().delete(),
+}
+
+
+@pytest.mark.parametrize("how", PUT_OUT)
+@pytest.mark.parametrize(
+    "path", ["/admin/bulk/people/user/assign_role/", "/admin/groups/new/", "/compte/email/"]
+)
+def test_a_form_under_way_gives_no_role_or_address(client, site, monkeypatch, path, how):
+    accomplice = UserFactory()
+    sign_in(client, UserFactory(is_superuser=True))
+    monkeypatch.setattr(middleware, "before_accounts_change", lambda request: PUT_OUT[how]() and None)
+    form = {"role": Group.objects.create(name="Tout").pk, "email": "lui@ailleurs.invalid", "action_add": ""}
+    assert client.post(f"{path}?id={accomplice.pk}", form).status_code == 403
+    assert not accomplice.groups.exists()

@@ -197,3 +197,15 @@ def test_too_many_tries_are_told_in_our_own_page(client, site, settings):
     answers = [client.post("/compte/password/reset/", {"email": "a@b.invalid"}) for _ in range(3)]
     assert [answer.status_code for answer in answers] == [302, 302, 429]
     assert "Trop d’essais" in answers[-1].text
+
+
+@pytest.mark.django_db
+def test_the_browsers_of_a_former_password_share_their_tries(site, settings):
+    settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {"login_failed_anywhere": "3/h/key"}
+    user, browsers = UserFactory(), [Client() for _ in range(3)]
+    for browser in browsers:
+        sign_in(browser, user)
+    hers, his, his_other = browsers
+    hers.post("/compte/password/change/", {"oldpassword": PASSWORD, "password1": CHOSEN, "password2": CHOSEN})
+    wrong(his, user, 3)
+    assert "Trop de tentatives" in sign_in(his_other, user, CHOSEN).text

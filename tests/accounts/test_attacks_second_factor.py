@@ -309,3 +309,16 @@ def test_neither_the_cookie_nor_the_code_seen_while_she_sets_it_up_opens_her_acc
     assert is_signed_in(client) and client.session.session_key != cookie
     thief.post(sign_in(thief, user).url, {"code": seen})
     assert not is_signed_in(thief)
+
+
+def test_who_has_her_password_does_not_use_up_the_codes_of_her_browser(site):
+    user, hers, his = UserFactory(), Client(), Client()
+    sign_in(hers, user)
+    hers.post("/compte/logout/")
+    give_application(user)
+    sign_in(his, user)
+    for _ in range(6):
+        his.post(AUTHENTICATE, {"code": another_code()})
+    sign_in(hers, user)
+    hers.post(AUTHENTICATE, {"code": code()})
+    assert is_signed_in(hers)

@@ -18,7 +18,7 @@ from django.urls import reverse
 from django.utils.encoding import iri_to_uri
 
 from association.people.accounts import password_attempts, second_factors
-from association.people.accounts.middleware import CLAIMED, LISTED, PROVED
+from association.people.accounts.middleware import BEGAN, CLAIMED, LISTED, PROVED, SEEN
 from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
@@ -268,6 +268,7 @@ class AccountAdapter(DefaultAccountAdapter):
         """A sign-in that stops before it is in « Mes sessions » and in the journal opens nothing."""
         super().login(request, user)
         request.session[LISTED] = True
+        request.session[BEGAN] = request.session[SEEN] = int(time.time())
 
     def post_login(self, request, user, **kwargs):
         """Link the account to a person recorded since it was opened; end its oldest sessions."""

@@ -3,9 +3,11 @@
 Browsers that the account was opened in are counted apart, so that a thief does not keep its owner out.
 """
 
+from contextlib import contextmanager
 from datetime import timedelta
 
-from allauth.core import context
+from allauth.account.adapter import get_adapter
+from allauth.core import context, ratelimit
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
@@ -27,6 +29,21 @@ def refuse_too_many(user):
             "clé d’accès\u00a0; sinon, demandez au réseau de retirer votre second facteur.",
             code="too_many_login_attempts",
         )
+
+
+@contextmanager
+def known_browsers_apart(user):
+    """Around allauth's check of a code or a key, which it slows down by account: whoever has the password
+    would use up the tries of its owner. Raises ValidationError once known browsers have used up theirs."""
+    if user is None or _is_new_browser(user):
+        yield
+        return
+    request, known = context.request, f"factor-of-known-browsers:{user.pk}"
+    if not ratelimit.consume(request, action="login_failed", key=known):
+        raise get_adapter().validation_error("too_many_login_attempts")
+    ratelimit.clear(request, action="login_failed", key=f"mfa-auth-user-{user.pk}")
+    yield
+    ratelimit.clear(request, action="login_failed", key=known)
 
 
 def note_wrong(user):

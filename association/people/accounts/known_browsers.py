@@ -5,12 +5,16 @@ lets a known one sign in while somebody else is trying passwords. Only the pages
 """
 
 import secrets
+import time
+from datetime import UTC, datetime
 
 from django.core import signing
 
 from cms import cookie_names
+from cms.backoffice.models import SecurityEvent
 
-SALT = "maillage.known_browser"
+Kind = SecurityEvent.Kind
+SALT = "maillage.known_browser.dated"
 YEAR = 365 * 24 * 3600
 #: A shared computer remembers the last accounts opened in it.
 ACCOUNTS = 20
@@ -18,25 +22,38 @@ COOKIE = "known_browser"
 
 
 def read(request):
-    """(the browser's number, the numbers of the accounts opened in it); ("", []) for an unknown one."""
+    """(the browser's number, {number of an account: when it was last opened in it}); ("", {}) if unknown."""
     try:
         browser, accounts = signing.loads(
             request.COOKIES.get(cookie_names.of_some_pages(COOKIE), ""), salt=SALT, max_age=YEAR
         )
     except signing.BadSignature:
-        return "", []
-    return browser, accounts
+        return "", {}
+    return browser, dict(accounts)
 
 
 def knows(request, user):
-    """Whether the account was already used in this browser."""
-    return user.pk in read(request)[1]
+    """Whether the account was used in this browser since it last lost a factor, which may be a thief's."""
+    return _opened_since(request, user, [Kind.FACTOR_REMOVED])
+
+
+def knows_present_password(request, user):
+    """Whether the account was used in this browser since its password last changed."""
+    return _opened_since(request, user, [Kind.PASSWORD_CHANGED, Kind.RESET_DONE])
+
+
+def _opened_since(request, user, kinds):
+    opened = read(request)[1].get(user.pk, 0)
+    later = SecurityEvent.objects.filter(
+        user=user, kind__in=kinds, at__gt=datetime.fromtimestamp(opened, UTC)
+    )
+    return time.time() - opened < YEAR and not later.exists()
 
 
 def remember(request, response, user):
     """Set the cookie by which the browser will be recognised."""
     browser, accounts = read(request)
-    accounts = [user.pk, *(pk for pk in accounts if pk != user.pk)][:ACCOUNTS]
+    accounts = [(user.pk, time.time()), *(one for one in accounts.items() if one[0] != user.pk)][:ACCOUNTS]
     response.set_cookie(
         cookie_names.of_some_pages(COOKIE),
         signing.dumps([browser or secrets.token_urlsafe(12), accounts], salt=SALT),

@@ -28,7 +28,6 @@ from django.shortcuts import redirect
 from django.urls import reverse
 
 from association.people.accounts import second_factors
-from association.people.models import User
 from association.people.services import staff
 from cms import cookie_names
 from cms.backoffice.models import SecurityEvent
@@ -116,6 +115,17 @@ def note_listed(instance, **kwargs):
         request.session[LISTED] = True
 
 
+def lock_own_account(request):
+    """Hold the account of a request until the end of the transaction.
+
+    Raises PermissionDenied where its access changed, or its session was closed, since the request began.
+    """
+    staff.locked_accounts(request.user, request.user)
+    session = request.session
+    if session.get(LISTED) and not UserSession.objects.filter(session_key=session.session_key).exists():
+        raise PermissionDenied(staff.ACCESS_CHANGED)
+
+
 @receiver(post_save, sender=Authenticator)
 @receiver(post_save, sender=SocialAccount)
 def refuse_late_addition(instance, created, **kwargs):
@@ -123,13 +133,12 @@ def refuse_late_addition(instance, created, **kwargs):
     user = getattr(context.request, "user", None)
     if not created or user is None or user.pk != instance.user_id:
         return
-    with transaction.atomic():  # waits for a reset that is under way
-        unchanged = bool(
-            User.objects.select_for_update(no_key=True).filter(pk=user.pk, password=user.password)
-        )
-    if not unchanged:
+    try:
+        with transaction.atomic():
+            lock_own_account(context.request)
+    except PermissionDenied:
         instance.delete()
-        raise PermissionDenied(staff.ACCESS_WAS_RESET)
+        raise
 
 
 def is_listed(request):
@@ -227,8 +236,12 @@ def before_accounts_change(request):
     printed on what the account signs."""
     if request.method in ("GET", "HEAD") or not request.path.startswith(BACK_OFFICE):
         return None
-    changes_accounts = request.path.startswith(ACCOUNTS) and request.user.is_superuser
-    return asked_who_is_there(request) if changes_accounts or renames_own_account(request) else None
+    return asked_who_is_there(request) if changes_accounts(request) or renames_own_account(request) else None
+
+
+def changes_accounts(request):
+    is_form = request.method not in ("GET", "HEAD")
+    return is_form and request.path.startswith(ACCOUNTS) and request.user.is_superuser
 
 
 def renames_own_account(request):
@@ -278,7 +291,13 @@ class StaffDoorMiddleware:
         self.get_response = get_response
 
     def __call__(self, request):
-        return self.turned_away(request) or before_accounts_change(request) or self.get_response(request)
+        if refusal := self.turned_away(request) or before_accounts_change(request):
+            return refusal
+        if not changes_accounts(request):
+            return self.get_response(request)
+        with transaction.atomic():
+            lock_own_account(request)
+            return self.get_response(request)
 
     def turned_away(self, request):
         """The response that sends somebody elsewhere, or None to let them in."""

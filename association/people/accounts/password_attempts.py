@@ -64,8 +64,13 @@ def _counted_as(request, email):
 
 def own_count(request, user):
     """The name of a count that others cannot fill, or None: for a browser that the account was opened in, or
-    that has just chosen its password."""
-    if known_browsers.knows(request, user):
-        return f"browser:{known_browsers.read(request)[0]}:{user.pk}"
-    was_reset_here = request.session.get(RESET_HERE) == user.get_session_auth_hash()
-    return f"reset:{user.pk}" if was_reset_here else None
+    that has just chosen its password.
+
+    Those of a former password share one: a thief may have made hundreds known.
+    """
+    browser, accounts = known_browsers.read(request)
+    if known_browsers.knows_present_password(request, user):
+        return f"browser:{browser}:{user.pk}"
+    if request.session.get(RESET_HERE) == user.get_session_auth_hash():
+        return f"reset:{user.pk}"
+    return f"former-browsers:{user.pk}" if user.pk in accounts else None

@@ -29,7 +29,8 @@ def note_wrong_key(user):
 @contextmanager
 def refusals_noted(user, note_wrong):
     try:
-        yield
+        with code_attempts.known_browsers_apart(user):
+            yield
     except ValidationError as refusal:
         if refusal.code == "too_many_login_attempts":
             password_attempts.note_locked_out(user)

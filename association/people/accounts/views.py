@@ -12,7 +12,7 @@ from django.contrib import messages
 from django.contrib.auth import login
 from django.contrib.auth.mixins import LoginRequiredMixin
 from django.contrib.sessions.models import Session
-from django.db import transaction
+from django.db import IntegrityError, transaction
 from django.http import Http404
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -24,6 +24,7 @@ from django.views.generic import FormView, TemplateView
 
 from association.people.accounts import security_events
 from association.people.accounts.forms import FirstAdministratorForm, InvitationForm
+from association.people.accounts.middleware import lock_own_account
 from association.people.models import User
 from association.people.rules.browser_names import device
 from association.people.services import administrator, invitations, staff
@@ -46,8 +47,22 @@ class EmailView(AllauthEmailView):
 
     @transaction.atomic
     def post(self, request, *args, **kwargs):
-        request.user.refresh_from_db(from_queryset=User.objects.select_for_update())
+        lock_own_account(request)
+        request.user.refresh_from_db()
         return super().post(request, *args, **kwargs)
+
+    def _action_primary(self, request, *args, **kwargs):
+        """Somebody may have signed up with the address before it was added here, and never confirmed it."""
+        try:
+            with transaction.atomic():
+                return super()._action_primary(request, *args, **kwargs)
+        except IntegrityError:
+            messages.error(
+                request,
+                "Un autre compte a été commencé à cette adresse\u00a0: elle ouvre bien le vôtre, mais ne "
+                "peut pas devenir la principale tant qu’il existe. Écrivez au réseau.",
+            )
+            return redirect("account_email")
 
 
 class SecondFactorRequiredView(LoginRequiredMixin, TemplateView):

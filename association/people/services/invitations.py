@@ -18,7 +18,9 @@ from association.people.rules import staff_ranks
 from association.people.services import account_linking, staff
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
+from cms.backoffice.security import journal
 from cms.outbox.services import write
 
 VALID_FOR = timedelta(days=7)
@@ -63,6 +65,7 @@ def invite(*, email, first_name, last_name, roles, by, roles_end_on=None):
 @transaction.atomic
 def invite_again(*, invitation, by):
     """Send a new link; the former one stops working. Raises Refusal once accepted or cancelled."""
+    by, _ = staff.locked_accounts(by, by)
     invitation = _waiting(invitation)
     _refuse_above(invitation, by)
     key = secrets.token_urlsafe(32)
@@ -155,6 +158,7 @@ def _take_roles(invitation, user):
             staff.grant_role(user=user, role=role, by=inviter, end_on=invitation.roles_end_on)
     invitation.accepted_at, invitation.accepted_by = timezone.now(), user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
+    journal.record(SecurityEvent.Kind.JOINED, user=user, invitation=invitation.pk)
     account_linking.link_by_verified_address(user=user)
     return user
 
@@ -189,13 +193,20 @@ def _hash(key):
 
 
 def _send(invitation, key):
+    roles = [Role(role).label for role in invitation.roles]
+    journal.record(
+        SecurityEvent.Kind.INVITED,
+        user=invitation.invited_by,
+        invitation=invitation.pk,
+        role=", ".join(roles),
+    )
     write(
         kind="people.invitation",
         to=invitation.email,
         template="people/invitation",
         context={
             "invitation": invitation,
-            "roles": [Role(role).label for role in invitation.roles],
+            "roles": roles,
             "link": settings.SITE_URL + reverse("accept_invitation", args=[key]),
         },
         key=f"people.invitation:{invitation.pk}:{invitation.key_hash[:16]}",

@@ -24,7 +24,7 @@ from cms.outbox.services import write
 
 ROLE_BY_GROUP = {role.label: role.value for role in Role}
 MOST_SESSIONS = 30
-ACCESS_WAS_RESET = "Le mot de passe de ce compte vient de changer\u00a0: reconnectez-vous."
+ACCESS_CHANGED = "L’accès à ce compte vient de changer\u00a0: reconnectez-vous."
 
 
 def roles_of(user, on=None):
@@ -315,12 +315,13 @@ def _role_groups(user):
 def locked_accounts(user, by):
     """The two accounts as they are now, once no other act on the staff is under way.
 
-    Raises PermissionDenied where the password of `by` changed meanwhile: it may be an intruder's request.
+    Raises PermissionDenied where `by` has another password since it was read, or was demoted: it may be an
+    intruder's request.
     """
     list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
     found = User.objects.select_for_update().order_by("pk").in_bulk([one.pk for one in (user, by) if one])
-    if by and by.password != found[by.pk].password:
-        raise PermissionDenied(ACCESS_WAS_RESET)
+    if by and (by.password, by.is_superuser) != (found[by.pk].password, found[by.pk].is_superuser):
+        raise PermissionDenied(ACCESS_CHANGED)
     return found[user.pk], by and found[by.pk]
 
 

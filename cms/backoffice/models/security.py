@@ -28,6 +28,8 @@ class SecurityEvent(models.Model):
         ADDRESS_CHANGED = "address_changed", "Adresse de connexion changée"
         PROVIDER_CHANGED = "provider_changed", "Pro Santé Connect relié ou retiré"
         SESSIONS_ENDED = "sessions_ended", "Sessions fermées"
+        INVITED = "invited", "Invitation envoyée"
+        JOINED = "joined", "Invitation acceptée"
         ROLE_GIVEN = "role_given", "Rôle donné"
         ROLE_ENDED = "role_ended", "Rôle retiré"
         ACCOUNT_CLOSED = "account_closed", "Compte fermé"

@@ -30,6 +30,7 @@ WORDS = {
     "superuser": "Superutilisateur",
     "active": "Compte ouvert",
     "file": "Fichier",
+    "invitation": "Invitation n°",
     "person": "Fiche n°",
     "account": "Compte effacé n°",
 }

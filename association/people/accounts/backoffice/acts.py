@@ -220,7 +220,7 @@ class EndRoleView(AsksWhoIsThere, StaffAct):
         staff.end_role(holding=self.subject, by=self.request.user)
 
 
-class InviteAgainView(StaffAct):
+class InviteAgainView(AsksWhoIsThere, StaffAct):
     subject_model = Invitation
     label, icon = "Renvoyer l’invitation", "resubmit"
     done_message = "L’invitation est refaite."

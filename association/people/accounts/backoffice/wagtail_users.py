@@ -15,7 +15,6 @@ class WithItsHooks:
 
     @transaction.atomic
     def form_valid(self, form):
-        staff.locked_accounts(self.request.user, self.request.user)
         administered = alerts.administrators().filter(pk=form.instance.pk).exists()
         response = super().form_valid(form)
         promoted = "is_superuser" in form.changed_data and self.object.is_superuser
