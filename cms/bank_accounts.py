@@ -12,6 +12,7 @@ from cms.cleaners import normalized
 IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
 #: Cyrillic, then Greek capitals that are printed like Latin ones.
 LOOK_ALIKES = str.maketrans("АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "ABCEHIJKMOPSTXYABEZHIKMNOPTYX")
+READ_AS_FIGURES = str.maketrans("OIL", "011")
 #: A French account as a RIB writes it: bank, branch, account, key.
 RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d{11})\D{0,20}(\d{2})(?!\d)")
 
@@ -19,6 +20,10 @@ RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d{11})\D{0,20}(\d{2})(
 def holds_iban(text):
     """Whether a text holds an IBAN, whatever stands between its characters, or a RIB of figures alone."""
     plain = normalized("NFKD", text).upper().translate(LOOK_ALIKES)
+    return any(map(_holds_account, {plain, plain.translate(READ_AS_FIGURES)}))
+
+
+def _holds_account(plain):
     # Every RIB of figures whose key is right has an IBAN that begins so.
     if any(iban.is_valid(f"FR76{''.join(parts)}") for parts in RIB.findall(plain)):
         return True

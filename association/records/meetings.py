@@ -1,7 +1,7 @@
 """What every meeting tells: when and where it is, as one says it, and whom its messages reached."""
 
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 
 from django.utils import timezone
 
@@ -16,9 +16,12 @@ def day_in_words(moment):
 
 def span(day, begins, ends):
     """(start, end) as aware moments in Paris; an end that is not after the beginning is the next day's."""
-    start = timezone.make_aware(datetime.combine(day, begins))
-    end = timezone.make_aware(datetime.combine(day, ends))
-    return start, end if end > start else timezone.make_aware(datetime.combine(day + timedelta(days=1), ends))
+    return _moment(day, begins), _moment(day if ends > begins else day + timedelta(days=1), ends)
+
+
+def _moment(day, hour):
+    """Through UTC: 2.30, in the night when summer time skips it, is compared as the 3.30 that is saved."""
+    return timezone.localtime(timezone.make_aware(datetime.combine(day, hour)).astimezone(UTC))
 
 
 def hours_of(meeting):

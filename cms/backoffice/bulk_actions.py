@@ -38,11 +38,12 @@ def limit_to_filtered_list(bulk_action):
                 raise PermissionDenied
             listed = set(listed_keys(self.request, self.model, asked.get("childOf")))
             others["items_with_no_access"] = [one for one in refused if one.pk in listed]
+        self.rows = list(objects)
         return objects, others
 
     def get_context_data(self, **kwargs):
         context = original_context(self, **kwargs)
-        if "all" in self.request.GET.getlist("id"):
+        if "all" in self.request.GET.getlist("id") or self.action_type == "publish":
             context["submit_url"] += f"&vu={digest_of_list(self)}"
         return context
 
@@ -62,7 +63,9 @@ def ask_again_if_list_changed(request, action_type, objects, action):
 
 
 def digest_of_list(action):
-    keys = listed_keys(action.request, action.model, action.request.GET.get("childOf"))
+    """A print of the rows to act on and, where they are published, of their drafts."""
+    publishes = action.action_type == "publish"
+    keys = [(row.pk, publishes and row.latest_revision_id) for row in action.rows]
     return sha256(repr(sorted(keys)).encode()).hexdigest()[:16]
 
 

@@ -99,7 +99,9 @@ def is_short(entry):
 def carries_macros(name):
     """Whether a file inside an Office or LibreOffice archive is a macro."""
     name = name.lower()
-    return name.endswith("vbaproject.bin") or name.startswith(("basic/", "scripts/", "xl/macrosheets/"))
+    return name.endswith("vbaproject.bin") or bool(
+        {"basic", "scripts", "macrosheets"} & set(name.split("/")[:-1])
+    )
 
 
 def is_archive(upload):

@@ -36,7 +36,7 @@ def waiting_warnings(subject):
 
 def anonymise(rows, subject):
     """Empty the messages to a person: that one was sent, when and with what outcome stays. Those written to
-    others about them, or answered to them, lose what names them."""
+    others about them, or answered to them, lose what names them and, once sent, their attachments."""
     empty(rows)
     mentions = Mentions(subject)
     # A warning that waits to leave is left whole.
@@ -45,6 +45,7 @@ def anonymise(rows, subject):
     mentions.blank(rows, "subject", "text", "reply_to")
     # A name is cut by tags and entities: the same words stay in the text.
     rows.exclude(html="").update(html="")
+    Attachment.objects.filter(message__in=rows.exclude(state__in=(State.QUEUED, State.CLAIMED))).delete()
 
 
 def empty(rows):

@@ -33,13 +33,16 @@ SURROGATE = re.compile("[\ud800-\udfff]")
 
 
 class Mentions:
-    """What names one person. An empty subject is mentioned nowhere. more: other texts that are theirs."""
+    """What names one person. An empty subject is mentioned nowhere.
 
-    def __init__(self, subject, more=()):
+    more: other texts that are theirs. lone_names: a last name without a first one counts too; to search
+    only, as half the region is called Martin.
+    """
+
+    def __init__(self, subject, more=(), *, lone_names=False):
         names = [tuple(words(part) for part in name) for name in subject.names]
         self.is_bounded = subject.signed_in
-        #: Both names, or nothing: half the region is called Martin.
-        self.names = [name for name in names if all(name)]
+        self.names = [(first, last) for first, last in names if last and (first or lone_names)]
         exact = [folded(text) for text in (*subject.emails, subject.rpps, *more) if text]
         self.addresses = {plain_address(address) for address in subject.emails}
         # Not a part of a longer address or number.
@@ -49,7 +52,9 @@ class Mentions:
         self.pattern = (
             re.compile(rf"(?<!\w)(?:{'|'.join(choices)})(?!\w)") if choices and subject.quoted else None
         )
-        self.hints = exact + [plain_run(last) for _, last in subject.names if all((_, last))]
+        self.hints = exact + [
+            plain_run(last) for first, last in subject.names if last and (first or lone_names)
+        ]
         for address in subject.emails:
             if not address.isascii():  # SQLite knows the capitals of ASCII only, and JSON may escape the rest
                 self.hints += [address, address.upper(), json.dumps(address)[1:-1]]

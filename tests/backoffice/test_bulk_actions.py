@@ -169,3 +169,15 @@ def test_a_superuser_gives_themselves_no_role(client, superuser):
     for url in (edit, f"{together}?id={superuser.pk}"):
         assert client.post(url, sent).url == reverse("wagtailadmin_account")
     assert not superuser.groups.exists()
+
+
+def test_a_draft_changed_since_the_confirmation_is_not_published_unseen(client, superuser, news):
+    url, page = (
+        reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"]),
+        NewsPage.objects.first(),
+    )
+    shown = client.get(url, {"id": page.pk})
+    page.title = "Glissé depuis"
+    page.save_revision(clean=False)
+    assert "La liste a changé" in client.post(shown.context["submit_url"], follow=True).text
+    assert not NewsPage.objects.filter(title="Glissé depuis").exists()

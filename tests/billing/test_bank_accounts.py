@@ -37,3 +37,7 @@ def test_nor_does_the_name_of_a_college():
 def test_nor_does_the_name_of_who_signs_agreements():
     with pytest.raises(ValidationError, match="IBAN"):
         BillingSettings(signatory="Régler sur FR7630006000011234567890189").clean()
+
+
+def test_letters_that_read_as_figures_hide_no_account():
+    assert holds_iban("FR76 3OOO 6OOO Ol12 3456 789O I89")

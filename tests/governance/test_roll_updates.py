@@ -19,3 +19,11 @@ def test_a_member_suspended_as_the_meeting_opens_is_told_and_so_is_whose_proxy_i
     assert told.keys() == {holder.person_id, giver.person_id}
     assert "Hôpitaux 1 n’y vote plus" in told[holder.person_id]
     assert "ne compte donc pas" in told[giver.person_id]
+
+
+def test_a_holder_whom_staff_note_as_absent_hears_that_the_proxy_is_refused(db):
+    meeting = assembly(each=2)
+    holder = line(meeting, "Hôpitaux 1")
+    answers.answer(participant=line(meeting, "Hôpitaux 2"), kind="proxy", holder=holder, via="link")
+    answers.answer(participant=holder, kind="absent", via="staff")
+    assert Message.objects.filter(subject__startswith="Un pouvoir est refusé", recipient_id=holder.person_id)

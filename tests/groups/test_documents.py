@@ -73,6 +73,7 @@ def test_the_lead_puts_a_document_there_under_a_name_that_says_nothing(lead, roo
         b"PK\x03\x04 damaged",
         archive("[Content_Types].xml", "word/document.xml", "word/vbaProject.bin"),
         archive("[Content_Types].xml", "xl/workbook.xml", "xl/macrosheets/sheet1.xml"),
+        archive("Object 1/Basic/Standard/Module1.xml", mimetype="application/vnd.oasis.opendocument.text"),
         archive("Basic/Standard/Module1.xml", mimetype="application/vnd.oasis.opendocument.text"),
         archive("mimetype.txt", "index.html"),
         archive("x", mimetype="text/html"),

@@ -25,6 +25,7 @@ from cms.backoffice.models import AuditEntry, ImportBatch, ImportRow
 from cms.backoffice.roles import Role
 from cms.outbox import services as outbox
 from cms.outbox.models import Message, State
+from cms.outbox.personal_data import anonymise
 from cms.outbox.sender import Sender
 from cms.pages.models import StandardPage
 from cms.privacy.handling import Erasure, handlings
@@ -361,3 +362,19 @@ def test_who_is_erased_represents_no_member_any_more():
     term = factories.representative(factories.person(), factories.member().organisation)
     erase_person(person=term.person)
     assert not type(term).objects.active().exists()
+
+
+def test_a_name_held_in_one_field_is_searched_for():
+    factories.OrganisationFactory(notes="Voir avec Zoé Quillévéré.")
+    assert "organisations.Organisation" in leftovers_of(Subject(names=(("", "Zoé Quillévéré"),)))
+
+
+def test_a_message_about_her_loses_its_attachment():
+    her = factories.person(first_name="Zoé", last_name="Quillévéré")
+    about = outbox.write(
+        kind="people.account_notice", to="x@chu.invalid", template="account/closed", context={}
+    )
+    about.attachments.create(name="devis.txt", content_type="text/plain", content=b"Zoe Quillevere")
+    Message.objects.update(text="Devis de Zoé Quillévéré", state=State.CANCELLED, settled_at=factories.now())
+    anonymise(Message.objects.none(), subject_of(person=her))
+    assert not about.attachments.exists()

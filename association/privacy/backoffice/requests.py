@@ -58,7 +58,12 @@ def searched_in_words(subject):
             "Personne n’a confirmé son nom\u00a0: il n’est pas effacé des textes libres, mais vous lirez où "
             "il reste. Pour l’en effacer aussi, confirmez d’abord son identité sur sa fiche."
         )
-    names = ", ".join(" ".join(name) for name in subject.names)
+    names = ", ".join(" ".join(name) for name in subject.names if all(name))
+    if not names:
+        return (
+            "Sa fiche n’a pas de prénom\u00a0: son nom seul n’est pas effacé des textes libres, mais vous "
+            "lirez où il reste. Pour l’en effacer aussi, notez d’abord son prénom sur sa fiche."
+        )
     return f"«\u00a0{names}\u00a0» est effacé des textes libres, même s’il y désigne un homonyme."
 
 

@@ -44,7 +44,7 @@ def leftovers_of(subject, numbers=()):
 
     Nothing in it says the name: it is kept with the request, and read with told().
     """
-    mentions, found = Mentions(subject, numbers), {}
+    mentions, found = Mentions(subject, numbers, lone_names=True), {}
     if mentions.pattern is None:
         return found
     for model in apps.get_models():

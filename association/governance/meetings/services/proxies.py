@@ -125,7 +125,7 @@ def decline(*, holder, giver, via=None, user=None):
 
 def decline_locked(meeting, proxies, user, via=None):
     """End those of some proxies that are valid, and tell who gave them, when the caller has locked the
-    meeting. via: an Answer.Via; whose link refuses a proxy is told too.
+    meeting. via: an Answer.Via; the holder is told too of a refusal by their link, or by staff.
     """
     rows = list(proxies.filter(ended_at=None).select_related("giver__meeting__body", "holder__organisation"))
     _end(rows, Proxy.End.DECLINED)
@@ -133,7 +133,7 @@ def decline_locked(meeting, proxies, user, via=None):
         log(meeting, "governance.end_proxy", user, data={"proxy": row.pk, "why": row.end})
         told = tell_member(row.giver, "proxy_refused", row.pk, holder=row.holder)
         warn_of_act(row.giver, told, f"declined{row.pk}", ends=row)
-        if via == Answer.Via.LINK:
+        if via in (Answer.Via.LINK, Answer.Via.STAFF):
             warn_of_act(row.holder, None, f"declines{row.pk}", via=via, declines=row)
     return rows
 
