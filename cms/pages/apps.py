@@ -7,16 +7,19 @@ class PagesConfig(AppConfig):
     verbose_name = "Pages"
 
     def ready(self):
+        from wagtail.actions.copy_page import CopyPageAction
         from wagtail.models import CollectionViewRestriction, PageViewRestriction
 
         from cms.backup import excluded_data
         from cms.pages import agenda, banners, renditions, scheduled_changes, shared_passwords
         from cms.pages import identity as identity  # names the sender by being imported
         from cms.pages import team_photos as team_photos  # listens to a signal
+        from cms.pages.copied_restrictions import restrict_copies
 
         # Wagtail keeps shared passwords in clear. Restored, what they guard is closed until one is set.
         for table in ("wagtailcore_pageviewrestriction", "wagtailcore_collectionviewrestriction"):
             excluded_data.register(table, where="password <> ''", password="''")  # noqa: S106
+        restrict_copies(CopyPageAction)
         for restriction in (PageViewRestriction, CollectionViewRestriction):
             shared_passwords.forget_passed_when_changed(restriction)
         renditions.connect()

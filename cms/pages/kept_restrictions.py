@@ -1,4 +1,4 @@
-"""A page leaves a restriction that it inherits only by the hand of who may lift one.
+"""A page leaves a restriction that it inherits only by the hand of who may lift one, and is warned.
 
 It would by being moved or, for an alias, detached or left by the deletion of its source.
 Wagtail asks only the right to edit, unless the page to move is online.
@@ -6,6 +6,7 @@ Wagtail asks only the right to edit, unless the page to move is online.
 
 from django.core.exceptions import PermissionDenied
 from wagtail import hooks
+from wagtail.admin import messages
 from wagtail.models import Page
 
 from cms.pages.page_restrictions import restrictions_of
@@ -14,9 +15,17 @@ from cms.pages.page_restrictions import restrictions_of
 @hooks.register("before_convert_alias_page")
 @hooks.register("before_move_page")
 def keep_restriction(request, page, destination=None):
-    inherits = restrictions_of(page).exclude(page=page).exists()
-    if inherits and not page.permissions_for_user(request.user).can_set_view_restrictions():
+    inherited = restrictions_of(page).exclude(page=page)
+    if not inherited.exists():
+        return
+    if not page.permissions_for_user(request.user).can_set_view_restrictions():
         raise PermissionDenied
+    if destination is None or set(inherited) - set(restrictions_of(destination)):
+        messages.warning(
+            request,
+            f"«\u00a0{page}\u00a0» tient son accès réservé d’une autre page, et le perd en s’en "
+            "séparant\u00a0: vérifiez qui peut la lire.",
+        )
 
 
 @hooks.register("before_bulk_action")

@@ -40,6 +40,12 @@ def test_so_is_a_draft_moved(site, section, staff_client, role, may, among_other
     assert (Page.objects.get(pk=page.pk).get_parent().pk == site.home.pk) is may
 
 
+def test_who_may_is_warned_first(site, section, staff_client, role, may, is_restricted):
+    alias = site.missions.create_alias(parent=site.home, update_slug="copie")
+    shown = staff_client(role).get(reverse("wagtailadmin_pages:convert_alias", args=[alias.pk]))
+    assert ("tient son accès réservé" in shown.text) is (may and is_restricted)
+
+
 def test_so_is_the_source_of_an_alias_deleted(site, section, staff_client, role, may):
     client = staff_client(role)
     owner = client.session["_auth_user_id"]

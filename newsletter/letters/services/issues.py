@@ -4,6 +4,7 @@ from django.db import transaction
 from django.utils.text import slugify
 
 from cms.backoffice import audit
+from cms.pages.copied_restrictions import copy_restrictions
 from newsletter.letters.models import IssuePage, LettersPage
 
 #: The parts that tell what the site published, and the field of each that lists it.
@@ -28,10 +29,13 @@ def begin(*, letter, title, user=None, body=None, **said):
     return issue
 
 
+@transaction.atomic
 def duplicate(*, issue, title, user=None):
     """A draft of the next issue, with the content and the picture of another, as its last draft has them."""
     draft = issue.get_latest_revision_as_object()
-    return begin(letter=draft.letter, title=title, user=user, body=draft.body, picture=draft.picture)
+    copy = begin(letter=draft.letter, title=title, user=user, body=draft.body, picture=draft.picture)
+    copy_restrictions(issue, copy)
+    return copy
 
 
 @transaction.atomic
