@@ -4,7 +4,7 @@ from copy import copy
 
 from association.governance.meetings.services.meeting_state import is_over
 from association.governance.merging_participants import joined
-from association.governance.models import Mandate, Meeting
+from association.governance.models import Mandate, Meeting, Resolution
 from association.merging import registry
 from association.merging.registry import Relation
 from association.merging.steps import Add, Change, Collision, Drop, Move, Obstacle, drop_duplicates, follow
@@ -114,12 +114,30 @@ def _followed(sides, pairs):
 
 
 #: One candidacy an election; the result of the ballot keeps the votes of both names.
-candidacies = drop_duplicates(
+one_candidacy = drop_duplicates(
     lambda row: row.resolution_id,
     lambda row: (
         f"«\u00a0{row.resolution}\u00a0»\u00a0: les deux fiches sont candidates, une seule candidature reste."
     ),
 )
+
+
+def candidacies(sides):
+    """Votes, and the seat they give, do not pass to another record before the election is proclaimed."""
+    theirs_too = {row.resolution_id for row in sides.kept_rows}
+    for row in sides.absorbed_rows:
+        election, meeting = row.resolution, row.resolution.item.meeting
+        goes_on = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
+        if goes_on and election.state == Resolution.State.PREPARED:
+            passes = not row.withdrawn and election.pk not in theirs_too and str(row) != str(sides.kept)
+            if passes or election.ballots.exists():
+                return [
+                    Obstacle(
+                        f"{row} se présente à «\u00a0{meeting}\u00a0»\u00a0: fusionnez après l’élection."
+                    )
+                ]
+    return one_candidacy(sides)
+
 
 #: Only who is named is watched: a mandate that ends, a roll drawn again, are no reasons not to undo.
 MANDATES = {"singular": "mandat dans une instance", "plural": "mandats dans les instances"}
@@ -141,7 +159,7 @@ registry.register_relations(
         "person",
         candidacies,
         watched=("person",),
-        related=("resolution",),
+        related=("resolution__item__meeting",),
         singular="candidature",
         plural="candidatures",
     ),

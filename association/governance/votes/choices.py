@@ -25,7 +25,7 @@ class Choice:
     def about(self):
         """On whose behalf somebody stands; who is on a list."""
         first = self.candidates[0]
-        return ", ".join(map(str, self.candidates)) if first.list_name else str(first.organisation or "")
+        return ", ".join(map(str, self.candidates)) if first.list_name else first.on_behalf_of
 
     def __str__(self):
         return f"{self.name} ({self.about})" if self.about else self.name

@@ -102,6 +102,9 @@ class Candidate(models.Model):
         blank=True,
         help_text="Le même nom pour tous ceux d’une liste, ajoutés dans son ordre.",
     )
+    #: What voters and assessors read. Whoever keeps the records could swap two names while people vote.
+    entered_name = models.TextField("nom à la candidature", blank=True, editable=False)
+    entered_for = models.TextField("organisation à la candidature", blank=True, editable=False)
     withdrawn = models.BooleanField("retirée", default=False, editable=False)
     elected = models.BooleanField("élu", default=False, editable=False)
 
@@ -118,12 +121,22 @@ class Candidate(models.Model):
         ]
 
     def __str__(self):
-        return str(self.person)
+        return self.entered_name or str(self.person)
+
+    @property
+    def on_behalf_of(self):
+        return self.entered_for or str(self.organisation or "")
+
+    @property
+    def renamed(self):
+        """What the records say today, where it is not what voters read; otherwise ""."""
+        today = str(self.person), str(self.organisation or "")
+        return "" if today == (str(self), self.on_behalf_of) else ", ".join(filter(None, today))
 
     @property
     def stands_as(self):
         """What people vote for: the list, where there are lists."""
-        return f"liste «\u00a0{self.list_name}\u00a0»" if self.list_name else str(self.person)
+        return f"liste «\u00a0{self.list_name}\u00a0»" if self.list_name else str(self)
 
 
 class Ballot(models.Model):

@@ -13,6 +13,7 @@ declare_table(
     **ARCHIVE,
     person=("person", "deputy"),
     texts=("list_name",),
+    cleared={"entered_name": ""},
     describe={"Élection": "resolution", "Candidat": "person", "Liste": "list_name", "Élu": "elected"},
 )
 declare_table(

@@ -13,7 +13,7 @@ from association.governance.meetings.rules.simulation import COMES
 from association.governance.meetings.services.meeting_emails import tell_member
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.quorum import last_answers, situation
-from association.governance.meetings.services.vote_warnings import warn_of_act
+from association.governance.meetings.services.vote_warnings import name_print, warn_of_act
 from association.governance.models import Answer, Participant, Proxy
 from cms.backoffice.errors import Refusal
 from cms.french import counted
@@ -63,7 +63,12 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
     if via != Answer.Via.STAFF and giver.given.count() >= MOST_PROXIES:
         raise Refusal("Votre pouvoir a changé trop souvent\u00a0: demandez au réseau de le noter.")
     made = Proxy.objects.create(
-        giver=giver, holder=holder, instruction=instruction or "", via=via, recorded_by=user
+        giver=giver,
+        holder=holder,
+        holder_print=name_print(holder) if holder else "",
+        instruction=instruction or "",
+        via=via,
+        recorded_by=user,
     )
     log(meeting, "governance.give_proxy", user, data={"proxy": made.pk})
     warn_of_act(giver, by, f"given{made.pk}", via=via, given=made)

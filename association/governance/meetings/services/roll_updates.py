@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from association.governance.meetings.services.participants import sync_participants
-from association.governance.meetings.services.vote_warnings import warn_of_act
+from association.governance.meetings.services.vote_warnings import warn_of_act, warn_of_renamed_holders
 
 
 def update_roll(meeting):
@@ -23,6 +23,7 @@ def update_roll(meeting):
         if not line.votes:
             for proxy in line.held.filter(ended_at=None):
                 warn_of_act(proxy.giver, None, f"{occasion}:held", right_of=line)
+    warn_of_renamed_holders(meeting)
     return added
 
 

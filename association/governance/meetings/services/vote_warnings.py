@@ -6,13 +6,14 @@ goes where the convocation went, and not only to whoever holds the vote at that 
 
 from collections import defaultdict
 from functools import reduce
+from hashlib import sha256
 from operator import or_
 
 from django.db.models import Q
 
 from association.governance.meetings.services.meeting_emails import facts_of, key_prefix, messages_about
 from association.governance.meetings.services.participants import speaking_for
-from association.governance.models import Answer, Participant
+from association.governance.models import Answer, Participant, Proxy
 from association.people.models import Person
 from association.people.models.interests import address_print
 from association.people.services.gone import last_address
@@ -31,10 +32,25 @@ NO_ACT = dict.fromkeys(
         "sits",
         "withdraws_from",
         "right_of",
+        "renamed",
     )
 )
 #: The messages that give somebody a link to answer by.
 CONVENING = ("convocation", "reminder", "meeting_changed", "new_link", "deputy_expected")
+
+
+def name_print(line):
+    """A short print of what a line of the roll is called today."""
+    return sha256(str(line).encode()).hexdigest()[:16]
+
+
+def warn_of_renamed_holders(meeting):
+    """Write, once, to whoever gave their proxy to a member that has had another name since."""
+    lines = meeting.participants.with_names().in_bulk()
+    for proxy in Proxy.objects.filter(holder__meeting=meeting, ended_at=None).exclude(holder_print=""):
+        holder = lines[proxy.holder_id]
+        if (today := name_print(holder)) != proxy.holder_print:
+            warn_of_act(lines[proxy.giver_id], None, f"renamed{proxy.pk}:{today}", renamed=holder)
 
 
 def warn_of_act(line, by, occasion, *, via=None, **what):
@@ -45,7 +61,7 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
     one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
     `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
-    vote has changed: its own, or that of who holds its proxy.
+    vote has changed: its own, or that of who holds its proxy; or that this holder was `renamed`.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None

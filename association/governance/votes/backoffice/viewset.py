@@ -87,8 +87,19 @@ class ResolutionInspectView(RecordInspectView):
 
     def get_notices(self):
         row = self.object
-        if row.elects and row.state == State.PREPARED and not row.candidates.filter(withdrawn=False).exists():
-            return [Notice("Personne n’est encore candidat.")]
+        if row.elects and row.state == State.PREPARED:
+            standing = row.candidates.filter(withdrawn=False).select_related("person", "organisation")
+            if not standing:
+                return [Notice("Personne n’est encore candidat.")]
+            return [
+                Notice(
+                    f"La fiche de {one} dit aujourd’hui «\u00a0{one.renamed}\u00a0». Les bulletins "
+                    "gardent les noms de la candidature\u00a0: avant le vote, retirez-la puis ajoutez-la "
+                    "pour les corriger."
+                )
+                for one in standing
+                if one.renamed
+            ]
         return [Notice(f"À faire pour le {french_date(row.due_on)}.")] if late(row) else []
 
     def get_sections(self):

@@ -7,6 +7,7 @@ from association.governance.bodies.rules.wording import quoted
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.quorum import live, situation, withdrawn_from, write_down
+from association.governance.meetings.services.vote_warnings import warn_of_renamed_holders
 from association.governance.models import EX_OFFICIO, Ballot, Elector, Resolution
 from association.governance.votes.choices import still_standing
 from association.governance.votes.rules.electorate import electorate
@@ -49,6 +50,7 @@ def open_ballot(*, resolution, secret=False, by_phone=False, user=None):
     options, most = _options(row)
     names = dict(College.objects.values_list("pk", "short_name")) | {None: EX_OFFICIO}
     urns, places = urns_of(votes, names, secret=secret)
+    warn_of_renamed_holders(meeting)
     write_down(meeting, item=row.item, user=user)
     made = Ballot.objects.create(
         resolution=row,

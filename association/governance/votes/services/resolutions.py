@@ -138,8 +138,10 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
         "list_name": list_name.strip(),
         "withdrawn": False,
     }
-    if row.ballots.exclude(state=Ballot.State.VOID).exists():
+    if was_voted := row.ballots.exclude(state=Ballot.State.VOID).exists():
         _check_after_a_round(row, former, organisation, deputy, list_name.strip())
+    if not (was_voted and former):
+        values |= {"entered_name": str(person), "entered_for": str(organisation or "")}
     made, _ = Candidate.objects.update_or_create(resolution=row, person=person, defaults=values)
     _log(row, "governance.stand", user, row.item.meeting, candidate=[None, str(person)])
     return made
@@ -203,6 +205,8 @@ def copy_to(item, other):
                 organisation=one.organisation,
                 deputy=one.deputy,
                 list_name=one.list_name,
+                entered_name=one.entered_name,
+                entered_for=one.entered_for,
             )
             for one in row.candidates.filter(withdrawn=False)
         )

@@ -1,0 +1,54 @@
+"""Whoever keeps the records does not turn votes or proxies by changing names for a moment."""
+
+import pytest
+from django.urls import reverse
+
+from association.governance.meetings.services import answers
+from association.governance.models import ItemKind
+from association.governance.votes.choices import still_standing
+from association.governance.votes.result_wording import result_in_words
+from association.merging.services.merging import merge
+from association.organisations.models import Organisation
+from association.people.models import Person
+from cms.backoffice.errors import Refusal
+from cms.backoffice.roles import Role
+from cms.outbox.models import Message
+from tests import factories
+from tests.governance.making import assembly, line, opened
+from tests.governance.test_elections import election, round_of, stands
+from tests.governance.voting import sitting
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def held():
+    return election(sitting(each=5, kind=ItemKind.DECISION))
+
+
+def test_ballots_and_results_keep_the_names_of_the_candidacy(held, staff_client):
+    one = stands(held, "Hôpitaux 1")
+    Person.objects.filter(pk=one.person_id).update(last_name="Rivale")
+    Organisation.objects.filter(pk=one.organisation_id).update(display_name="Clinique rivale")
+    assert [str(choice) for choice in still_standing(held)] == ["Alix de Hôpitaux 1 (Hôpitaux 1)"]
+    assert "ivale" not in result_in_words(round_of(held, Hôpitaux_3=[one], Hôpitaux_2=[one]))
+    sheet = staff_client(Role.NETWORK_ADMINISTRATOR).get(reverse("resolution:inspect", args=[held.pk]))
+    assert "Alix Rivale, Clinique rivale" in sheet.text
+
+
+def test_a_candidate_is_not_merged_into_somebody_else(held):
+    with pytest.raises(Refusal, match="après l’élection"):
+        merge(keep=factories.person(), absorb=stands(held, "Hôpitaux 1").person)
+
+
+@pytest.mark.parametrize("name", ["Hôpitaux 1", "Clinique rivale"])
+def test_who_gave_a_proxy_hears_that_its_holder_has_another_name(name):
+    meeting = assembly(each=2)
+    holder, giver = line(meeting, "Hôpitaux 1"), line(meeting, "Hôpitaux 2")
+    answers.answer(participant=giver, kind="proxy", holder=holder, via="link")
+    Organisation.objects.filter(pk=holder.organisation_id).update(display_name=name)
+    opened(meeting)
+    told = Message.objects.filter(
+        subject__startswith="Un pouvoir est à vérifier", recipient_id=giver.person_id
+    )
+    assert told.exists() is (name != "Hôpitaux 1")
