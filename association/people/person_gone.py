@@ -53,7 +53,8 @@ class Account(Ending):
         return None
 
     def give_back(self, person, kept, user):
-        if person.user_id == kept:
+        # One that was given a role since is opened by those who manage the staff.
+        if person.user_id == kept and not staff.standing_rank(person.user):
             staff.open_again(person.user, user)
         return []
 

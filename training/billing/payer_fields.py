@@ -66,8 +66,11 @@ class PayerFields(forms.Form):
 
     def clean(self):
         data = super().clean()
+        printed = ""
         for name in PRINTED:
-            if holds_iban(data.get(name, "")):
+            printed += f" {data.get(name, '')}"  # it may be cut in two
+            if holds_iban(printed):
+                printed = ""
                 self.add_error(name, "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
         payer = data.get("payer")
         if payer and self.complete and data.get("billed_to") == "" and "siret" in data:

@@ -11,14 +11,14 @@ SALT = "people.hearsay"
 
 def hearsay_prints(person):
     """What a link to this person carries beside their key: the short print of such an address, or nothing."""
-    email = person.preferred_contact
+    email = person and person.preferred_contact
     doubtful = email and (email.is_hearsay or person.is_unrecognised)
     return short_prints(SALT, email.address)[:1] if doubtful else []
 
 
 def opens_still(person, prints):
     """Whether a link that carries these prints may still be opened for a person."""
-    theirs = person.emails.trusted() if prints else ()
+    theirs = person.emails.trusted() if person and prints else ()
     return not prints or any(is_one_of(prints[0], short_prints(SALT, email.address)) for email in theirs)
 
 

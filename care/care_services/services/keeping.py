@@ -71,7 +71,9 @@ def ask_to_join(*, values):
 @transaction.atomic
 def prove_request(*, service):
     """Its link was used: the request goes to the network, and the others of that address are forgotten."""
-    waiting = list(_unproven().filter(keeper_email__iexact=service.keeper_email))
+    address = service.keeper_email.lower()  # compared again: PostgreSQL takes a dotless i for an i
+    alike = _unproven().filter(keeper_email__iexact=service.keeper_email)
+    waiting = [one for one in alike if one.keeper_email.lower() == address]
     if service in waiting:
         service = waiting.pop(waiting.index(service))
         save_values(service, {"awaits_proof": False})
@@ -135,7 +137,7 @@ def _forget_address(address, **kinds):
     """Its link and the messages of these kinds, unless it keeps something else."""
     if address and not kept_by(address):
         KeeperLink.objects.filter(address=address.lower()).delete()
-        empty(Message.objects.filter(address__iexact=address, **kinds))
+        empty(Message.objects.filter(address__in={address, address.lower()}, **kinds))
 
 
 def _write_link(address, name):

@@ -10,6 +10,7 @@ from django.utils import timezone
 from association.people.models import InterestDeclaration
 from association.people.models.interests import address_print
 from association.people.services.declarations import current_declaration, declare_interests, read_declaration
+from association.people.services.hearsay_links import hearsay_prints, opens_still
 from association.records.dated import today
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
@@ -43,17 +44,18 @@ def follow_team(charter):
 
 def token_of(interest):
     """What the link carries, signed: the row and its key, nothing of a person."""
-    return signing.dumps([interest.pk, interest.link_key], salt=SALT)
+    return signing.dumps([interest.pk, interest.link_key, *hearsay_prints(interest.person)], salt=SALT)
 
 
 def interest_of(token):
     """The ProgrammeInterest a link opens, or None: damaged, old, replaced, of a charter signed meanwhile."""
-    key, link_key = carried_by(token, SALT, GOOD_FOR) or (None, None)
+    key, link_key, *prints = carried_by(token, SALT, GOOD_FOR) or (None, None)
     if not link_key:
         return None
     rows = ProgrammeInterest.objects.select_related("charter__course", "person", "declaration")
     interest = merged_records.find_by_link(rows, key, link_key=link_key)
-    return interest if interest and not interest.charter.sealed else None
+    opens = interest and not interest.charter.sealed and opens_still(interest.person, prints)
+    return interest if opens else None
 
 
 @transaction.atomic

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import Person
+from association.people.services.hearsay_links import hearsay_prints, opens_still
 from cms.backoffice import merged_records
 from cms.keys import carried_by
 from cms.outbox.models import Message
@@ -24,7 +25,7 @@ OPEN_AFTER = timedelta(days=7)
 
 def sheet_token(session, person):
     """What the link of a person who runs a session carries: the keys of both, signed."""
-    return signing.dumps([session.pk, person.pk], salt=SALT)
+    return signing.dumps([session.pk, person.pk, *hearsay_prints(person)], salt=SALT)
 
 
 def sheet_opens(session):
@@ -36,12 +37,13 @@ def sheet_opens(session):
 def opened_by(token):
     """(CourseSession, Person) of a link, or None: damaged, a week after the session is over, taken back, or
     sent to somebody who does not run it any more."""
-    session_key, person_key = carried_by(token, SALT) or (None, None)
+    session_key, person_key, *prints = carried_by(token, SALT) or (None, None)
     session = CourseSession.objects.select_related("course").filter(pk=session_key).first()
     if session is None or not sheet_opens(session):
         return None
     person = merged_records.find_by_link(Person.objects.not_erased(), person_key)
-    return (session, person) if person in trainers_of(session) and not was_taken_back(token, person) else None
+    runs_it = person in trainers_of(session) and opens_still(person, prints)
+    return (session, person) if runs_it and not was_taken_back(token, person) else None
 
 
 def trainers_of(session):

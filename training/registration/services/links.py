@@ -14,8 +14,7 @@ SALT = "registration.page"
 
 def token_of(registration):
     """Signed: the number of the registration, and nothing of a person."""
-    prints = hearsay_prints(registration.person) if registration.person else []
-    return signing.dumps([registration.pk, *prints], salt=SALT)
+    return signing.dumps([registration.pk, *hearsay_prints(registration.person)], salt=SALT)
 
 
 def registration_of(token):
