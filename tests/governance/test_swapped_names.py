@@ -38,7 +38,12 @@ def test_ballots_and_results_keep_the_names_of_the_candidacy(held, staff_client)
 
 def test_a_candidate_is_not_merged_into_somebody_else(held):
     with pytest.raises(Refusal, match="après l’élection"):
-        merge(keep=factories.person(), absorb=stands(held, "Hôpitaux 1").person)
+        merge(
+            model=Person,
+            kept_id=factories.person().pk,
+            absorbed_id=stands(held, "Hôpitaux 1").person_id,
+            user=None,
+        )
 
 
 @pytest.mark.parametrize("name", ["Hôpitaux 1", "Clinique rivale"])
