@@ -104,7 +104,8 @@ def readers(known):
 
 def twin_of(person):
     """Another record of the same person."""
-    return factories.person(email=f"double.{person.pk}@exemple.invalid")
+    names = {"first_name": person.first_name, "last_name": person.last_name}
+    return factories.person(email=f"double.{person.pk}@exemple.invalid", **names)
 
 
 def merged(person, twin):

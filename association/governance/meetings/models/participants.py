@@ -137,9 +137,9 @@ class Proxy(models.Model):
     holder = models.ForeignKey(
         Participant, models.CASCADE, null=True, blank=True, related_name="held", verbose_name="donné à"
     )
-    #: What its holder reads when they vote; it goes when the meeting ends, since it may tell a secret vote.
     #: Of the holder's name when it was given: two records could swap their names while a member chooses.
     holder_print = models.CharField(max_length=16, blank=True, editable=False)
+    #: What its holder reads when they vote; it goes when the meeting ends, since it may tell a secret vote.
     instruction = models.CharField("consigne de vote", max_length=500, blank=True)
     #: Given blank, then entrusted by the rule of the statutes.
     assigned_at = models.DateTimeField("confié le", null=True, blank=True, editable=False)
