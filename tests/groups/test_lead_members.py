@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from association.groups.models import GroupRole
 from association.groups.services.roles import roles
+from association.people.models import PersonEmail
 from association.people.services import own_record
 from cms.outbox.models import Message
 from cms.pages.models import NetworkSettings
@@ -35,7 +36,7 @@ def test_nobody_is_found_by_a_name_or_outside_the_members(lead, room):
         factories.affiliation(shared, room.hospital)
     typed_alone = factories.person(first_name="Faux")
     factories.affiliation(typed_alone, room.hospital)
-    typed_alone.emails.create(address="vrai@essais.invalid", source="Mon espace")
+    PersonEmail.objects.create(person=typed_alone, address="vrai@essais.invalid", source="Mon espace")
     former = factories.person(email="parti@essais.invalid")
     factories.affiliation(former, room.hospital, end_on=timezone.localdate())
     answers = set()

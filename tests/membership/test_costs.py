@@ -36,7 +36,7 @@ def members():
             display_name="Site des Essais", kind="site", parent=first, cancer_status="authorised"
         )
         factories.representative(organisation=first, kind="deputy")
-        first.contacts.create(label=f"Service {rank}", phone="15")
+        first.contacts.model.objects.create(organisation=first, label=f"Service {rank}", phone="15")
         text = factories.FoundingTextFactory(version=f"1.{rank}")
         sign_text(membership=made[0], text=text, signed_on=today(), signatory="A. B.", capacity="présidente")
     return made

@@ -11,7 +11,8 @@ from tests import factories
 
 @pytest.mark.parametrize("source", [PersonEmail.FROM_SPACE, *PersonEmail.HEARSAY])
 def test_an_address_that_nobody_proved_is_not_in_the_file(staff_client, source):
-    factories.person(email="eva@chu.invalid").emails.create(address="intrus@ailleurs.invalid", source=source)
+    eva = factories.person(email="eva@chu.invalid")
+    PersonEmail.objects.create(person=eva, address="intrus@ailleurs.invalid", source=source)
     file = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/imports/people/export.csv").getvalue()
     assert b"eva@chu.invalid" in file and b"intrus" not in file
 

@@ -15,6 +15,7 @@ from association.membership import models as members
 from association.membership.confirmations.services.confirmations import token_of as confirmation_token
 from association.membership.joining.services import applications, signing
 from association.merging.services.merging import merge
+from association.people.models import PersonEmail
 from association.people.services.account_detaching import hand_back
 from association.people.services.declaration_requests import token_of as declaration_token
 from association.privacy.services.erasure import erase_person
@@ -201,5 +202,20 @@ class LinksSurvive(TestCase):
         """But a text that is not published, which is read from the mailbox it was sent to."""
         for person in readers(self.known):
             person.emails.all().delete()
-            person.emails.create(address=f"nouvelle.{person.pk}@exemple.invalid", preferred=True)
+            PersonEmail.objects.create(person=person, address=f"nouvelle.{person.pk}@exemple.invalid")
         assert self.closed() == {"guideline_review"}
+
+    def test_sent_to_an_address_that_a_member_gave_it_ends_with_that_address(self):
+        """Whoever made the address up acts no more, but in what docs/security.md names."""
+        people = readers(self.known)
+        PersonEmail.objects.filter(person__in=people).delete()
+        for person in people:
+            said = f"dite.{person.pk}@exemple.invalid"
+            PersonEmail.objects.create(person=person, address=said, source=PersonEmail.FROM_TRAINING)
+        members.SigningLink.objects.update(address=self.known["sign_texts"][1].emails.get().address)
+        by_hearsay = {name: link for name, link in sent().items() if link[1]}
+        assert self.closed(by_hearsay) == {"guideline_review"}  # read from the mailbox it was sent to
+        for person in people:
+            PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
+        still_open = {"training_opinion", "training_partner_opinion", "reading"}
+        assert by_hearsay.keys() - self.closed(by_hearsay) == still_open | {"letters_choose", "letters_stop"}
