@@ -30,7 +30,8 @@ class LayersFinder(BaseFinder):
 
     @property
     def storage(self):
-        return FileSystemStorage(location=Path(settings.DATA_DIR, "stylesheet"))
+        """Not in DATA_DIR where files are collected: root does that, and would follow the site's links."""
+        return FileSystemStorage(location=Path(settings.STATIC_ROOT or settings.DATA_DIR, "stylesheet"))
 
     def check(self, **kwargs):
         return []

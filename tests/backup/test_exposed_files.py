@@ -67,3 +67,4 @@ def test_the_web_server_reads_the_static_files(tmp_path):
     assert any(path.suffix == ".gz" for path in files)
     closed = [path for path in files if not path.stat().st_mode & (0o001 if path.is_dir() else 0o004)]
     assert closed == []
+    assert not (tmp_path / "stylesheet").exists(), "root writes nothing in the folder of the site"
