@@ -30,6 +30,15 @@ NOBODY_PROVED = (
     "rien ne dit que c’est la même. Demandez-lui son adresse par une voie sûre, ajoutez-la à la fiche qui ne "
     "l’a pas, puis fusionnez."
 )
+NO_ADDRESS_LEFT = (
+    "La seule adresse connue, {}, n’est pas prouvée\u00a0: après la fusion le réseau n’écrirait plus à cette "
+    "personne. Demandez-lui son adresse par une voie sûre, ajoutez-la à l’autre fiche, puis fusionnez."
+)
+SET_ASIDE = (
+    "Rien ne prouve que {} est à cette personne\u00a0: le réseau n’y écrira plus, et les liens qui y ont été "
+    "envoyés (convocations, inscriptions) sont à renvoyer. Si c’est bien la sienne, ajoutez-la d’abord à "
+    "l’autre fiche."
+)
 
 
 def account(person):
@@ -98,7 +107,8 @@ def addresses(sides):
 
     What a member or an applicant typed of somebody may be anybody's: it waits to be proved, unless the other
     record has it too. So does the address of an account that is closed, if nobody knew whose it was. Where
-    nobody said more than that, nothing tells which address would be the right one.
+    nobody said more than that, nothing tells which address would be the right one; where no address would
+    remain, the person would be written to no more: both are refused.
     """
     ours = {row.address.lower(): row for row in sides.kept_rows}
     said_by_both = ours.keys() & {row.address.lower() for row in sides.absorbed_rows if not row.awaits_proof}
@@ -110,6 +120,9 @@ def addresses(sides):
     to_prove = {"source": PersonEmail.FROM_SPACE, "preferred": False, "verified_at": None}
     doubted = [row for row in every if row.is_hearsay or row.person_id == closed_stranger(sides)]
     doubted = [row for row in doubted if row.address.lower() not in said_by_both]
+    lost = ", ".join(sorted({row.address for row in doubted if not row.awaits_proof}))
+    if lost and all(row in doubted or row.awaits_proof for row in every):
+        return [Obstacle(NO_ADDRESS_LEFT.format(lost))]
     preferred = any(row.preferred for row in sides.kept_rows if row not in doubted)
     drops, changes, moves = [], [Change(row, to_prove) for row in sides.kept_rows if row in doubted], []
     for row in sides.absorbed_rows:
@@ -134,7 +147,7 @@ def addresses(sides):
         preferred = preferred or wanted["preferred"]
         if change := {name: value for name, value in wanted.items() if value != getattr(same, name)}:
             changes.append(Change(same, change))
-    return [*drops, *changes, *moves]
+    return [*drops, *changes, *moves, *([Collision(SET_ASIDE.format(lost))] if lost else [])]
 
 
 def closed_stranger(sides):

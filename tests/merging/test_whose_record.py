@@ -155,7 +155,8 @@ def test_nor_is_it_written_to_where_the_network_knows_no_other():
     PersonEmail.objects.create(
         person=made_up, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING, preferred=True
     )
-    merge(model="people.Person", kept_id=known.pk, absorbed_id=made_up.pk, user=None)
+    with pytest.raises(Refusal, match="n’est pas prouvée"):
+        merge(model="people.Person", kept_id=known.pk, absorbed_id=made_up.pk, user=None)
     link_by_verified_address(user=factories.UserFactory(email="moi@exemple.invalid"))
     known = Person.objects.get(pk=known.pk)
     assert (known.preferred_email, known.user) == (None, None)
@@ -183,3 +184,17 @@ def test_what_two_members_said_of_somebody_is_made_one_only_at_an_address_that_i
     add_email(person=again, address=evil.address, source=PersonEmail.FROM_TRAINING)
     merge(model=Person, kept_id=one.pk, absorbed_id=again.pk, user=None)
     assert one.emails.trusted().count() == 1, "said twice, it is no truer"
+
+
+def test_a_merge_leaves_nobody_without_an_address_and_says_which_links_end():
+    known, named = (factories.person(first_name="Éva", last_name="Durand") for _ in range(2))
+    PersonEmail.objects.create(person=named, address="eva@chu.invalid", source=PersonEmail.FROM_APPLICATION)
+    person = registry.mergeable(Person)
+    for pair in ((known, named), (named, known)):
+        assert "La seule adresse connue, eva@chu.invalid" in str(plan_merge(person, *pair).obstacles)
+    sure = PersonEmail.objects.create(person=known, address="eva@clinique.invalid")
+    assert "sont à renvoyer" in str(plan_merge(person, known, named).collisions)
+    PersonEmail.objects.filter(pk=sure.pk).update(address="eva@chu.invalid")
+    assert not plan_merge(person, known, named).collisions
+    merge(model="people.Person", kept_id=known.pk, absorbed_id=named.pk, user=None)
+    assert Person.objects.get(pk=known.pk).preferred_email == "eva@chu.invalid"

@@ -28,7 +28,7 @@ def with_other_names(subject):
     return replace(
         subject,
         names=tuple(sorted({*present, *typed, *merged, *former})),
-        emails=tuple(sorted({*subject.emails, *_former_addresses(changes)})),
+        emails=tuple(sorted({*subject.emails, *_former_addresses(changes), *_unproved_addresses(subject)})),
     )
 
 
@@ -56,3 +56,10 @@ def _former_addresses(changes):
     each = [one for old in before if old for one in (old if isinstance(old, list) else [old])]
     latest = list(dict.fromkeys(one for one in each if "@" in one))[:MOST]
     return set(latest) - set(PersonEmail.objects.filter(address__in=latest).values_list("address", flat=True))
+
+
+def _unproved_addresses(subject):
+    """Those of the record that no other record has."""
+    others = PersonEmail.objects.exclude(person=subject.person_id).values("address")
+    theirs = PersonEmail.objects.filter(person=subject.person_id).exclude(address__in=others)
+    return theirs.values_list("address", flat=True)[:MOST]

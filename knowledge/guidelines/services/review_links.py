@@ -48,7 +48,7 @@ def review_of(token):
 
 
 def _still_theirs(review):
-    known = {address.lower() for address in review.person.emails.values_list("address", flat=True)}
+    known = {address.lower() for address in review.person.emails.trusted().values_list("address", flat=True)}
     return review.address in known
 
 
