@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+from django.db import connection
 
 from association.groups.models import Action, GroupMeeting
 from association.groups.services import actions, meetings
@@ -14,7 +15,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from tests import factories
 from tests.documents.reading import read
-from tests.groups.doing import convened, held
+from tests.groups.doing import attended, convened, held
 
 pytestmark = pytest.mark.django_db
 
@@ -160,3 +161,17 @@ def test_minutes_are_stored_out_of_the_reach_of_the_web(settings):
     meeting.refresh_from_db()
     assert str(settings.MEDIA_ROOT) not in meeting.minutes.path
     assert meeting.minutes.path.startswith(str(settings.PRIVATE_DIR))
+
+
+def test_nobody_waits_for_the_typesetting_and_what_changes_meanwhile_is_not_left_out(monkeypatch):
+    meeting, transactions = attended(held("Durand")), len(connection.atomic_blocks)
+
+    def typeset(*what):
+        assert len(connection.atomic_blocks) == transactions
+        write_summary(meeting=meeting, summary="Ajouté entre-temps.")
+        return b"%PDF"
+
+    monkeypatch.setattr("cms.documents.pdf.compile", typeset)
+    with pytest.raises(Refusal, match="vient d’être modifiée"):
+        publish_minutes(meeting=meeting)
+    assert publish_minutes(meeting=meeting).minutes_version == 1

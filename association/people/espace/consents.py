@@ -5,7 +5,7 @@ from django.http import HttpResponseBadRequest
 from django.shortcuts import redirect
 from django.views.generic import TemplateView
 
-from association.people.espace.pages import OwnRecordPage
+from association.people.espace.pages import SpacePage, writes_own_record
 from association.people.models import Consent, ConsentPurpose, PublicProfile
 from association.people.services.consents import consents_of, record_consent
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
@@ -19,8 +19,9 @@ def gives_too_many(request):
     return account_is_over_limit(request, "consents", limit=GIVEN_A_DAY, seconds=DAY)
 
 
-class ConsentsView(OwnRecordPage, TemplateView):
+class ConsentsView(SpacePage, TemplateView):
     title = "Mes consentements"
+    needs_person = True
     template_name = "espace/consents.html"
 
     def get_context_data(self, **kwargs):
@@ -29,6 +30,7 @@ class ConsentsView(OwnRecordPage, TemplateView):
             "answers": self.person.consents.select_related("text")[:SHOWN],
         }
 
+    @writes_own_record
     def post(self, request, *args, **kwargs):
         purpose, answer = request.POST.get("purpose"), request.POST.get("given")
         if purpose not in ConsentPurpose.values or answer not in ("yes", "no"):

@@ -7,7 +7,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.views.generic import TemplateView
 
-from association.people.espace.pages import OwnRecordPage, SpacePage
+from association.people.espace.pages import SpacePage, writes_own_record
 from association.people.espace.registry import Card, register_card
 from association.people.interest_link_forms import kept, links_from, links_sent, with_one_more
 from association.people.models import InterestDeclaration
@@ -87,10 +87,11 @@ class DeclarationView(SpacePage, TemplateView):
         }
 
 
-class DeclareView(OwnRecordPage, TemplateView):
+class DeclareView(SpacePage, TemplateView):
     """A new declaration, from the last one: nothing to declare, or links, one after the other."""
 
     title = "Déclarer mes intérêts"
+    needs_person = True
     template_name = "espace/declare.html"
 
     def get_context_data(self, **kwargs):
@@ -116,6 +117,7 @@ class DeclareView(OwnRecordPage, TemplateView):
             return self.again(links, nothing)
         return self.declare(links, nothing, kept(links))
 
+    @writes_own_record
     def declare(self, links, nothing, rows):
         if self.person.declarations.filter(declared_on=today()).count() >= MADE_A_DAY:
             return too_many_requests(self.request)

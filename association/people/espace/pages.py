@@ -1,5 +1,7 @@
 """The base of every page of Mon espace: signed in, never cached, with the menu."""
 
+from functools import wraps
+
 from django.contrib import messages
 from django.contrib.auth.mixins import LoginRequiredMixin
 from django.db import transaction
@@ -51,18 +53,18 @@ class SpacePage(LoginRequiredMixin):
         }
 
 
-class OwnRecordPage(SpacePage):
-    """A page that changes the record itself: only while the record is still that account's.
+def writes_own_record(method):
+    """For the method of a page that changes the record itself: it runs only while the record is still that
+    account's. Staff may detach the account, or erase the person, while a form is under way.
 
-    Staff may detach the account, or erase the person, while a form is under way.
+    Check long forms before: on SQLite nobody else writes meanwhile.
     """
 
-    needs_person = True
+    @wraps(method)
+    @transaction.atomic
+    def write(page, *args, **kwargs):
+        if not Person.objects.select_for_update().filter(pk=page.person.pk, user=page.request.user):
+            return redirect("espace_home")
+        return method(page, *args, **kwargs)
 
-    def dispatch(self, request, *args, **kwargs):
-        if request.method != "POST" or self.person is None:
-            return super().dispatch(request, *args, **kwargs)
-        with transaction.atomic():
-            if not Person.objects.select_for_update().filter(pk=self.person.pk, user=request.user):
-                return redirect("espace_home")
-            return super().dispatch(request, *args, **kwargs)
+    return write

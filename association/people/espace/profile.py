@@ -11,7 +11,7 @@ from django.views.generic import FormView, TemplateView, View
 
 from association.organisations.models import Organisation
 from association.people.espace.forms import AffiliationForm, EmailForm, EndForm, ProfileForm
-from association.people.espace.pages import OwnRecordPage
+from association.people.espace.pages import SpacePage, writes_own_record
 from association.people.espace.registry import Card, register_card
 from association.people.services import address_proofs, affiliations, own_record
 from association.people.services.public_profiles import published_profiles
@@ -50,8 +50,9 @@ def confirm_card(request):
     )
 
 
-class ProfilePage(OwnRecordPage):
+class ProfilePage(SpacePage):
     title = "Mon profil"
+    needs_person = True
 
     def get_success_url(self):
         return reverse("espace_profile")
@@ -78,6 +79,7 @@ class ServiceFormView(ProfilePage, FormView):
 
     done = "C’est enregistré."
 
+    @writes_own_record
     def form_valid(self, form):
         online = published_profiles().filter(person=self.person)
         was_online = online.exists()
@@ -105,6 +107,7 @@ class EditProfileView(ServiceFormView):
 
 
 class ConfirmProfileView(ProfilePage, View):
+    @writes_own_record
     def post(self, request):
         affiliations.confirm_affiliations(person=self.person, user=request.user)
         messages.success(request, "Merci : votre profil est confirmé pour un an.")
@@ -128,6 +131,7 @@ class ProveEmailView(ProfilePage, TemplateView):
     title = "Confirmer une adresse"
     template_name = "espace/prove_email.html"
 
+    @writes_own_record
     def post(self, request, token):
         try:
             email = address_proofs.prove_email(person=self.person, token=token, user=request.user)
@@ -149,6 +153,7 @@ class EmailActView(ProfilePage, View):
     done = ""
 
     @method_decorator(reauthentication_required)
+    @writes_own_record
     def post(self, request, pk):
         email = get_object_or_404(self.person.emails, pk=pk)
         if account_is_over_limit(request, "addresses", limit=CHANGES_AN_HOUR, seconds=HOUR):

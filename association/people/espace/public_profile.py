@@ -7,7 +7,7 @@ from django.views.generic import FormView
 
 from association.people.espace.consents import gives_too_many
 from association.people.espace.forms import PublicProfileForm
-from association.people.espace.pages import OwnRecordPage
+from association.people.espace.pages import SpacePage, writes_own_record
 from association.people.models import ConsentPurpose, PublicProfile
 from association.people.public_profile import public_lines
 from association.people.services.consents import has_given
@@ -15,8 +15,9 @@ from association.people.services.public_profiles import SHOWN, set_public_profil
 from cms.pages.rate_limits import too_many_requests
 
 
-class PublicProfileView(OwnRecordPage, FormView):
+class PublicProfileView(SpacePage, FormView):
     title = "Ma fiche publique"
+    needs_person = True
     template_name = "espace/public_profile.html"
     form_class = PublicProfileForm
 
@@ -37,6 +38,7 @@ class PublicProfileView(OwnRecordPage, FormView):
             "lines": public_lines(profile) if profile else [],
         }
 
+    @writes_own_record
     def form_valid(self, form):
         if (
             form.cleaned_data["published"]
