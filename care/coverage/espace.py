@@ -8,7 +8,8 @@ from django.urls import path
 from django.views.generic import FormView
 
 from association.people.espace.pages import SpacePage
-from care.coverage.services import asking_for, tell_need, withdraw_need
+from care.boards.querysets import organisations_kept_by
+from care.coverage.services import asking_for, needs_followed_by, tell_need, withdraw_need
 from care.models import DccDeployment, RegionalNeed
 from cms.backoffice.record_numbers import record_number
 from cms.pages.rate_limits import HOUR, account_is_over_limit, too_many_requests
@@ -33,24 +34,23 @@ class NeedView(SpacePage, FormView):
     form_class = NeedForm
 
     def get_form_kwargs(self):
-        self.mine = asking_for(self.request.user)
-        if not self.mine.exists():
+        mine = asking_for(self.request.user)
+        if not mine.exists():
             raise Http404
-        return super().get_form_kwargs() | {"organisations": self.mine}
+        return super().get_form_kwargs() | {"organisations": mine}
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
+        kept = organisations_kept_by(self.request.user)
         return context | {
-            "needs": RegionalNeed.objects.filter(organisation__in=self.mine),
-            "deployments": DccDeployment.objects.filter(organisation__in=self.mine).select_related(
-                "organisation"
-            ),
+            "needs": needs_followed_by(self.request.user),
+            "deployments": DccDeployment.objects.filter(organisation__in=kept).select_related("organisation"),
         }
 
     def post(self, request):
         if "retirer" not in request.POST:
             return super().post(request)
-        theirs = RegionalNeed.objects.filter(organisation__in=asking_for(request.user))
+        theirs = needs_followed_by(request.user)
         withdraw_need(
             need=get_object_or_404(theirs, pk=record_number(request.POST["retirer"])), user=request.user
         )

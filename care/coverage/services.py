@@ -41,11 +41,20 @@ def address_to_tell(need):
 
 def asking_for(user):
     """The organisations in whose name somebody may ask."""
-    coordinated = TumorBoard.objects.filter(coordinator__user=user, coordinator__gone_on=None)
+    coordinated = TumorBoard.objects.public().filter(coordinator__user=user, coordinator__gone_on=None)
     return Organisation.objects.filter(
         Q(pk__in=[row["pk"] for row in organisations_kept_by(user)])
         | Q(pk__in=coordinated.values("organisation"))
     )
+
+
+def needs_followed_by(user):
+    """The needs that somebody reads and may withdraw.
+
+    The coordinator of a board has only their own: whoever keeps the board may name themselves to it.
+    """
+    own = Q(asked_by=user, organisation__in=asking_for(user))
+    return RegionalNeed.objects.filter(Q(organisation__in=organisations_kept_by(user)) | own)
 
 
 def _move(need, state, outcome, user):

@@ -6,6 +6,7 @@ from care.coverage.papers import open_needs
 from care.models import Keeper, RegionalNeed
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
+from tests import factories
 from tests.care import making
 
 OURS = "/espace/besoins/"
@@ -53,3 +54,17 @@ def test_a_recommendation_that_lacks_goes_to_inca_once(asking, staff_client):
     for _ in range(2):
         office.post(f"/admin/regionalneed/transmettre/{need.pk}/", {"to": "inca@x.invalid"})
     assert "Hôpital des Essais" in Message.objects.get(address="inca@x.invalid").html
+
+
+def test_who_coordinates_a_board_reads_and_withdraws_no_other_request_of_its_facility(asking, client):
+    """The secretary of a 3C may name herself."""
+    theirs, coordinator = asking("visio"), factories.person(user=factories.UserFactory())
+    board = making.board(organisation=theirs.organisation)
+    type(board).objects.update(coordinator=coordinator)
+    client.force_login(coordinator.user)
+    assert list(client.get(OURS).context["needs"]) == []
+    assert client.post(OURS, {"retirer": theirs.pk}).status_code == 404
+    own = asking("appui")
+    assert list(client.get(OURS).context["needs"]) == [own]
+    type(board).objects.update(validated_on=None)
+    assert client.get(OURS).status_code == 404
