@@ -98,6 +98,16 @@ def test_the_result_of_a_secret_ballot_is_never_that_of_one_telephone():
     ballots.close_phones(ballot=ballot)
 
 
+def test_nor_where_one_person_has_voted_for_two_members():
+    meeting = sitting()
+    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+    for name in ("Hôpitaux 1", "Libéraux 1"):
+        votes(ballot, meeting, name, AGAINST)
+        line(meeting, name).presences.update(person=line(meeting, "Hôpitaux 1").person)
+    with pytest.raises(Refusal, match="Une seule personne a voté"):
+        ballots.close_phones(ballot=ballot)
+
+
 def test_telephones_vote_again_until_somebody_counts():
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)

@@ -27,3 +27,12 @@ def test_a_holder_whom_staff_note_as_absent_hears_that_the_proxy_is_refused(db):
     answers.answer(participant=line(meeting, "Hôpitaux 2"), kind="proxy", holder=holder, via="link")
     answers.answer(participant=holder, kind="absent", via="staff")
     assert Message.objects.filter(subject__startswith="Un pouvoir est refusé", recipient_id=holder.person_id)
+
+
+def test_who_gave_a_proxy_hears_that_its_holder_changed_college(db):
+    meeting = assembly(each=2)
+    holder, giver = line(meeting, "Hôpitaux 1"), line(meeting, "Hôpitaux 2")
+    answers.answer(participant=giver, kind="proxy", holder=holder, via="link")
+    meeting.participants.filter(pk=holder.pk).update(college=line(meeting, "Libéraux 1").college)
+    opened(meeting)
+    assert Message.objects.filter(text__contains="peut ne plus compter", recipient_id=giver.person_id)

@@ -4,12 +4,14 @@ import pytest
 from django.urls import reverse
 
 from association.governance.meetings.services import answers
-from association.governance.models import ItemKind
+from association.governance.meetings.services.vote_warnings import name_print
+from association.governance.models import ItemKind, Participant
 from association.governance.votes.choices import still_standing
 from association.governance.votes.result_wording import result_in_words
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
 from association.people.models import Person
+from association.privacy.services.erasure import erase_person
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
@@ -57,3 +59,16 @@ def test_who_gave_a_proxy_hears_that_its_holder_has_another_name(name):
         subject__startswith="Un pouvoir est à vérifier", recipient_id=giver.person_id
     )
     assert told.exists() is (name != "Hôpitaux 1")
+
+
+def test_a_candidate_keeps_that_name_when_the_deputy_is_erased(held):
+    one, deputy = stands(held, "Hôpitaux 1"), factories.person()
+    held.candidates.update(deputy=deputy)
+    erase_person(person=deputy)
+    assert held.candidates.get().entered_name == one.entered_name != ""
+
+
+def test_the_holder_of_a_seat_is_known_by_the_person_too():
+    seat = Participant(seat_id=1, person=factories.person(), organisation=factories.OrganisationFactory())
+    before, seat.person.last_name = name_print(seat), "Rivale"
+    assert name_print(seat) != before

@@ -91,6 +91,7 @@ ERASED_BY_THE_TABLE = {
     "backoffice.ImportBatch": ("file_name", "notes", "error", "headings"),
     "backoffice.ImportRow": ("raw", "values", "changes", "messages", "title", "keys"),
     "groups.GroupRole": ("decision",),
+    "governance.Candidate": ("entered_name",),
     "governance.Mandate": ("decision",),
     "knowledge.GuidelineAuthor": ("function",),
     "outbox.Message": ("address", "subject", "text", "html"),

@@ -3,9 +3,17 @@
 from association.governance.meetings.personal_data import MINUTES, WHY, meetings_of
 from association.governance.models import RegisterEntry, VotingCode
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
+from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 
 ARCHIVE = {"why": WHY, "kept": MINUTES["kept"], "erasure": Erasure.ANONYMISE}
+
+
+def erase_candidacies(rows, subject):
+    """The candidate keeps their name where it is their deputy who is erased."""
+    Mentions(subject).blank(rows, "list_name")
+    rows.filter(person=subject.person_id).update(entered_name="")
+
 
 declare_table(
     "governance.Candidate",
@@ -13,7 +21,7 @@ declare_table(
     **ARCHIVE,
     person=("person", "deputy"),
     texts=("list_name",),
-    cleared={"entered_name": ""},
+    erase=erase_candidacies,
     describe={"Élection": "resolution", "Candidat": "person", "Liste": "list_name", "Élu": "elected"},
 )
 declare_table(

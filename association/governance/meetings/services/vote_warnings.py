@@ -11,6 +11,7 @@ from operator import or_
 
 from django.db.models import Q
 
+from association.governance.meetings.convocation_document import member_in_words
 from association.governance.meetings.services.meeting_emails import facts_of, key_prefix, messages_about
 from association.governance.meetings.services.participants import speaking_for
 from association.governance.models import Answer, Participant, Proxy
@@ -41,16 +42,17 @@ CONVENING = ("convocation", "reminder", "meeting_changed", "new_link", "deputy_e
 
 def name_print(line):
     """A short print of what a line of the roll is called today."""
-    return sha256(str(line).encode()).hexdigest()[:16]
+    return sha256(member_in_words(line).encode()).hexdigest()[:16]
 
 
 def warn_of_renamed_holders(meeting):
-    """Write, once, to whoever gave their proxy to a member that has had another name since."""
+    """Write, once, to whoever gave their proxy to a member that was renamed, or replaced, since."""
     lines = meeting.participants.with_names().in_bulk()
     for proxy in Proxy.objects.filter(holder__meeting=meeting, ended_at=None).exclude(holder_print=""):
         holder = lines[proxy.holder_id]
         if (today := name_print(holder)) != proxy.holder_print:
-            warn_of_act(lines[proxy.giver_id], None, f"renamed{proxy.pk}:{today}", renamed=holder)
+            occasion = f"renamed{proxy.pk}:{today}"
+            warn_of_act(lines[proxy.giver_id], None, occasion, renamed=member_in_words(holder))
 
 
 def warn_of_act(line, by, occasion, *, via=None, **what):
@@ -61,7 +63,7 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
     one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
     `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
-    vote has changed: its own, or that of who holds its proxy; or that this holder was `renamed`.
+    vote has changed: its own, or that of who holds its proxy; or the name of a holder who was `renamed`.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None

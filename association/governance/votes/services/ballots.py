@@ -8,7 +8,7 @@ from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.quorum import live, situation, withdrawn_from, write_down
 from association.governance.meetings.services.vote_warnings import warn_of_renamed_holders
-from association.governance.models import EX_OFFICIO, Ballot, Elector, Resolution
+from association.governance.models import EX_OFFICIO, Ballot, Elector, Presence, Resolution
 from association.governance.votes.choices import still_standing
 from association.governance.votes.rules.electorate import electorate
 from association.governance.votes.rules.lists import Method
@@ -84,7 +84,11 @@ def close_phones(*, ballot, user=None):
     if row.state != State.OPEN:
         raise Refusal("Le vote depuis les téléphones est déjà clos.")
     casters = list(row.electors.filter(voted=True).values_list("caster", flat=True))
-    if row.secret and len(set(casters)) == 1 and row.electors.filter(voted=False).exists():
+    sitters = dict(
+        Presence.objects.filter(participant__in=casters).order_by("pk").values_list("participant", "person")
+    )
+    voters = {sitters.get(line) or f"line {line}" for line in casters}  # one person may have two seats
+    if row.secret and len(voters) == 1 and row.electors.filter(voted=False).exists():
         raise Refusal(
             "Une seule personne a voté depuis son téléphone\u00a0: le résultat dirait ce qu’elle a voté. "
             "Attendez un autre vote, ou annulez celui-ci et refaites-le sur papier pour tous."
