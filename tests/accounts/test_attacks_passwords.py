@@ -209,3 +209,5 @@ def test_the_browsers_of_a_former_password_share_their_tries(site, settings):
     hers.post("/compte/password/change/", {"oldpassword": PASSWORD, "password1": CHOSEN, "password2": CHOSEN})
     wrong(his, user, 3)
     assert "Trop de tentatives" in sign_in(his_other, user, CHOSEN).text
+    hers.post("/compte/logout/")
+    assert sign_in(hers, user, CHOSEN).status_code == 302, "but for the one that chose the new one"

@@ -61,3 +61,15 @@ def remember(request, response, user):
         path="/compte/",
         **cookie_names.safe_options(),
     )
+
+
+def keep_known(request, user, **kwargs):
+    """Note that this browser changed the password or removed a factor: the others are forgotten, not it."""
+    if user.pk in read(request)[1]:
+        request.stays_known_to = user
+
+
+def renew(request, response):
+    """Set the cookie again where keep_known() was called."""
+    if user := getattr(request, "stays_known_to", None):
+        remember(request, response, user)

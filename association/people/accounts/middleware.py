@@ -27,7 +27,7 @@ from django.dispatch import receiver
 from django.shortcuts import redirect
 from django.urls import reverse
 
-from association.people.accounts import second_factors
+from association.people.accounts import known_browsers, second_factors
 from association.people.services import staff
 from cms import cookie_names
 from cms.backoffice.models import SecurityEvent
@@ -87,6 +87,7 @@ class SessionAgeMiddleware:
         if former and request.session.session_key == former and waiting_proofs(request) - proofs:
             request.session.cycle_key()
         follow_new_key(request, former)
+        known_browsers.renew(request, response)
         return response
 
     def process_view(self, request, *view):

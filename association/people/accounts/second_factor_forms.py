@@ -21,8 +21,9 @@ from cms.pages.rate_limits import HOUR, is_over_limit
 
 
 def note_wrong_key(user):
-    """A refusal that names nobody costs nothing to send: only enough to raise the alert are logged."""
-    if user or not is_over_limit(context.request, "refused keys", limit=FROM_ONE_ADDRESS, seconds=HOUR):
+    """Such a refusal costs nothing to send: only enough to raise the alerts are logged."""
+    what = f"refused keys of {user.pk}" if user else "refused keys"
+    if not is_over_limit(context.request, what, limit=FROM_ONE_ADDRESS, seconds=HOUR):
         journal.record(SecurityEvent.Kind.FACTOR_REFUSED, user=user)
 
 

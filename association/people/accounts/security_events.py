@@ -118,6 +118,10 @@ LISTENERS = [
     (mfa.authenticator_added, partial(factor_changed, Kind.FACTOR_ADDED)),
     (mfa.authenticator_removed, factor_removed),
     (mfa.authenticator_reset, partial(factor_changed, Kind.RECOVERY_RENEWED)),
+    (account.password_reset, known_browsers.keep_known),
+    (account.password_changed, known_browsers.keep_known),
+    (account.password_set, known_browsers.keep_known),
+    (mfa.authenticator_removed, known_browsers.keep_known),
     (social.social_account_added, provider_added),
     (social.social_account_removed, provider_removed),
 ]

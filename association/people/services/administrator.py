@@ -41,8 +41,9 @@ def create_first_administrator(*, key, email, password):
 
     Raises Refusal if the link no longer serves, if the address is taken, or if the password is too weak.
     """
-    # One at a time: of two who hold the link, the second is refused.
-    list(Group.objects.select_for_update())
+    # One at a time: of two who hold the link, the second is refused. Who holds none locks nothing.
+    if is_open(key):
+        list(Group.objects.select_for_update().order_by("pk"))
     if not is_open(key):
         raise Refusal("Ce lien ne sert plus.")
     email = User.objects.normalize_email(email)

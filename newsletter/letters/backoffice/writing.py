@@ -8,11 +8,13 @@ from wagtail import hooks
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.transitions import ActView
+from cms.pages.page_restrictions import restrictions_of
 from newsletter.letters.backoffice.acts import IssueActView, editor_of
 from newsletter.letters.models import IssuePage, Letter, LettersPage
 from newsletter.letters.services import issues
 
 TITLE = IssuePage._meta.get_field("title").max_length
+NOT_RESTRICTED = "Ce numéro est réservé\u00a0; ceux qui reprendront ses textes ne le seront pas."
 
 
 class CopyForm(forms.Form):
@@ -103,6 +105,7 @@ class KeepAsModelView(IssueActView):
             "Les pages du site et les formations n’y restent pas\u00a0: «\u00a0Quoi de neuf\u00a0» mettra "
             "les nouvelles à leur place.",
             *(["Le modèle d’avant est remplacé."] if letter.model else []),
+            *([NOT_RESTRICTED] if restrictions_of(self.issue).filter(page=self.issue).exists() else []),
         ]
 
     def perform(self, data):
