@@ -8,6 +8,8 @@ from django.db import IntegrityError
 from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.models import Page, get_page_models
 
+from cms.pages.models import StandardPage
+from newsletter.letters.models import IssuePage
 from tests.every_page import whole_site
 
 pytestmark = pytest.mark.django_db
@@ -33,3 +35,15 @@ def test_every_type_of_page_is_copied_saved_and_moved():
             except (IntegrityError, ValidationError) as error:
                 failed[model.__name__] = error
     assert not failed
+
+
+def test_no_copy_makes_a_second_of_what_exists_once(editor):
+    whole_site()
+    issue, section = IssuePage.objects.first(), StandardPage.objects.first()
+    issue.get_parent().move(section, pos="last-child")
+    pages = Page.objects.count()
+    for page, how, said in ((section, "copy_subpages", "qu’une fois"), (issue, "alias", "pas avoir d’alias")):
+        page.refresh_from_db()
+        form = {"new_title": "Bis", "new_slug": "bis", "new_parent_page": page.get_parent().pk, how: "on"}
+        assert said in editor.post(f"/admin/pages/{page.pk}/copy/", form, follow=True).text
+    assert Page.objects.count() == pages

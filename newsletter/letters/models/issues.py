@@ -98,6 +98,7 @@ class IssuePage(BasePage):
 
     base_form_class = IssueForm
     exclude_fields_in_copy = ["number"]
+    may_have_alias = False  # it would have the same number
 
     template = "letters/issue_page.html"
     parent_page_types = ["letters.LettersPage"]
