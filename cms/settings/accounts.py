@@ -32,6 +32,9 @@ ACCOUNT_RATE_LIMITS = {
     "login_failed": "5/5m/key,40/h/key",
     "login_failed_from_address": "10/m/ip",
     "login_failed_anywhere": "50/h/key",
+    # Right or wrong, a password takes a third of a second to check. Known browsers: by account and address.
+    "password_checked": "60/m/ip",
+    "password_checked_known": "20/m/key",
     # Each writes to whoever is named: by the day too, or the network's relay would write to thousands.
     "signup": "20/m/ip,300/d/ip",
     "reset_password": "20/m/ip,300/d/ip",  # not by mailbox, which a stranger would use up: as below

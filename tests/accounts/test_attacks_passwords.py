@@ -211,3 +211,21 @@ def test_the_browsers_of_a_former_password_share_their_tries(site, settings):
     assert "Trop de tentatives" in sign_in(his_other, user, CHOSEN).text
     hers.post("/compte/logout/")
     assert sign_in(hers, user, CHOSEN).status_code == 302, "but for the one that chose the new one"
+
+
+@pytest.mark.django_db
+def test_right_passwords_sent_in_a_loop_are_not_all_checked_and_keep_no_known_browser_out(site, settings):
+    settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {
+        "password_checked": "3/m/ip",
+        "password_checked_known": "2/m/key",
+    }
+    (neighbour, hers), (user, his) = ((UserFactory(), Client()) for _ in range(2))
+
+    def again(browser, who):
+        browser.post("/compte/logout/")
+        return sign_in(browser, who).status_code == 302
+
+    assert again(hers, neighbour)
+    assert [again(his, user) for _ in range(4)] == [True, True, True, False]
+    assert [again(Client(), user) for _ in range(2)] == [True, False]
+    assert again(hers, neighbour)

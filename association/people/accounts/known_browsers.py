@@ -64,9 +64,14 @@ def remember(request, response, user):
 
 
 def keep_known(request, user, **kwargs):
-    """Note that this browser changed the password or removed a factor: the others are forgotten, not it."""
-    if user.pk in read(request)[1]:
-        request.stays_known_to = user
+    """Note that this browser removed a factor: the others are forgotten, not it."""
+    request.stays_known_to = user
+
+
+def note_new_password(request, user, **kwargs):
+    """A known browser that chooses a password knows it. The mailbox alone makes none known."""
+    if knows(request, user):
+        keep_known(request, user)
 
 
 def renew(request, response):

@@ -15,6 +15,7 @@ from association.people.accounts import known_browsers
 from association.people.models import User
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 LIMIT = {"app": "allauth.account", "action": "login_failed_anywhere"}
 #: In a session: a print of the password that was chosen there by a link.
@@ -38,6 +39,18 @@ def count_from_address(request):
     return ratelimit.consume(request, app="allauth.account", action="login_failed_from_address")
 
 
+def may_be_checked(request, known_to):
+    """Count a password, right or wrong. known_to: the account that knows the browser, or None."""
+    if known_to is None:
+        return ratelimit.consume(request, app="allauth.account", action="password_checked")
+    key = f"{known_to.pk}:{_network(request)}"
+    return ratelimit.consume(request, app="allauth.account", action="password_checked_known", key=key)
+
+
+def _network(request):
+    return network_of(journal.address_of(request) or "", WIDEST_PREFIX)
+
+
 def reset_attempts(request, user):
     """Restart the count of an account, once its owner has chosen a new password by the link.
 
@@ -49,7 +62,7 @@ def reset_attempts(request, user):
 
 def note_locked_out(user):
     """Log a locked account, at most once every five minutes for an account and an address."""
-    noted = f"locked-out:{user and user.pk}:{journal.address_of(context.request)}"
+    noted = f"locked-out:{user and user.pk}:{_network(context.request)}"
     # Read first: many tries at once would otherwise all wait to write.
     if not cache.get(noted) and cache.add(noted, True, 300):
         journal.record(SecurityEvent.Kind.LOCKED_OUT, user=user)
