@@ -8,7 +8,7 @@ from association.merging.steps import (
     Obstacle,
 )
 from association.people.models import Person, PersonEmail, User
-from association.people.services import staff
+from association.people.services import account_names, staff
 from association.people.services.account_detaching import hand_back
 from association.people.services.account_linking import tell_of_account, warn_about_account
 from association.people.services.address_proofs import proved_addresses
@@ -60,6 +60,7 @@ def tell_of_merge(kept, before):
         warn_about_account(kept, address, "people/links_joined")
     if kept.user_id:
         tell_of_account(kept)
+        account_names.follow_record(user=kept.user)
         for closed in signing_in - {kept.user.email}:
             account = User.objects.get(email=closed)
             staff.end_sessions(user=account)
@@ -100,6 +101,8 @@ def after_separation(kept, absorbed, before, merged_at):
     links = _messages_to(kept).filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))
     for one in (kept, absorbed):
+        if one.user_id:
+            account_names.follow_record(user=one.user)
         own = set(one.emails.trusted().values_list("address", flat=True))
         if has_ended_links or signing_in - {one.user_id and one.user.email} or linked - own:
             hand_back(one)

@@ -34,6 +34,8 @@ class SignupForm(forms.Form):
 
     def signup(self, request, user):
         """allauth saves the names itself."""
+        user.name_unchecked = True
+        user.save(update_fields=["name_unchecked"])
 
 
 class ShallowCredential:

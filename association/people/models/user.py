@@ -35,6 +35,8 @@ class UserManager(BaseUserManager):
 class User(AbstractUser):
     username = None
     email = models.EmailField("adresse e-mail", unique=True)
+    #: Whoever signs up types any name: what the account does is not shown under it without a warning.
+    name_unchecked = models.BooleanField("nom non vérifié", default=False, editable=False)
 
     USERNAME_FIELD = "email"
     REQUIRED_FIELDS = []
@@ -51,6 +53,10 @@ class User(AbstractUser):
 
     def __str__(self):
         return self.get_full_name() or self.email
+
+    def get_full_name(self):
+        name = super().get_full_name()
+        return f"{name} (nom non vérifié)" if name and self.name_unchecked else name
 
     def save(self, **options):
         """Of the columns that say who may come in, write only those that were changed since the row was read.

@@ -5,7 +5,7 @@ from django.db.models import Count, Q
 from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, PublicProfile
-from association.people.services import staff
+from association.people.services import account_names, staff
 from association.people.services.account_linking import warn_about_account
 from association.people.services.address_proofs import proved_addresses
 from cms.backoffice import audit
@@ -40,6 +40,7 @@ def detach_account(*, person, user, keep=None):
     person.user = None
     person.save()
     staff.revoke_access(user=account)
+    account_names.follow_record(user=account)
     journal.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
     audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)
     for address in {account.email, *lost}:

@@ -14,6 +14,7 @@ from association.people.accounts.psc.claims import identity
 from association.people.models import Person, PersonEmail, User
 from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
+from association.people.services import account_names
 from association.people.services.address_proofs import confirmed_addresses
 from association.people.services.emails import tell_former_address
 from cms.backoffice import audit, merged_records
@@ -33,8 +34,14 @@ def link_by_verified_address(*, user):
     An RPPS number Pro Santé Connect vouches for comes first. A person nobody knew is created from
     the names given at sign-up. Where several people share the address, where the one who has it
     already has another account or another RPPS number, nothing is linked: staff see the account
-    among those without a person.
+    among those without a person. The name of the account then follows its record.
     """
+    person = _find_and_link(user)
+    account_names.follow_record(user=user)
+    return person
+
+
+def _find_and_link(user):
     # no_key: a form of Mon espace that holds the person may still write a row that names the account.
     user = User.objects.select_for_update(no_key=True).get(pk=user.pk)
     addresses = [address.lower() for address in confirmed_addresses(user)]

@@ -15,7 +15,7 @@ from django.utils import timezone
 from association.people.accounts.passwords import refuse_short_for_staff
 from association.people.models import Invitation, User
 from association.people.rules import staff_ranks
-from association.people.services import account_linking, staff
+from association.people.services import account_linking, account_names, staff
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
@@ -152,6 +152,8 @@ def _take_roles(invitation, user):
         staff_ranks.may_grant(staff.rank_of(inviter), role) for role in invitation.roles
     ):
         raise Refusal("La personne qui vous a invité ne peut plus confier ces rôles : demandez au réseau.")
+    if not staff.standing_rank(user):
+        account_names.give_checked_name(user=user, named=invitation)
     held = staff.roles_of(user)
     for role in invitation.roles:
         if role not in held:

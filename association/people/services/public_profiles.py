@@ -7,6 +7,7 @@ from django.db.models import OuterRef, Subquery
 from django.utils import timezone
 
 from association.people.models import Consent, ConsentPurpose, Person, PublicProfile
+from association.people.services import account_names
 from association.people.services.consents import has_given, record_consent
 from association.records.names import slug_for
 from cms.backoffice import audit
@@ -68,6 +69,8 @@ def recognise(*, person, seen=None, user=None):
     person.to_confirm = ""
     person.save(update_fields=["to_confirm", "updated_at"])
     audit.record(person, "people.recognise", user=user)
+    if person.user_id:
+        account_names.follow_record(user=person.user)
     if person.preferred_email and published_profiles().filter(person=person).exists():
         write(
             kind="people.profile_online",

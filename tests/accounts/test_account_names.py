@@ -1,0 +1,54 @@
+"""Nobody's acts are shown under another's name, whatever they typed to sign up."""
+
+import pytest
+
+from association.people.models import User
+from association.people.services import invitations
+from association.people.services.account_detaching import detach_account
+from association.people.services.public_profiles import recognise
+from cms.backoffice.roles import Role
+from tests import factories
+from tests.accounts.doing import confirm, sign_up
+from tests.outbox.reading import link_in, mailed
+
+pytestmark = pytest.mark.django_db
+ADDRESS = "max@chu.invalid"
+
+
+@pytest.fixture
+def signs_up_as_anne(site, client):
+    def sign():
+        sign_up(client, ADDRESS)
+        assert shown() == "Anne Martin (nom non vérifié)"
+        confirm(client, ADDRESS)
+        return User.objects.get(email=ADDRESS)
+
+    return sign
+
+
+def shown():
+    return str(User.objects.get(email=ADDRESS))
+
+
+def test_an_account_takes_the_name_of_its_record_as_long_as_it_has_it(signs_up_as_anne):
+    deputy = factories.person(first_name="Max", last_name="Suppléant", email=ADDRESS)
+    signs_up_as_anne()
+    assert shown() == "Max Suppléant"
+    detach_account(person=deputy, user=None)
+    assert shown() == "Max Suppléant (nom non vérifié)"
+
+
+def test_a_stranger_s_name_is_marked_until_staff_recognise_them(signs_up_as_anne):
+    account = signs_up_as_anne()
+    assert shown() == "Anne Martin (nom non vérifié)"
+    recognise(person=account.person)
+    assert shown() == "Anne Martin"
+
+
+def test_who_joins_the_staff_has_the_name_they_were_invited_under(signs_up_as_anne, staff):
+    account, names = signs_up_as_anne(), {"first_name": "Max", "last_name": "Invité"}
+    by = staff(Role.NETWORK_ADMINISTRATOR)
+    invitations.invite(email=ADDRESS, roles=[Role.COMMUNICATION_OFFICER], by=by, **names)
+    key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
+    invitations.join_with_account(key=key, user=account)
+    assert shown() == "Max Invité"
