@@ -89,8 +89,13 @@ def typed_town(text, departments):
         return known_town("", text, department) if department else None
     if name := text.replace(postcode[0], "").strip(" ,()"):
         return known_town(postcode[0], name)
-    towns = [one for one in towns_of(department_of(postcode[0])) if one.postcode == postcode[0]]
-    # A postcode is that of a few neighbouring towns: the one in their middle.
+    return _middle_town(postcode[0])
+
+
+@lru_cache(maxsize=10_000)
+def _middle_town(postcode):
+    """A postcode is that of a few neighbouring towns: the one in their middle, or None."""
+    towns = [one for one in towns_of(department_of(postcode)) if one.postcode == postcode]
     return min(towns, key=lambda one: sum(_apart(one, other) for other in towns), default=None)
 
 

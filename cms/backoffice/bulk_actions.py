@@ -64,8 +64,10 @@ def ask_again_if_list_changed(request, action_type, objects, action):
 
 def digest_of_list(action):
     """A print of the rows to act on and, where they are published, of their drafts."""
-    publishes = action.action_type == "publish"
-    keys = [(row.pk, publishes and row.latest_revision_id) for row in action.rows]
+    rows, publishes = list(action.rows), action.action_type == "publish"
+    if publishes:  # the drafts below may be published with them
+        rows += [draft for row in rows if row.numchild for draft in row.get_descendants().not_live()]
+    keys = [(row.pk, publishes and row.latest_revision_id) for row in rows]
     return sha256(repr(sorted(keys)).encode()).hexdigest()[:16]
 
 

@@ -12,9 +12,10 @@ def refuse_locked_or_unfinished(request, action_type, pages, action):
     """Say which pages, each with a link to its form."""
     if action_type != "publish":
         return None
+    pages = list(_to_publish(pages, action))
     if aliases := [page for page in pages if page.alias_of_id]:
         return _refusal(request, action, "Un alias se publie avec sa page d’origine", aliases)
-    pages = list(_to_publish(pages, action))
+    pages = [page.get_latest_revision_as_object() for page in pages]
     if locked := [page for page in pages if page.locked and page.get_lock().for_user(request.user)]:
         return _refusal(request, action, "Il reste à déverrouiller", locked)
     if unfinished := [page for page in pages if page.unfinished()]:
@@ -30,9 +31,8 @@ def _refusal(request, action, why, pages):
 
 
 def _to_publish(pages, action):
-    """The latest text of each page that would be published, the drafts below included where asked."""
+    """Each page that would be published, the drafts below included where asked."""
     for page in pages:
-        yield page.get_latest_revision_as_object()
+        yield page
         if action.cleaned_form.cleaned_data["include_descendants"]:
-            for draft in page.get_descendants().not_live():
-                yield draft.get_latest_revision_as_object()
+            yield from page.get_descendants().not_live()

@@ -181,3 +181,15 @@ def test_a_draft_changed_since_the_confirmation_is_not_published_unseen(client, 
     page.save_revision(clean=False)
     assert "La liste a changé" in client.post(shown.context["submit_url"], follow=True).text
     assert not NewsPage.objects.filter(title="Glissé depuis").exists()
+
+
+def test_nor_is_a_draft_below_the_page(client, superuser, news):
+    url, page = (
+        reverse("wagtail_bulk_action", args=["wagtailcore", "page", "publish"]),
+        NewsPage.objects.first(),
+    )
+    page.unpublish()
+    shown = client.get(url, {"id": page.get_parent().pk})
+    page.save_revision(clean=False)
+    answer = client.post(shown.context["submit_url"], {"include_descendants": "on"}, follow=True)
+    assert "La liste a changé" in answer.text

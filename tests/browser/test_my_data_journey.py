@@ -43,6 +43,7 @@ def test_one_exports_everything_then_asks_for_erasure(page, eva, sound):
     sound(page)
     page.get_by_label("je demande l’effacement de mes données", exact=False).check()
     page.get_by_role("button", name="Demander l’effacement").click()
+    expect(page.locator("body")).to_contain_text("Votre demande est enregistrée")
     assert ErasureRequest.objects.get(user=eva).state == "waiting"
     page.goto("/espace/")
     expect(page.locator("main")).to_contain_text("effacement")

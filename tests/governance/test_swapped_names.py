@@ -72,3 +72,8 @@ def test_the_holder_of_a_seat_is_known_by_the_person_too():
     seat = Participant(seat_id=1, person=factories.person(), organisation=factories.OrganisationFactory())
     before, seat.person.last_name = name_print(seat), "Rivale"
     assert name_print(seat) != before
+
+
+def test_who_is_erased_before_the_vote_is_on_no_ballot(held):
+    erase_person(person=stands(held, "Hôpitaux 1").person)
+    assert not still_standing(held)

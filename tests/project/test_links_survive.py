@@ -218,4 +218,7 @@ class LinksSurvive(TestCase):
         for person in people:
             PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
         still_open = {"training_opinion", "training_partner_opinion", "reading"}
-        assert by_hearsay.keys() - self.closed(by_hearsay) == still_open | {"letters_choose", "letters_stop"}
+        still_open |= {"letters_choose", "letters_stop"}
+        assert by_hearsay.keys() - self.closed(by_hearsay) == still_open
+        PersonEmail.objects.filter(address__startswith="dite.").delete()
+        assert by_hearsay.keys() - self.closed(by_hearsay) == still_open

@@ -19,7 +19,7 @@ from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import Status
 from association.membership.services.memberships import locked, sign_text
 from association.people.models import Person
-from association.people.services.hearsay_links import reads_still
+from association.people.services.hearsay_links import hearsay_prints, opens_still, reads_still
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.keys import carried_by
@@ -99,14 +99,17 @@ def lacking(membership):
 
 
 def token_of(link):
-    return signing.dumps(link.pk, salt=SALT)
+    return signing.dumps([link.pk, *hearsay_prints(link.person)], salt=SALT)
 
 
 def find(token):
     """The link a token opens, if it still does; None for a damaged, revoked or expired one."""
     alive = SigningLink.objects.filter(revoked_at=None, expires_on__gte=timezone.localdate())
     related = ("membership__organisation", "campaign__text__document", "person")
-    return alive.select_related(*related).filter(pk=carried_by(token, SALT)).first()
+    carried = carried_by(token, SALT)
+    key, *prints = carried if isinstance(carried, list) else [carried]  # a number alone, in older links
+    found = alive.select_related(*related).filter(pk=key).first()
+    return found if found and opens_still(found.person, prints) else None
 
 
 def still_speaks(link):
