@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from association.governance.bodies.services.mandates import check_sitter
 from association.governance.meetings.services import answers
 from association.governance.meetings.services.vote_warnings import name_print
 from association.governance.models import ItemKind, Participant
@@ -75,5 +76,9 @@ def test_the_holder_of_a_seat_is_known_by_the_person_too():
 
 
 def test_who_is_erased_before_the_vote_is_on_no_ballot(held):
-    erase_person(person=stands(held, "Hôpitaux 1").person)
-    assert not still_standing(held)
+    erased = stands(held, "Hôpitaux 1").person
+    erase_person(person=erased)
+    with pytest.raises(Refusal, match="retirez d’abord cette candidature"):
+        round_of(held)
+    with pytest.raises(Refusal, match="ne reçoit pas de siège"):
+        check_sitter(held.seats.first(), Person.objects.get(pk=erased.pk), None)

@@ -10,10 +10,7 @@ ARCHIVE = {"why": WHY, "kept": MINUTES["kept"], "erasure": Erasure.ANONYMISE}
 
 
 def erase_candidacies(rows, subject):
-    """The candidate keeps their name where it is their deputy who is erased. Who is erased before the first
-    round stands no more."""
-    ahead = rows.filter(person=subject.person_id, resolution__state="prepared", resolution__ballots=None)
-    ahead.update(withdrawn=True)
+    """The candidate keeps their name where it is their deputy who is erased."""
     Mentions(subject).blank(rows, "list_name")
     rows.filter(person=subject.person_id).update(entered_name="")
 

@@ -96,6 +96,8 @@ def check_sitter(seat, person, organisation):
 
     A person whose identity is in doubt may only if they already represent that organisation.
     """
+    if person.is_erased:
+        raise Refusal(f"{person}\u00a0: une fiche effacée ne reçoit pas de siège.")
     represents = Representative.objects.active().filter(person=person, organisation=organisation)
     if person.may_be_impostor and not represents.exists():
         raise Refusal(person.unrecognised_in_words)

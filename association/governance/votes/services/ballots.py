@@ -187,6 +187,8 @@ def _options(row):
     if not left:
         raise Refusal("Tous les sièges ont leur élu\u00a0: proclamez l’élection.")
     for one in standing:
+        if any(candidate.person.is_erased for candidate in one.candidates):
+            raise Refusal(f"Une fiche a été effacée ({one})\u00a0: retirez d’abord cette candidature.")
         first = one.candidates[0]
         if bool(first.list_name) == (method == Method.PEOPLE):
             stands = "est sur une liste" if first.list_name else "n’est sur aucune liste"
