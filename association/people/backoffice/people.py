@@ -18,7 +18,7 @@ from association.people.in_words import professions, with_work
 from association.people.models import InterestDeclaration, Person, PersonEmail
 from association.people.services.consents import consents_of
 from association.people.services.duplicates import already_recorded
-from association.people.services.emails import refuse_sign_in_address, tell_former_address
+from association.people.services.emails import refuse_sign_in_address, tell_former_address, tell_new_addresses
 from association.records.dated import today
 from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.errors import Refusal
@@ -31,6 +31,11 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.french import french_date, since
 from cms.outbox import kinds
 from cms.outbox.models import Message
+
+DOUBTFUL_ACCOUNT = (
+    "Son compte a été ouvert depuis une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
+    "«\u00a0Détacher ce compte\u00a0»\u00a0: jusque-là, il agit en son nom et ses liens restent ouverts."
+)
 
 MESSAGES_SHOWN = 10
 
@@ -123,11 +128,20 @@ class PersonInspectView(RecordInspectView):
                     tone="info",
                 )
             )
+        if self.has_doubtful_account():
+            notices.append(Notice(DOUBTFUL_ACCOUNT))
         if not self.object.emails.all():
             notices.append(Notice("Sans adresse e-mail : le réseau ne peut pas lui écrire.", tone="info"))
         if not any(affiliation.holds() for affiliation in self.affiliations):
             notices.append(Notice("Sans affiliation en cours.", tone="info"))
         return notices
+
+    def has_doubtful_account(self):
+        """Whether only addresses that others gave were proved, while the network knows another one."""
+        emails = [one for one in self.object.emails.all() if not (one.is_hearsay or one.awaits_proof)]
+        given = [one for one in emails if one.source in PersonEmail.HEARSAY]
+        others = [one for one in emails if one not in given]
+        return self.object.user_id and given and others and not any(one.verified_at for one in others)
 
     @cached_property
     def affiliations(self):
@@ -281,6 +295,7 @@ class PersonEditView(FromRegister, RecordEditView):
         saved = super().save_instance()
         for address in {before} | sure - set(addresses):
             tell_former_address(saved, address)
+        tell_new_addresses(addresses.exclude(address__in=sure).values("pk"))
         return saved
 
 

@@ -4,6 +4,7 @@ from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db import transaction
+from django.db.models import Exists, OuterRef
 
 from association.people.models import Person, PersonEmail
 from cms.backoffice import audit
@@ -36,6 +37,8 @@ def add_email(*, person, address, source="", user=None):
     )
     audit.record(person, "people.add_email", user=user, changes={"emails": [None, address]})
     tell_former_address(person, before)
+    if person.user_id:
+        tell_new_addresses([email.pk])
     return email
 
 
@@ -117,4 +120,21 @@ def tell_former_address(person, before):
             template="people/address_changed",
             context={"person": person},
             recipient=person,
+        )
+
+
+def tell_new_addresses(keys):
+    """Tell these PersonEmail rows, just noted, which account acts for their person, unless it is theirs.
+
+    It may have been opened from a false address, before the network knew the true one.
+    """
+    noted = PersonEmail.objects.sure().filter(pk__in=keys, person__user__is_active=True)
+    own = EmailAddress.objects.filter(user=OuterRef("person__user"), email=OuterRef("address"), verified=True)
+    for email in noted.exclude(Exists(own)).select_related("person__user"):
+        write(
+            kind="people.account_notice",
+            to=email.address,
+            template="people/account_linked",
+            context={"person": email.person, "account": email.person.user.email},
+            recipient=email.person,
         )

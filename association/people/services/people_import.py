@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import date
 
 from association.people.models import Affiliation, Person, PersonEmail
-from association.people.services.emails import tell_former_address
+from association.people.services.emails import tell_former_address, tell_new_addresses
 
 BATCH = 500
 SOURCE = "Fichier importé"
@@ -157,6 +157,8 @@ def _add_addresses(plans, written):
     PersonEmail.objects.bulk_create(rows, batch_size=BATCH)
     for done in written:
         done.made["emails"] = [email.pk for email in done.made["emails"]]
+    signing_in = {done.person.pk for done in written if done.person.user_id}
+    tell_new_addresses([email.pk for email in rows if email.person_id in signing_in])
     for person, before in given:
         tell_former_address(person, before)
 
