@@ -20,10 +20,10 @@ FEW = 500
 
 @resumable
 @task(backend="background")
-def analyse_import(batch_id):
+def analyse_import(batch_id, seconds=None):
     """Analyse an uploaded file. Begun again after a crash, it goes on from the last whole batch."""
     try:
-        analysis.analyse(batch_id)
+        analysis.analyse(batch_id, seconds=seconds)
     except Exception:
         _fail(
             batch_id,

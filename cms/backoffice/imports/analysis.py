@@ -6,6 +6,7 @@ one goes on from there.
 
 import hashlib
 import json
+import time
 from itertools import islice
 
 from django.core.serializers.json import DjangoJSONEncoder
@@ -26,18 +27,19 @@ SAMPLES = 3
 Status = ImportBatch.Status
 
 
-def analyse(batch_id, between_batches=None):
+def analyse(batch_id, between_batches=None, seconds=None):
     """Analyse an uploaded file, or go on with one a worker left. Returns once it is ready or refused.
 
     between_batches: called after each committed batch. Two workers on one import do no harm: each
-    batch is taken by one conditional update, and the one that comes second stops.
+    batch is taken by one conditional update, and the one that comes second stops. seconds: of work,
+    after which it stops at the end of a batch, and leaves the import to be gone on with.
     """
     batch = ImportBatch.objects.get(pk=batch_id)
     if not _start(batch):
         return
     try:
         with batch.file.open("rb") as file:
-            whole = _stage_all(batch, file, between_batches)
+            whole = _stage_all(batch, file, between_batches, seconds)
     except Refusal as refusal:
         status = Status.PAIRING if isinstance(refusal, UnpairedColumns) else Status.FAILED
         ImportBatch.objects.filter(pk=batch.pk, status=Status.ANALYSING).update(
@@ -48,12 +50,16 @@ def analyse(batch_id, between_batches=None):
         ImportBatch.objects.filter(pk=batch.pk, status=Status.ANALYSING).update(status=Status.READY)
 
 
-def _stage_all(batch, file, between_batches):
-    """Stage what is left of the file, batch by batch; False if somebody else did, or stopped it."""
+def _stage_all(batch, file, between_batches, seconds):
+    """Stage what is left of the file, batch by batch; False if somebody else did or stopped it, or if the
+    seconds are spent."""
     lines, reader = _open(batch, file)
+    begun = time.thread_time()
     earlier = EarlierLines(get_format(batch.format), batch.rows.all())
     left = islice(lines, batch.rows_done, None)
     while chunk := list(islice(left, BATCH)):
+        if seconds and batch.rows_done and time.thread_time() - begun > seconds:
+            return False
         rows = stage(batch, reader, chunk, earlier)
         if not batch.rows_done and (lacking := _asked_for(batch, reader, rows)):
             _keep_samples(batch, chunk)

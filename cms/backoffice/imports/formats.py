@@ -6,11 +6,13 @@ An app's `import_formats.py` is found by its name and registers its formats:
 """
 
 import re
+import time
 from dataclasses import dataclass, field
 from functools import cache
 
 from django.utils.module_loading import autodiscover_modules
 
+from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.cell_texts import UNREADABLE
 from cms.backoffice.imports.columns import ERASE, LEFT, folded, recognise
 from cms.backoffice.imports.forms import UploadForm
@@ -23,6 +25,8 @@ ERROR, QUESTION, WARNING, INFO = "error", "question", "warning", "info"
 NAMESAKE = "namesake"
 #: What a spreadsheet keeps of a long number in a narrow column, once saved as CSV: « 3,11E+08 ».
 SHORTENED = re.compile(r"\d(?:[.,]\d+)?E\+\d\d")
+#: Of work, to clean the cells of a line; and what slow lines may take beyond it, together.
+SECONDS_A_LINE, SPARE_SECONDS = 0.03, 5
 
 
 @dataclass
@@ -192,6 +196,7 @@ class LineReader:
         }
         self.example = {column.column_name: column.example for column in self.present.values()}
         self._answers = {}
+        self._seconds_late = 0
 
     def read(self, lines):
         """A Finding per line: its cells are cleaned, then compared with what is recorded."""
@@ -213,7 +218,7 @@ class LineReader:
         An empty cell says nothing: its field is absent. A cell saying « (vide) » gives None.
         """
         cells = {column: line.cells.get(heading, "") for column, heading in self.headings.items()}
-        values = {}
+        values, begun = {}, time.thread_time()
         for name, column in self.present.items():
             cell = cells[column.column_name]
             if cell == ERASE:
@@ -238,6 +243,7 @@ class LineReader:
                         column.column_name,
                         cell,
                     )
+        self._count_time(time.thread_time() - begun)
         if cells == self.example:
             finding.refuse("C’est la ligne d’exemple du modèle : elle n’est pas importée.")
         if line.spilled:
@@ -249,6 +255,12 @@ class LineReader:
 
     def may_be_empty(self, column):
         return not (column.required or column.asked)
+
+    def _count_time(self, seconds):
+        """Raise Refusal once lines have taken far longer than those of any true list."""
+        self._seconds_late = max(self._seconds_late + seconds - SECONDS_A_LINE, 0)
+        if self._seconds_late > SPARE_SECONDS:
+            raise Refusal("Les cellules de ce fichier sont trop longues à lire\u00a0: vérifiez-les.")
 
     def meant(self, name, cell, unsure, finding):
         """{name: the value of a cell with several meanings}, as somebody said before; else the line asks.

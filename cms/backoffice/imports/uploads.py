@@ -17,6 +17,9 @@ from cms.backoffice.imports.streams import check_stream, is_small
 from cms.backoffice.models import ImportBatch
 from cms.backoffice.tasks import analyse_import
 
+#: Of work on a small file while its sender waits; the worker does the rest.
+SECONDS_WAITED = 10
+
 Status = ImportBatch.Status
 
 
@@ -59,9 +62,9 @@ def _receive_stream(import_format, file, user, options):
 def _have_analysed(batch, small):
     batch.save()
     if small:
-        analyse_import.call(batch.pk)
+        analyse_import.call(batch.pk, SECONDS_WAITED)
         batch.refresh_from_db()
-    else:
+    if not small or batch.status == batch.Status.ANALYSING:
         analyse_import.enqueue(batch.pk)
     return batch
 

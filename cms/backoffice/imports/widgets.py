@@ -25,6 +25,8 @@ HYPHENS = re.compile(r"-(?=[^\W\d])|(?<=[^\W\d]|\.)-")
 NUMBER = re.compile(r"[+-]?\d{1,12}(?:[.,]\d{1,20})?")
 #: So many names are all told to somebody who wrote another.
 FEW = 12
+#: Characters of a word that is compared with ours; of those, the first that say which it is most like.
+LONGEST_WORD, COMPARED = 300, 60
 YES = frozenset({"oui", "o", "ok", "vrai", "x", "1", "true", "yes"})
 TICKS = frozenset("✓✔☑✅")
 NO = frozenset({"non", "n", "faux", "0", "false", "no"})
@@ -46,7 +48,8 @@ def which_of(text, labels):
     """The question that a word asks which is none of some labels, the most alike first: it is proposed where
     no other is as much.
     """
-    alike = {label: _likeness(folded(text), folded(label)) for label in labels}
+    beginning = folded(text)[:COMPARED]
+    alike = {label: _likeness(beginning, folded(label)) for label in labels}
     best = sorted(alike, key=alike.get, reverse=True)
     scores = [alike[label] for label in best[:2]]
     return Unsure("Qu’est-ce, ici\u00a0?", best, likely=scores[0] > 0.6 and scores.count(scores[0]) == 1)
@@ -79,7 +82,12 @@ def alike(text):
 
 
 def find_alike(text, values):
-    """The value of a text among {folded text: value}, else that of its other gender or number; or None."""
+    """The value of a text among {folded text: value}, else that of its other gender or number; or None.
+
+    Raises ValueError (French) for a text far longer than any of them.
+    """
+    if len(text) > LONGEST_WORD:
+        raise ValueError(f"Ce texte a {len(text)} caractères\u00a0: le maximum est de {LONGEST_WORD}.")
     if (key := folded(text)) in values:
         return values[key]
     word = alike(text)
