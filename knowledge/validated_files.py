@@ -8,11 +8,12 @@ from allauth.core import context
 from django.contrib import messages
 from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import PermissionDenied
+from django.db.models import Q
 from django.db.models.signals import pre_delete
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
 from wagtail.log_actions import get_active_log_context
-from wagtail.models import ReferenceIndex, Revision
+from wagtail.models import ReferenceIndex, Revision, TaskState
 
 from association.membership.models import FoundingText
 from cms.pages.image_form import ImageForm
@@ -32,7 +33,7 @@ def why_kept(file, user):
     guideline = published.first() or _under_review(file, uses)
     sheets = DrugSheetPage.objects.live().filter(pk__in=uses, validated_on__isnull=False)
     kept = guideline or next(
-        (one for one in [*sheets, *_scheduled(file)] if not one.permissions_for_user(user).can_publish()),
+        (one for one in [*sheets, *_waiting(file)] if not one.permissions_for_user(user).can_publish()),
         None,
     )
     if kept is None:
@@ -60,10 +61,11 @@ def _under_review(file, uses):
     return read.filter(pk__in=uses).first() or next(drafts, None)
 
 
-def _scheduled(file):
-    """The drug sheets of which a version, approved for a later day, shows the file."""
+def _waiting(file):
+    """The drug sheets of which a version, submitted or approved for a later day, shows the file."""
     kind = ContentType.objects.get_for_model(DrugSheetPage)
-    waiting = Revision.objects.filter(content_type=kind, approved_go_live_at__isnull=False)
+    submitted = Q(task_states__status=TaskState.STATUS_IN_PROGRESS)
+    waiting = Revision.objects.filter(submitted | Q(approved_go_live_at__isnull=False), content_type=kind)
     return [sheet for sheet in map(Revision.as_object, waiting) if _shows(sheet, file)]
 
 

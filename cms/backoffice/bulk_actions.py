@@ -67,7 +67,10 @@ def digest_of_list(action):
     rows, publishes = list(action.rows), action.action_type == "publish"
     if publishes:  # the drafts below may be published with them
         rows += [draft for row in rows if row.numchild for draft in row.get_descendants().not_live()]
-    keys = [(row.pk, publishes and row.latest_revision_id) for row in rows]
+    keys = [
+        (row.pk, publishes and row.latest_revision_id, publishes and row.latest_revision_created_at)
+        for row in rows
+    ]
     return sha256(repr(sorted(keys)).encode()).hexdigest()[:16]
 
 

@@ -11,6 +11,7 @@ from wagtail.documents.models import Document
 from wagtail.images.models import Image
 
 from association.membership.joining.services.admissions import admit
+from cms.backoffice.roles import Role
 from knowledge.guidelines.services import publication
 from tests import factories
 from tests.images import png
@@ -57,11 +58,16 @@ def test_the_file_of_a_drug_sheet_changes_by_whoever_publishes_the_sheet(site, r
     assert (Document.objects.get().file_size == new.size) is may
 
 
-def test_the_file_of_a_sheet_approved_for_next_week_stays_what_was_approved(site, officer):
+@pytest.mark.parametrize("waits_for", ["its day", "approval"])
+def test_the_file_of_a_sheet_that_waits_stays_what_was_read(site, officer, staff, waits_for):
     page = sheets.sheet(sheets.drug_index(site), sheets.drug(), validated_on="2026-05-12")
     page.pdf = document("Démotinib", "demotinib.pdf", b"%PDF-1.4 relu")
     page.go_live_at = timezone.now() + timedelta(days=7)
-    page.save_revision().publish()
+    revision = page.save_revision()
+    if waits_for == "approval":
+        page.get_workflow().start(page, staff(Role.COMMUNICATION_OFFICER))
+    else:
+        revision.publish()
     new = SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
     assert "montre ce fichier" in replace(officer, "wagtaildocs", page.pdf, new).text
 
