@@ -8,7 +8,7 @@ from association.people.services.account_detaching import detach_account
 from association.people.services.public_profiles import recognise
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.accounts.doing import confirm, sign_up
+from tests.accounts.doing import confirm, sign_in, sign_up
 from tests.outbox.reading import link_in, mailed
 
 pytestmark = pytest.mark.django_db
@@ -52,3 +52,12 @@ def test_who_joins_the_staff_has_the_name_they_were_invited_under(signs_up_as_an
     key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
     invitations.join_with_account(key=key, user=account)
     assert shown() == "Max Invité"
+
+
+def test_staff_do_not_take_a_colleague_s_name(client, staff):
+    user = staff(Role.TRAINING_MANAGER, email=ADDRESS, first_name="Max", last_name="Invité")
+    sign_in(client, user)
+    looks = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
+    for typed in ({}, {"name_email-first_name": "Florence", "name_email-last_name": "Delmas"}):
+        assert client.post("/admin/account/", looks | typed).status_code == 302
+        assert shown() == "Max Invité"

@@ -201,7 +201,10 @@ def test_too_many_tries_are_told_in_our_own_page(client, site, settings):
 
 @pytest.mark.django_db
 def test_the_browsers_of_a_former_password_share_their_tries(site, settings):
-    settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {"login_failed_anywhere": "3/h/key"}
+    settings.ACCOUNT_RATE_LIMITS = settings.ACCOUNT_RATE_LIMITS | {
+        "login_failed_anywhere": "3/h/key",
+        "password_checked_known": "4/m/key",
+    }
     user, browsers = UserFactory(), [Client() for _ in range(3)]
     for browser in browsers:
         sign_in(browser, user)

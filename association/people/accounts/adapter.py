@@ -121,10 +121,10 @@ class AccountAdapter(DefaultAccountAdapter):
         self.counted = []
         try:
             # A whole hospital may share its address: what others try is not held against a known browser.
-            is_known = user is not None and password_attempts.own_count(request, user)
-            if not password_attempts.may_be_checked(request, user if is_known else None):
+            own_count = user and password_attempts.own_count(request, user)
+            if not password_attempts.may_be_checked(request, user, own_count):
                 raise self.validation_error("too_many_login_attempts")
-            if not is_known:
+            if not own_count:
                 self._count(password_attempts.count_from_address(request))
                 super().pre_authenticate(request, **credentials)
             self._count(password_attempts.count_attempt(request, credentials.get("email", "")))

@@ -251,7 +251,7 @@ def renames_own_account(request):
         is_staff
         and request.path == PREFERENCES
         and any(
-            request.POST.get(f"name_email-{name}", "") != getattr(request.user, name)
+            request.POST.get(f"name_email-{name}", getattr(request.user, name)) != getattr(request.user, name)
             for name in ("first_name", "last_name")
         )
     )

@@ -39,11 +39,14 @@ def count_from_address(request):
     return ratelimit.consume(request, app="allauth.account", action="login_failed_from_address")
 
 
-def may_be_checked(request, known_to):
-    """Count a password, right or wrong. known_to: the account that knows the browser, or None."""
-    if known_to is None:
+def may_be_checked(request, user, own):
+    """Count a password, right or wrong. own: what own_count() says of the browser.
+
+    Known browsers count together, as one may make hundreds known, but apart from those of a former password.
+    """
+    if not own:
         return ratelimit.consume(request, app="allauth.account", action="password_checked")
-    key = f"{known_to.pk}:{_network(request)}"
+    key = f"{own.partition(':')[0]}:{user.pk}:{_network(request)}"
     return ratelimit.consume(request, app="allauth.account", action="password_checked_known", key=key)
 
 

@@ -4,8 +4,9 @@ from django.shortcuts import redirect
 from django.urls import include, path
 from wagtail import hooks
 from wagtail.admin import messages
+from wagtail.admin.views.account import NameEmailSettingsPanel
 
-from association.people.accounts.backoffice import acts, pages
+from association.people.accounts.backoffice import acts, own_name, pages
 from association.people.models import User
 from association.people.services import staff
 from cms.backoffice.menu import AllowedItem
@@ -16,6 +17,8 @@ from cms.outbox.services import write
 
 Kind = SecurityEvent.Kind
 MANAGE = "people.manage_roleholding"
+
+NameEmailSettingsPanel.form_class = own_name.OwnNameForm
 
 
 @hooks.register("register_admin_urls")

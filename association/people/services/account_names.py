@@ -1,7 +1,7 @@
 """The name that histories, proofs and messages give to what an account does.
 
-The staff start with the one they were invited under, and may change it. Any other account has that of its
-record once the network has recognised it; until then it is shown as unchecked.
+The staff have the one they were invited under, which a superuser may change. Any other account has that of
+its record once the network has recognised it; until then it is shown as unchecked.
 """
 
 from association.people.models import Person, User

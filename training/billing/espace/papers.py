@@ -76,8 +76,10 @@ class AgreeView(MinePaper):
     http_method_names = ["post"]
 
     def post(self, request, pk):
+        unchecked = " (nom non vérifié)" if self.person.is_unrecognised else ""
+        name = self.person.formal_name[:140] + unchecked
         try:
-            paper = agree(paper=self.find(), by=self.person.formal_name, user=request.user)
+            paper = agree(paper=self.find(), by=name, user=request.user)
         except Refusal as refusal:
             messages.error(request, str(refusal))
         else:
