@@ -84,7 +84,8 @@ def test_she_hears_of_a_password_chosen_from_her_former_mailbox(anne, client):
     client.post("/compte/password/reset/", {"email": FORMER})
     form = client.get(link_in(mailed(FORMER)[-1], "/compte/password/reset/key/")).url
     client.post(form, {"password1": CHOSEN, "password2": CHOSEN})
-    assert [one.subject for one in mailed(NEW)] == ["Votre mot de passe a changé"]
+    told = ["Un compte est relié à votre fiche", "Votre mot de passe a changé"]
+    assert [one.subject for one in mailed(NEW)] == told
 
 
 def test_administrators_hear_once_of_a_new_superuser(superuser, florence):

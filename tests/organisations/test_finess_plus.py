@@ -239,7 +239,7 @@ def test_an_interrupted_analysis_goes_on_where_it_stopped(monkeypatch):
         raise Killed
 
     whole = analysis.analyse
-    monkeypatch.setattr(analysis, "analyse", lambda pk: whole(pk, between_batches=kill))
+    monkeypatch.setattr(analysis, "analyse", lambda pk, seconds: whole(pk, between_batches=kill))
     with pytest.raises(Killed):
         structures(pmej(1, *(ege(rank) for rank in range(1, 8))))
     batch = ImportBatch.objects.get()
