@@ -10,9 +10,9 @@ from association.merging.steps import (
 from association.people.models import Person, PersonEmail, User
 from association.people.services import account_names, staff
 from association.people.services.account_detaching import hand_back
-from association.people.services.account_linking import tell_of_account, warn_about_account
+from association.people.services.account_linking import tell_of_account
 from association.people.services.address_proofs import proved_addresses
-from association.people.services.emails import tell_former_address
+from association.people.services.emails import tell_former_address, warn_about_account
 from association.records.dated import ends_after, today
 from cms.backoffice import merged_records
 from cms.backoffice.models import SecurityEvent

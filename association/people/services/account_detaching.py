@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, PublicProfile
 from association.people.services import account_names, staff
-from association.people.services.account_linking import warn_about_account
 from association.people.services.address_proofs import proved_addresses
+from association.people.services.emails import warn_about_account
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent

@@ -16,10 +16,9 @@ from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
 from association.people.services import account_names
 from association.people.services.address_proofs import confirmed_addresses
-from association.people.services.emails import tell_former_address
+from association.people.services.emails import tell_former_address, warn_about_account
 from cms.backoffice import audit, merged_records
 from cms.backoffice.models import AuditEntry
-from cms.outbox.services import write
 
 logger = logging.getLogger(__name__)
 
@@ -69,12 +68,6 @@ def tell_of_account(person):
     """
     for email in person.emails.sure().exclude(address__in=confirmed_addresses(person.user_id)):
         warn_about_account(person, email.address, "people/account_linked", account=person.user.email)
-
-
-def warn_about_account(person, address, template, **more):
-    """Write to an address about the account of a person, by a message that nobody can cancel."""
-    context = {"person": person, **more}
-    write(kind="people.account_notice", to=address, template=template, context=context, recipient=person)
 
 
 def vouched_rpps(user):

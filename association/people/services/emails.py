@@ -131,10 +131,11 @@ def tell_new_addresses(keys):
     noted = PersonEmail.objects.sure().filter(pk__in=keys, person__user__is_active=True)
     own = EmailAddress.objects.filter(user=OuterRef("person__user"), email=OuterRef("address"), verified=True)
     for email in noted.exclude(Exists(own)).select_related("person__user"):
-        write(
-            kind="people.account_notice",
-            to=email.address,
-            template="people/account_linked",
-            context={"person": email.person, "account": email.person.user.email},
-            recipient=email.person,
-        )
+        person = email.person
+        warn_about_account(person, email.address, "people/account_linked", account=person.user.email)
+
+
+def warn_about_account(person, address, template, **more):
+    """Write to an address about the account of a person, by a message that nobody can cancel."""
+    context = {"person": person, **more}
+    write(kind="people.account_notice", to=address, template=template, context=context, recipient=person)

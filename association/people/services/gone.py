@@ -4,8 +4,7 @@ from django.db import transaction
 
 from association.people.endings import endings
 from association.people.models import Person
-from association.people.services.account_linking import warn_about_account
-from association.people.services.emails import tell_former_address
+from association.people.services.emails import tell_former_address, warn_about_account
 from association.people.services.staff import refuse_staff
 from association.records.dated import today
 from cms.backoffice import audit

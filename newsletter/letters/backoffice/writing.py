@@ -8,7 +8,6 @@ from wagtail import hooks
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.transitions import ActView
-from cms.pages.page_restrictions import restrictions_of
 from newsletter.letters.backoffice.acts import IssueActView, editor_of
 from newsletter.letters.models import IssuePage, Letter, LettersPage
 from newsletter.letters.services import issues
@@ -105,7 +104,7 @@ class KeepAsModelView(IssueActView):
             "Les pages du site et les formations n’y restent pas\u00a0: «\u00a0Quoi de neuf\u00a0» mettra "
             "les nouvelles à leur place.",
             *(["Le modèle d’avant est remplacé."] if letter.model else []),
-            *([NOT_RESTRICTED] if restrictions_of(self.issue).filter(page=self.issue).exists() else []),
+            *([NOT_RESTRICTED] if self.issue.view_restrictions.exists() else []),
         ]
 
     def perform(self, data):
