@@ -46,11 +46,14 @@ class PageForm(WagtailAdminPageForm):
         """Write the page, unless it was published since it was read: its text is then a new draft.
 
         Wagtail decides it on what it read. A draft that saves itself during its publication would be written
-        over the published page, « not published » included.
+        over the published page, « not published » included. Nor is a page written above published ones,
+        whose address and breadcrumb would change with its draft.
         """
         row = Page.objects.select_for_update().filter(pk=self.instance.pk)
         if commit and row.values_list("live", flat=True).first():
             self.instance.refresh_from_db(fields=PUBLISHED)
+            commit = False
+        if self.instance.pk and self.instance.numchild and self.instance.get_descendants().live().exists():
             commit = False
         return super().save(commit=commit)
 

@@ -1,7 +1,9 @@
 """A page that is to appear later can be corrected until then; Wagtail locks it."""
 
+from django.db.models import IntegerField
+from django.db.models.functions import Cast
 from wagtail.locks import BasicLock, ScheduledForPublishLock
-from wagtail.models import PageLogEntry
+from wagtail.models import PageLogEntry, PagePermissionTester, Revision
 
 from cms.french import french_date
 
@@ -36,8 +38,27 @@ class OpenSchedule(ScheduledForPublishLock):
         return REPLACE if self.object.permissions_for_user(user).can_publish() else SUBMIT
 
 
+class ScheduledAsPublished(PagePermissionTester):
+    """Deleting or moving what is to appear takes the right to publish, as for what has appeared."""
+
+    def can_delete(self, ignore_bulk=False):
+        if not super().can_delete(ignore_bulk=ignore_bulk):
+            return False
+        return self.can_publish() or not has_scheduled_page(self.page)
+
+
+def has_scheduled_page(page):
+    """Whether this page, or one below it, is to appear later."""
+    scheduled = Revision.page_revisions.filter(approved_go_live_at__isnull=False)
+    keys = scheduled.values_list(Cast("object_id", IntegerField()))
+    return page.get_descendants(inclusive=True).filter(pk__in=keys).exists()
+
+
 class CorrectableWhenScheduled:
     """Before a Page among the bases of a type of page."""
+
+    def permissions_for_user(self, user):
+        return ScheduledAsPublished(user, self)
 
     def get_lock(self):
         lock = super().get_lock()

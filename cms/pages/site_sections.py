@@ -9,10 +9,12 @@ The back office shows which exist and creates the others (Â« Rubriques du site Â
 from dataclasses import dataclass, field
 
 from django.core.exceptions import ImproperlyConfigured
+from django.http import Http404
 from wagtail.models import Page, Site
 
 from cms.pages.models import HomePage
 from cms.pages.navigation import open_to_all
+from cms.pages.page_restrictions import IsOpen, restrictions_of
 
 #: Where the sections that nobody gave a rank stand: after the others.
 LAST = 1000
@@ -73,6 +75,13 @@ def section_page(request, model):
         )
         request.section_pages = {page.specific_class: page for page in pages}
     return request.section_pages.get(model)
+
+
+def refuse_if_closed(request, *models):
+    """For a form that speaks of what these pages show. Raises Http404 where one is closed to the visitor."""
+    for page in Page.objects.type(*models).exclude(IsOpen("pk")):
+        if not all(one.accept_request(request) for one in restrictions_of(page)):
+            raise Http404
 
 
 def home_page():

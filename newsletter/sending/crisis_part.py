@@ -9,6 +9,7 @@ from collections import Counter
 from django.conf import settings
 from django.db.models import Count, Q
 from django.utils.html import format_html
+from wagtail.models import PageLogEntry
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.sentences import counted, figure
@@ -142,12 +143,17 @@ def issue_of(letter, crisis, said):
 
 
 def public_letters_page(user):
-    """The page of the letters, where each can be read online: made and published if it was not."""
+    """The page of the letters, where each can be read online: made and published if it was not.
+
+    As it was last published, or else first written: a draft that nobody approved goes on waiting.
+    """
     if not LettersPage.objects.exists():
         create_missing_sections(names=[LettersPage._meta.label_lower], user=user)
     page = LettersPage.objects.get()
     if not page.live:
-        revision = page.get_latest_revision() or page.save_revision(user=user)
+        published = PageLogEntry.objects.filter(page=page, action="wagtail.publish").values("revision")
+        versions = page.revisions.order_by("pk")
+        revision = versions.filter(pk__in=published).last() or versions.first() or page.save_revision(user)
         revision.publish(user=user, skip_permission_checks=True)
         page.refresh_from_db()
     return page

@@ -35,7 +35,7 @@ def test_an_account_takes_the_name_of_its_record_as_long_as_it_has_it(signs_up_a
     signs_up_as_anne()
     assert shown() == "Max Suppléant"
     detach_account(person=deputy, user=None)
-    assert shown() == "Max Suppléant (nom non vérifié)"
+    assert shown() == "max@chu.invalid"
 
 
 def test_a_stranger_s_name_is_marked_until_staff_recognise_them(signs_up_as_anne):

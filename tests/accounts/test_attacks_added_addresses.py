@@ -64,3 +64,13 @@ def test_a_password_confirms_what_its_own_browser_sent(client, site, by_a_thief)
     assert "reauthenticate" in sender.post("/compte/email/", {"email": OTHER, "action_add": ""}).url
     reauthenticate(client, then="/compte/email/")
     assert bool(mailed(OTHER)) is not by_a_thief
+
+
+def test_a_new_password_says_what_still_opens_the_account(client, account):
+    confirm(client, OTHER)
+    account.socialaccount_set.create(provider="psc", uid="1")
+    client.post(
+        "/compte/password/change/", {"oldpassword": PASSWORD, "password1": CHOSEN, "password2": CHOSEN}
+    )
+    said = f"s’ouvre encore par l’adresse {OTHER} et une carte Pro Santé Connect"
+    assert any(said in " ".join(one.text.split()) for one in mailed(account.email))

@@ -144,6 +144,13 @@ def test_the_other_administrators_hear_of_a_new_one(site, staff):
     assert "(moi@exemple.invalid), sans date de fin" in " ".join(told.text.split())
 
 
+def test_and_of_one_whose_account_is_opened_again(site, staff):
+    giver, other, back = (staff(Role.NETWORK_ADMINISTRATOR) for _ in range(3))
+    team.close_account(user=back, by=giver)
+    team.reopen_account(user=back, by=giver)
+    assert Message.objects.get(kind="backoffice.security_alert").address == other.email
+
+
 def test_a_role_that_ends_by_itself_is_noted_too(staff):
     user = staff(Role.TRAINING_MANAGER)
     user.role_holdings.all().delete()

@@ -21,6 +21,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.privacy import handling, retention
 from cms.privacy.subjects import Subject
 from tests import factories
+from tests.imports.files import upload
 from tests.outbox.reading import mailed
 from tests.project.routes import routes
 
@@ -75,6 +76,13 @@ def test_an_export_says_who_what_and_how_many(staff_client, kind):
     assert event.user.groups.get().name == Role.MEMBERSHIP_ADMINISTRATOR.label
     assert (event.rows, event.people) == (4, 3)
     assert event.details["filters"] == {"q": ["…"], "export": [kind]}, "no name that was searched"
+
+
+def test_an_imported_file_that_is_taken_back_counts_its_people(staff_client):
+    batch = upload("people", [["Nom", "E-mail"], ["Durand", "a@chu.invalid"], ["Petit", "b@chu.invalid"]])
+    taken(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), reverse("imports:original", args=[batch.pk]))
+    event = exports().get()
+    assert (event.rows, event.people) == (2, 2)
 
 
 def test_an_export_is_written_down_before_it_leaves_whatever_its_address_holds(staff_client):

@@ -7,6 +7,7 @@ from association.people.models import Person
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.billing.selling import SIRET, employer, sent_by
+from tests.outbox.reading import mailed
 from tests.registration.writing import professional
 from tests.training import making
 from training.billing.models import Fee
@@ -143,3 +144,19 @@ def test_the_papers_of_another_employer_are_not_those_of_where_she_comes_from(se
     assert payers_of(session)[0].organisation == hospital
     Fee.objects.update(billed_to="Clinique Rivale\n81000 Albi")
     assert payers_of(session)[0].organisation is None
+
+
+def test_somebody_signed_up_at_their_own_expense_is_told_who_said_so(client, session):
+    organisation, representative = employer()
+    colleague = professional(2)
+    factories.affiliation(colleague, organisation)
+    client.force_login(representative.user)
+    answers = {
+        "organisation": organisation.pk,
+        "people": [colleague.pk],
+        "payer": "person",
+        "billed_to": "Ici",
+    }
+    client.post(reverse("espace_sign_up_others", args=[session.pk]), answers)
+    (told,) = mailed(colleague.preferred_email)
+    assert "a indiqué que vous payez vous-même" in " ".join(told.text.split())

@@ -11,7 +11,7 @@ from care.backoffice import reported_errors
 from care.boards.services import sessions
 from care.entries.services import changes
 from care.entries.services.error_reports import answer_report, forget_old_reports
-from care.models import AssociatedSite, DeclaredActivity, ErrorReport
+from care.models import AssociatedSite, BoardsPage, DeclaredActivity, ErrorReport
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from cms.search import index_rebuild
@@ -217,3 +217,10 @@ def test_a_reader_reports_an_error_twice_and_learns_once_what_became_of_it(clien
     clock.shift(timedelta(days=366))
     forget_old_reports()
     assert not ErrorReport.objects.exists()
+
+
+def test_a_restricted_directory_is_not_read_by_its_form_of_errors(client, site):
+    board = making.board()
+    boards = BoardsPage.objects.first() or site.home.add_child(instance=BoardsPage(title="RCP"))
+    boards.view_restrictions.create(restriction_type="login")
+    assert client.get(f"/annuaires/erreur/fiche/{board.slug}/").status_code == 404

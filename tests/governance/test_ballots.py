@@ -1,6 +1,7 @@
 """Votes on a text: by hands, by name, in secret; each counts once, and the result says how."""
 
 import pytest
+from django.utils import timezone
 
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
 from association.governance.models import DecisionRule, Participant, Resolution, SecretVote
@@ -98,12 +99,17 @@ def test_the_result_of_a_secret_ballot_is_never_that_of_one_telephone():
     ballots.close_phones(ballot=ballot)
 
 
-def test_nor_where_one_person_has_voted_for_two_members():
+@pytest.mark.parametrize("replaced_since", [False, True])
+def test_nor_where_one_person_has_voted_for_two_members(replaced_since):
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
     for name in ("Hôpitaux 1", "Libéraux 1"):
         votes(ballot, meeting, name, AGAINST)
         line(meeting, name).presences.update(person=line(meeting, "Hôpitaux 1").person)
+    if replaced_since:
+        seat = line(meeting, "Libéraux 1")
+        seat.presences.update(left_at=timezone.now())
+        seat.presences.create(person=seat.person, arrived_at=timezone.now())
     with pytest.raises(Refusal, match="Une seule personne a voté"):
         ballots.close_phones(ballot=ballot)
 

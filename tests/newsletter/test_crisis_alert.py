@@ -108,3 +108,15 @@ def test_what_cannot_leave_is_said_before_anything_is_published(site, staff_clie
     page = officer.post("/admin/crisis/annoncer/", SAID | {"message": "[[prénom]], venez."})
     assert "ne veut rien dire" in page.text
     assert not Crisis.objects.exists()
+
+
+def test_a_crisis_does_not_publish_the_draft_of_the_page_of_letters(site, everybody, staff_client):
+    page = LettersPage.objects.get()
+    page.save_revision().publish()
+    LettersPage.objects.get().unpublish()
+    draft = LettersPage.objects.get()
+    draft.title = "Brouillon"
+    draft.save_revision()
+    staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
+    online = LettersPage.objects.live().get()
+    assert (online.title, online.get_latest_revision_as_object().title) == (page.title, "Brouillon")

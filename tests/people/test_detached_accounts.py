@@ -203,3 +203,12 @@ def test_her_card_does_not_bring_her_record_back_to_the_thief_of_her_account():
     detach_account(person=hers, user=None)
     Person.objects.filter(pk=hers.pk).update(rpps=number)  # as the screen tells staff to
     assert link_by_verified_address(user=stolen) != hers
+
+
+def test_the_account_keeps_nothing_of_her_name_and_makes_no_namesake(wrong_merge):
+    hers = Person.objects.get(pk=wrong_merge.kept_id)
+    account = hers.user
+    detach_account(person=hers, user=None)
+    assert link_by_verified_address(user=account) is None
+    account.refresh_from_db()
+    assert str(account) == HIS

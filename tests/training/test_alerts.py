@@ -5,9 +5,10 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from tests.factories import UserFactory
 from tests.outbox.reading import link_in, mailed
 from tests.training import making
-from training.catalogue.models import SessionAlert
+from training.catalogue.models import CataloguePage, SessionAlert
 from training.catalogue.services import alerts
 
 pytestmark = pytest.mark.django_db
@@ -66,3 +67,11 @@ def test_one_changes_ones_mind(course, client):
 def test_an_address_that_grows_in_lower_case_is_refused(course, client):
     page = client.post(f"/formation/{course.slug}/prevenir/", {"email": f"{'İ' * 200}@exemple.invalid"})
     assert page.context["form"].errors and not SessionAlert.objects.exists()
+
+
+def test_a_catalogue_kept_for_those_who_sign_in_keeps_its_form_too(course, client, site):
+    catalogue = CataloguePage.objects.first() or site.home.add_child(instance=CataloguePage(title="Former"))
+    catalogue.view_restrictions.create(restriction_type="login")
+    assert client.get(f"/formation/{course.slug}/prevenir/").status_code == 404
+    client.force_login(UserFactory())
+    assert client.get(f"/formation/{course.slug}/prevenir/").status_code == 200

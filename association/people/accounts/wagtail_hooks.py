@@ -12,7 +12,7 @@ from association.people.services import staff
 from cms.backoffice.menu import AllowedItem
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
-from cms.backoffice.security import journal
+from cms.backoffice.security import alerts, journal
 from cms.outbox.services import write
 
 Kind = SecurityEvent.Kind
@@ -85,6 +85,8 @@ def note_closed_or_opened_together(request, action_type, objects, action):
     if action_type == "set_active_state":
         for user in User.objects.filter(pk__in=[one.pk for one in objects]):
             note_edited_by_hand(request, user)
+            if alerts.administrators().contains(user):
+                staff.tell_of_administrator(user=user, by=request.user)
 
 
 @hooks.register("after_bulk_action")

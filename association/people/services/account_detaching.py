@@ -20,7 +20,8 @@ def detach_account(*, person, user, keep=None):
 
     The record loses what would link the two again: its RPPS number, which may be a namesake's, and every
     address but those to keep (PersonEmail rows, likely_theirs() by default); the account's go in any case.
-    The account loses its professional card, which may be the person's and would link them again too.
+    The account loses its professional card, which may be the person's and would link them again too, and
+    its name, which was that of the record.
     Both are written to. Raises Refusal where there is no account, for one of the staff, and for somebody who
     is gone, whom nothing could warn.
     """
@@ -40,7 +41,7 @@ def detach_account(*, person, user, keep=None):
     person.user = None
     person.save()
     staff.revoke_access(user=account)
-    account_names.follow_record(user=account)
+    account_names.forget_name(user=account)
     journal.record(SecurityEvent.Kind.ACCOUNT_DETACHED, user=account, person=person.pk)
     audit.record(person, "people.detach_account", user=user, data={"user": account.pk}, changes=changes)
     for address in {account.email, *lost}:

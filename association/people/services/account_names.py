@@ -24,3 +24,8 @@ def give_checked_name(*, user, named):
     """named: the Person or the Invitation whose name the account takes."""
     names = {"first_name": named.first_name, "last_name": named.last_name}
     User.objects.filter(pk=user.pk).update(**names, name_unchecked=False)
+
+
+def forget_name(*, user):
+    """The account is known by its address until staff give it a record: signing in makes none."""
+    User.objects.filter(pk=user.pk).update(first_name="", last_name="", name_unchecked=True)

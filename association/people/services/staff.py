@@ -194,6 +194,9 @@ def open_again(user, by):
     sync_groups(user=user)
     audit.record(user, "people.reopen_account", user=by)
     journal.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=user)
+    if by is not None and alerts.administrators().contains(user):
+        held = user.role_holdings.active().filter(role=Role.NETWORK_ADMINISTRATOR).first()
+        tell_of_administrator(user=user, by=by, end_on=held and held.end_on)
     return user
 
 

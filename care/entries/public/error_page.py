@@ -6,9 +6,10 @@ from django.shortcuts import get_object_or_404
 
 from care.entries.services.error_reports import report_error
 from care.facilities.directory import with_a_page
-from care.models import Entry, ErrorReport
+from care.models import BoardsPage, Entry, ErrorReport, FacilitiesPage, HelpPage
 from cms.cleaners import several_lines
 from cms.pages.form_antispam import TrappedForm
+from cms.pages.site_sections import refuse_if_closed
 from cms.pages.visitor_forms import VisitorFormView
 
 
@@ -45,8 +46,10 @@ class ErrorView(VisitorFormView):
                 Entry.objects.validated().exclude(careservice__withdrawn_on__isnull=False), slug=slug
             )
             self.organisation = self.entry.organisation
+            refuse_if_closed(self.request, BoardsPage if hasattr(self.entry, "tumorboard") else HelpPage)
         elif kind == "etablissement":
             self.entry, self.organisation = None, get_object_or_404(with_a_page(), slug=slug)
+            refuse_if_closed(self.request, FacilitiesPage)
         else:
             raise Http404
 

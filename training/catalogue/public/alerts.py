@@ -6,8 +6,10 @@ from django.utils import timezone
 from django.views.generic import TemplateView
 
 from cms.pages.personal_link_pages import LinkPage
+from cms.pages.site_sections import refuse_if_closed
 from cms.pages.visitor_forms import AddressForm, VisitorFormView
 from training.catalogue import offer
+from training.catalogue.models import CataloguePage
 from training.catalogue.services import alerts
 
 
@@ -19,6 +21,7 @@ class AlertView(VisitorFormView):
     counted_as, thanks = "course_alert", "course_alert_sent"
 
     def find(self, slug):
+        refuse_if_closed(self.request, CataloguePage)
         self.shown = offer.offered_course(slug, timezone.now())
         if self.shown is None:
             raise Http404

@@ -11,6 +11,7 @@ from cms.french import enumeration
 from cms.jobs.recovery import resumable
 from cms.outbox.calendar import appointment
 from cms.outbox.services import write
+from training.billing.models import Fee
 from training.catalogue.models import CourseSession
 from training.catalogue.timetable import place_of_all
 from training.registration.models import Registration
@@ -115,6 +116,7 @@ def facts(registration):
         "timetable": session.timetable,
         "person": registration.person,
         "signed_up_by": _somebody_else(registration),
+        "pays_alone": Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON).exists,
         "address": links.address_of(registration),
         "cancel_before": limit if limit and limit > timezone.now() else None,
         "last_offer": leaves_the_list(registration.missed + 1),

@@ -1,5 +1,7 @@
 """Opening a ballot, closing it to telephones, or cancelling it. Who may vote is fixed when it opens."""
 
+from collections import Counter
+
 from django.db import transaction
 from django.utils import timezone
 
@@ -84,11 +86,7 @@ def close_phones(*, ballot, user=None):
     if row.state != State.OPEN:
         raise Refusal("Le vote depuis les téléphones est déjà clos.")
     casters = list(row.electors.filter(voted=True).values_list("caster", flat=True))
-    sitters = dict(
-        Presence.objects.filter(participant__in=casters).order_by("pk").values_list("participant", "person")
-    )
-    voters = {sitters.get(line) or f"line {line}" for line in casters}  # one person may have two seats
-    if row.secret and len(voters) == 1 and row.electors.filter(voted=False).exists():
+    if row.secret and _may_be_one_voter(row, set(casters)) and row.electors.filter(voted=False).exists():
         raise Refusal(
             "Une seule personne a voté depuis son téléphone\u00a0: le résultat dirait ce qu’elle a voté. "
             "Attendez un autre vote, ou annulez celui-ci et refaites-le sur papier pour tous."
@@ -98,6 +96,13 @@ def close_phones(*, ballot, user=None):
     data = {"ballot": row.pk, "cast": len(casters)}
     log(row.resolution.item.meeting, "governance.close_phones", user, data=data)
     return row
+
+
+def _may_be_one_voter(ballot, casters):
+    """Whether one person sat for all these participants since the ballot opened: one may have two seats."""
+    sat = Presence.objects.filter(participant__in=casters, person__isnull=False)
+    seats = sat.exclude(left_at__lt=ballot.opened_at).values_list("participant", "person")
+    return len(casters) == 1 or len(casters) in Counter(person for _, person in set(seats)).values()
 
 
 @transaction.atomic

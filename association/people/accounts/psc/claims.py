@@ -20,7 +20,11 @@ def identity(claims):
     number = rpps_of(claims.get("SubjectNameID"))
     first_name = exercises[0].get("prenomDexercice") or claims.get("given_name") or ""
     last_name = exercises[0].get("nomDexercice") or claims.get("family_name") or ""
-    return number, str(first_name)[:80], str(last_name)[:80]
+    return number, _name(first_name), _name(last_name)
+
+
+def _name(claim):
+    return str(claim).replace("\0", "")[:80]  # PostgreSQL keeps no NUL
 
 
 def rpps_of(identifier):
@@ -35,11 +39,8 @@ def rpps_of(identifier):
 
 def kept(claims):
     """The few claims an account keeps: the others (workplaces, addresses) are none of its business."""
-    exercise = claims["SubjectRefPro"]["exercices"][0]
-    names = {name: exercise.get(name, "") for name in ("prenomDexercice", "nomDexercice")}
+    _, first_name, last_name = identity(claims)
     return {
         "SubjectNameID": claims["SubjectNameID"],
-        "given_name": claims.get("given_name", ""),
-        "family_name": claims.get("family_name", ""),
-        "SubjectRefPro": {"exercices": [names]},
+        "SubjectRefPro": {"exercices": [{"prenomDexercice": first_name, "nomDexercice": last_name}]},
     }

@@ -8,6 +8,7 @@ from cms.backoffice.exports import attachment
 from cms.backoffice.imports import spreadsheets
 from cms.backoffice.imports.views.base import BatchMixin, FormatMixin
 from cms.backoffice.on_date import PARAMETER, asked_date
+from cms.backoffice.security.export_counts import current_tally
 
 
 def download(content, name, content_type):
@@ -58,6 +59,8 @@ class OriginalView(BatchMixin, View):
     def get(self, request):
         if not self.batch.file:
             raise Http404
+        for cells in self.batch.rows.values_list("raw", flat=True).iterator():
+            current_tally().add(cells.values())
         if self.format.streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
             return private(FileResponse(file, as_attachment=True, filename=name))
