@@ -8,6 +8,7 @@ class PagesConfig(AppConfig):
 
     def ready(self):
         from wagtail.actions.copy_page import CopyPageAction
+        from wagtail.admin.forms.view_restrictions import BaseViewRestrictionForm
         from wagtail.models import CollectionViewRestriction, PageViewRestriction
 
         from cms.backup import excluded_data
@@ -22,6 +23,7 @@ class PagesConfig(AppConfig):
         restrict_copies(CopyPageAction)
         for restriction in (PageViewRestriction, CollectionViewRestriction):
             shared_passwords.forget_passed_when_changed(restriction)
+        shared_passwords.refuse_short_ones(BaseViewRestrictionForm)
         renditions.connect()
         scheduled_changes.register(banners.next_change)
         scheduled_changes.register(agenda.next_change)

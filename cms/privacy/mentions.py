@@ -29,6 +29,9 @@ FEW_ROWS = 20
 MOST_SEARCHED = 600_000
 #: The Latin letters of European names, and how many letters of a name the database is asked for.
 ACCENTED, MOST_SPELT = [chr(code) for code in range(0xC0, 0x180)], 12
+#: Between the words of a name; in rich text, one of them may be bold, or a link.
+TAG = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
+BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|[\W_])+"
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 
@@ -48,7 +51,7 @@ class Mentions:
         # Not a part of a longer address or number.
         choices = [rf"(?<![\w.+-])(?<!\w['’&]){re.escape(text)}(?![\w-]|\.\w)" for text in exact]
         for first, last in self.names:
-            choices += [r"[\W_]+".join([*first, *last]), r"[\W_]+".join([*last, *first])]
+            choices += [BETWEEN.join([*first, *last]), BETWEEN.join([*last, *first])]
         self.pattern = (
             re.compile(rf"(?<!\w)(?:{'|'.join(choices)})(?!\w)") if choices and subject.quoted else None
         )
@@ -103,7 +106,7 @@ class Mentions:
             return text
         kept, rest = [], 0
         for start, end in self.places_in(text):
-            kept += [text[rest:start], BLANK]
+            kept += [text[rest:start], BLANK, *re.findall(TAG, text[start:end])]
             rest = end
         return "".join([*kept, text[rest:]])
 

@@ -12,6 +12,7 @@ from newsletter.letters.services import issues, news
 from newsletter.sending import engine
 from newsletter.sending.services.past_mailings import past_audiences, previous_recipients
 from newsletter.sending.services.preparing import prepare
+from tests.factories import UserFactory
 from tests.newsletter.conftest import add_news, approved, journalists, pick
 from tests.public_site import picture, publish
 
@@ -120,6 +121,9 @@ def test_the_next_issue_begins_as_the_model_and_takes_the_news_at_their_place(ma
     assert "[[salutation]]" in greeting.value["text"].source
     assert [one["page"].pk for one in told.value["picks"]] == [fresh.pk]
     assert line.block_type == "divider"
+    april.locked, april.locked_by = True, UserFactory()
+    with pytest.raises(Refusal, match="verrouillé"):
+        news.add(issue=april, pages=[fresh], courses=[], user=UserFactory())
 
 
 def test_a_number_does_not_climb_as_the_editor_saves_by_itself(letter, issue):

@@ -1,8 +1,10 @@
 """The password shared for a page or for documents is not found by trying."""
 
 import pytest
+from django.urls import reverse
 from wagtail.models import Collection, CollectionViewRestriction, PageViewRestriction
 
+from cms.backoffice.roles import Role
 from cms.pages import shared_passwords
 
 WORD = "sésame"
@@ -39,3 +41,10 @@ def test_a_new_password_is_asked_of_those_who_gave_the_former(client, site, addr
     assert not is_asked()
     PageViewRestriction.objects.update(password="autre")
     assert is_asked()
+
+
+@pytest.mark.parametrize(("password", "is_taken"), [("onco", False), ("un mot pour les amis", True)])
+def test_a_short_one_is_refused(site, staff_client, password, is_taken):
+    url = reverse("wagtailadmin_pages:set_privacy", args=[site.missions.pk])
+    staff_client(Role.EDITOR_IN_CHIEF).post(url, {"restriction_type": "password", "password": password})
+    assert PageViewRestriction.objects.exists() is is_taken

@@ -6,6 +6,7 @@ from allauth.account.models import EmailAddress
 from django.db.models import Q
 
 from association.merging.personal_data import former_accounts
+from association.organisations.models import Organisation
 from association.people.models import Invitation, Person, PersonEmail, User
 from association.people.services.account_linking import rpps_is_trusted
 from association.people.services.address_proofs import confirmed_addresses, proved_addresses
@@ -76,4 +77,14 @@ def _shared(addresses, person, user):
         accounts = accounts.exclude(user__in=former_accounts(person.pk))
     if user is not None:
         accounts = accounts.exclude(user=user)
-    return set(others.values_list("address", flat=True)) | set(accounts.values_list("email", flat=True))
+    return {
+        *others.values_list("address", flat=True),
+        *accounts.values_list("email", flat=True),
+        *_of_organisations(addresses, person),
+    }
+
+
+def _of_organisations(addresses, person):
+    """Those that are an organisation's, and the person's only because a member or an applicant said so."""
+    said = addresses - set(PersonEmail.objects.sure().filter(person=person).values_list("address", flat=True))
+    return Organisation.objects.filter(email__in=said if person else ()).values_list("email", flat=True)

@@ -97,8 +97,10 @@ def add(*, issue, pages, courses, user):
     """Put these pages and courses in a new draft of an issue: in its parts that wait for some, else at its
     end. Returns the revision.
 
-    Raises Refusal where there is nothing to add.
+    Raises Refusal where there is nothing to add, and where the issue is locked for this user.
     """
+    if user and issue.permissions_for_user(user).page_locked():
+        raise Refusal("Ce numéro est verrouillé\u00a0: rien n’a été ajouté.")
     if not pages and not courses:
         raise Refusal("Rien n’est coché\u00a0: rien n’a été ajouté.")
     draft = issue.get_latest_revision_as_object()
