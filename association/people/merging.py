@@ -17,7 +17,7 @@ from association.merging.steps import (
     merge_periods,
     steps_for,
 )
-from association.people.merging_accounts import accounts, after_separation, tell_of_merge, where_written
+from association.people.merging_accounts import after_separation, deeds, tell_of_merge, where_written
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.duplicates import REASONS
 from association.people.services.duplicates import find_duplicates
@@ -310,7 +310,7 @@ registry.register(
         },
         prepare=Person.prepare_for_save,
         obstacles=obstacles,
-        deeds=accounts,
+        deeds=deeds,
         remember=where_written,
         afterwards=tell_of_merge,
         separated=after_separation,

@@ -17,6 +17,7 @@ from association.records.dated import ends_after, today
 from cms.backoffice import merged_records
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.french import french_date
 from cms.outbox.models import Message
 
 
@@ -41,6 +42,33 @@ def accounts(kept, absorbed, compared):
     if closed.is_active:
         steps.append(Change.only(closed, is_active=False))
     return steps
+
+
+def ended_links(kept, absorbed):
+    """Say which links the merge ends: those of one record, where the other was handed back after they left.
+
+    The merged record cannot tell which of the two a link was made for.
+    """
+    for one, other in ((kept, absorbed), (absorbed, kept)):
+        if until := _loses_links_until(one, other):
+            yield Collision(
+                f"La fiche {other.reference} a été reprise à quelqu’un d’autre le {french_date(until)}. Les "
+                f"liens envoyés avant à la fiche {one.reference} (convocations, inscriptions) ne serviront "
+                "plus non plus\u00a0: la personne en est prévenue, renvoyez ceux dont elle a besoin."
+            )
+
+
+def _loses_links_until(one, other):
+    """When `other` was handed back, if `one` was sent links before that which still open; else None."""
+    if other.handed_back_at is None:
+        return None
+    links = _messages_to(one).filter(secret=True, created_at__lt=other.handed_back_at)
+    links = links.filter(created_at__gte=one.handed_back_at) if one.handed_back_at else links
+    return other.handed_back_at if links.exists() else None
+
+
+def deeds(kept, absorbed, compared):
+    return [*accounts(kept, absorbed, compared), *ended_links(kept, absorbed)]
 
 
 def where_written(kept, absorbed):

@@ -1,4 +1,7 @@
-"""Puts the e-mails sent by Django, Wagtail and allauth in the outbox too."""
+"""Puts the e-mails sent by Django, Wagtail and allauth in the outbox too.
+
+A message may have an attribute `record`: the account it is for, with which it is erased.
+"""
 
 from email.message import Message as MimePart
 
@@ -37,6 +40,7 @@ def _store(mail, recipient):
     store(
         kind=headers.get(KIND, "outbox.other"),
         to=recipient,
+        recipient=getattr(mail, "record", None),
         subject=str(mail.subject),
         text="" if as_html else str(mail.body),
         html=str(mail.body) if as_html else "".join(html[:1]),

@@ -95,7 +95,7 @@ def store(
     content = {
         "kind": kind,
         "address": address[: rules.LONGEST_ADDRESS],
-        "recipient_type": ContentType.objects.get_for_model(type(recipient)) if recipient else None,
+        "recipient_type": ContentType.objects.get_for_model(recipient) if recipient else None,
         "recipient_id": recipient.pk if recipient else None,
         "sender": _sender(sender),
         "reply_to": rules.one_line(reply_to)[:254],

@@ -4,6 +4,8 @@ import pytest
 from allauth.account.models import EmailAddress
 from django.test import Client
 
+from cms.outbox.personal_data import messages_to
+from cms.privacy.subjects import Subject
 from tests.accounts.doing import CHOSEN, PASSWORD, confirm, reauthenticate, sign_up
 from tests.factories import UserFactory
 from tests.outbox.reading import mailed
@@ -74,3 +76,8 @@ def test_a_new_password_says_what_still_opens_the_account(client, account):
     )
     said = f"s’ouvre encore par l’adresse {OTHER} et une carte Pro Santé Connect"
     assert any(said in " ".join(one.text.split()) for one in mailed(account.email))
+
+
+def test_messages_to_an_address_it_had_are_erased_with_the_account(account):
+    account.emailaddress_set.filter(email=OTHER).delete()
+    assert messages_to(Subject(user_id=account.pk)).filter(address=OTHER).exists()

@@ -6,12 +6,15 @@ from django.utils import timezone
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
 from association.governance.models import DecisionRule, Participant, Resolution, SecretVote
 from association.governance.votes.decision_documents import sheet_pdf
+from association.governance.votes.personal_data import interests_of
 from association.governance.votes.redo_result import redo
 from association.governance.votes.result_wording import result_in_words
 from association.governance.votes.rules.secrecy import announced
 from association.governance.votes.rules.tallies import AGAINST, FOR, Tally, Urn
 from association.governance.votes.services import ballots, corrections, counting, interests, voting
 from cms.backoffice.errors import Refusal
+from cms.privacy.subjects import Subject
+from tests import factories
 from tests.factories import UserFactory
 from tests.governance.making import again, line, presides
 from tests.governance.voting import by_hand, hands, resolution, sitting, votes
@@ -268,3 +271,14 @@ def test_a_secret_vote_says_its_result_alone_where_its_figures_would_tell_somebo
     assert ballot.sheet["urns"] == []
     assert "ce compte ne se refait pas" in redo(ballot.sheet)[1][0]
     assert sheet_pdf(ballot.sheet).startswith(b"%PDF")
+
+
+def test_an_interest_is_read_in_her_own_data_by_who_sat_not_by_whom_the_roll_names():
+    meeting = sitting()
+    seat, deputy = line(meeting, "Hôpitaux 1"), factories.person()
+    seat.presences.update(person=deputy)
+    interests.declare_interest(item=resolution(meeting).item, participant=seat, reason="Mon conjoint")
+    read = [
+        interests_of(Subject(person_id=key, signed_in=True)).count() for key in (deputy.pk, seat.person_id)
+    ]
+    assert read == [1, 0]

@@ -120,3 +120,9 @@ def test_who_was_added_by_mistake_leaves_the_same_day(lead, room):
     his = room.group.roles.filter(person=room.paul)
     page = lead.post(f"{SCREEN}membres/{his.get().pk}/fin/", {"on": timezone.localdate()}, follow=True)
     assert "Paul Blanc quitte le groupe" in shown(page) and not his.exists()
+
+
+def test_the_lead_gives_herself_no_role_that_would_outlast_hers(lead, room):
+    page = lead.post(f"{SCREEN}membres/", {"who": room.anne.preferred_email, "role": "expert"}, follow=True)
+    assert "écrivez à la coordination" in shown(page)
+    assert not GroupRole.objects.filter(person=room.anne, role="expert").exists()

@@ -3,6 +3,8 @@
 import pytest
 from django.urls import reverse
 
+from association.membership.representatives.services.invitations import invitations
+from association.people.models import PersonEmail
 from association.people.services.account_linking import link_by_verified_address
 from cms.outbox.models import Message
 from tests import factories
@@ -58,3 +60,10 @@ def test_the_address_written_to_opens_the_space_of_whoever_it_is(staffer):
         for email in ("anne@clinique.invalid", "secretariat@clinique.invalid")
     }
     assert found == {"anne@clinique.invalid": martin, "secretariat@clinique.invalid": None}
+
+
+def test_an_address_that_a_member_typed_of_somebody_else_keeps_nobody_from_being_invited():
+    speaker("Martin", "anne@clinique.invalid")
+    said = {"address": "anne@clinique.invalid", "source": PersonEmail.FROM_TRAINING}
+    PersonEmail.objects.create(person=factories.person(), **said)
+    assert [one.obstacle for one in invitations()] == [""]

@@ -13,14 +13,16 @@ from association.merging.services.lookups import fuller_first
 from association.merging.services.merging import merge
 from association.merging.services.undoing import blockers, undo
 from association.people.backoffice.detaching import DetachAccountView
+from association.people.merging_accounts import deeds, ended_links
 from association.people.models import Person, PersonEmail
-from association.people.services.account_detaching import detach_account
+from association.people.services.account_detaching import detach_account, hand_back
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.declaration_requests import token_of
 from association.people.services.public_profiles import published_profiles, set_public_profile
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
+from cms.outbox.models import Message
 from cms.outbox.services import store
 from tests import factories
 from tests.accounts.doing import reauthenticate
@@ -212,3 +214,15 @@ def test_the_account_keeps_nothing_of_her_name_and_makes_no_namesake(wrong_merge
     assert link_by_verified_address(user=account) is None
     account.refresh_from_db()
     assert str(account) == HIS
+
+
+def test_a_merge_says_that_it_ends_her_links_where_the_other_record_was_handed_back():
+    hers, twin = factories.person(email=HERS), factories.person()
+    link_sent(hers)
+    Message.objects.update(secret=True)
+    assert not list(ended_links(hers, twin))
+    hand_back(twin)
+    twin.refresh_from_db()
+    assert "ne serviront plus" in deeds(hers, twin, {})[0].sentence
+    merge(model="people.Person", kept_id=hers.pk, absorbed_id=twin.pk, user=None)
+    assert any("ne servent plus" in " ".join(one.text.split()) for one in mailed(HERS))

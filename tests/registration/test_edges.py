@@ -120,6 +120,8 @@ def test_only_those_who_agreed_are_named_to_the_others(site, course, client):
     page = client.get(reverse("espace_registration", args=[mine.pk])).text
     assert "Visible" in page
     assert "Discrète" not in page
+    Person.objects.filter(last_name="Visible").update(to_confirm=Person.ToConfirm.IDENTITY)
+    assert "Visible (nom non vérifié)" in client.get(reverse("espace_registration", args=[mine.pk])).text
 
 
 def test_the_list_is_exported_with_somebody_who_was_erased(session, client, staff):

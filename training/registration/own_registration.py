@@ -91,7 +91,7 @@ class RegistrationActs:
             return []
         rows = session.registrations.holding().filter(shares_name=True, person__isnull=False)
         rows = rows.exclude(pk=registration.pk).select_related("person").order_by("person__search_text")
-        return [row.person.formal_name for row in rows]
+        return [row.person.marked_name for row in rows]
 
     @staticmethod
     def _badge(registration, session):

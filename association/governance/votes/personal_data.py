@@ -1,7 +1,9 @@
 """What votes and the register hold of people: who stood, who voted, who had an interest."""
 
+from django.db.models import Exists, OuterRef, Q
+
 from association.governance.meetings.personal_data import MINUTES, WHY, meetings_of
-from association.governance.models import RegisterEntry, VotingCode
+from association.governance.models import Interest, Presence, RegisterEntry, VotingCode
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
@@ -13,6 +15,21 @@ def erase_candidacies(rows, subject):
     """The candidate keeps their name where it is their deputy who is erased."""
     Mentions(subject).blank(rows, "list_name")
     rows.filter(person=subject.person_id).update(entered_name="")
+
+
+def interests_of(subject):
+    """Those declared from their account, or while they sat for the member.
+
+    Those of the line that names them may be a deputy's or a successor's: their account does not read them.
+    """
+    sat = Presence.objects.filter(
+        person=subject.person_id or 0,
+        participant=OuterRef("participant"),
+        arrived_at__lte=OuterRef("declared_at"),
+    ).exclude(left_at__lt=OuterRef("declared_at"))
+    theirs = Q(declared_by=subject.user_id or 0) | Q(Exists(sat))
+    named = Q(participant__person=subject.person_id or 0)
+    return Interest.objects.filter(theirs if subject.signed_in else theirs | named)
 
 
 declare_table(
@@ -40,8 +57,9 @@ declare_table(
     "governance.Interest",
     "Intérêts déclarés dans un point de l’ordre du jour",
     **ARCHIVE,
-    person=("participant__person",),
+    person=("participant__person", "participant__presences__person"),
     account=("declared_by",),
+    rows=interests_of,
     describe={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
     cleared={"reason": ""},
 )

@@ -7,6 +7,7 @@ from association.groups.espace.lead import LeadAct, LeadFormView
 from association.groups.services import coordination_requests
 from association.groups.services.roles import roles
 from association.records.dated import today
+from cms.backoffice.errors import Refusal
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 #: Messages of one lead to the coordination.
@@ -19,6 +20,8 @@ class AddMemberView(LeadAct):
     anchor = "membre"
 
     def perform(self, data):
+        if data["who"] == self.person:  # the role would outlast that of lead
+            raise Refusal("Pour avoir vous-même un autre rôle, écrivez à la coordination.")
         row = roles.designate(
             group=self.group,
             person=data["who"],

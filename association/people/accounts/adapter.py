@@ -99,6 +99,7 @@ class AccountAdapter(DefaultAccountAdapter):
         rendered = render(f"account/{name}", context)
         mail = EmailMultiAlternatives(rendered.subject, rendered.text, self.get_from_email(), [email])
         mail.attach_alternative(rendered.html, "text/html")
+        mail.record = context.get("user")
         added = name == "email_confirmation" and context["user"].email.lower() not in ("", email.lower())
         mail.extra_headers[KIND] = (
             "people.confirm_added_address" if added else KINDS.get(name, "people.account_notice")
@@ -183,8 +184,8 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def send_notification_mail(self, template_prefix, user, context=None, email=None):
         if not is_over_limit_for(f"{user.pk}:{template_prefix}", "notices", limit=NOTICES_A_DAY, seconds=DAY):
-            ways = {"other_ways": partial(_other_ways_in, user)}
-            super().send_notification_mail(template_prefix, user, ways | (context or {}), email)
+            about = {"user": user, "other_ways": partial(_other_ways_in, user)}
+            super().send_notification_mail(template_prefix, user, about | (context or {}), email)
 
     def get_reauthentication_methods(self, user):
         """Offer a code by e-mail only to those with no other method: the mailbox is often open nearby."""

@@ -10,6 +10,7 @@ from modelcluster.fields import ParentalKey
 from modelcluster.models import ClusterableModel
 
 from association.people.models.reference import Profession, Specialty
+from association.people.models.user import UNCHECKED
 from association.people.querysets import PersonEmailQuerySet, PersonQuerySet
 from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
@@ -173,6 +174,11 @@ class Person(ClusterableModel):
     def is_unrecognised(self):
         """Whether the network never made sure who they are: their name is only what somebody typed."""
         return self.to_confirm == self.ToConfirm.IDENTITY
+
+    @property
+    def marked_name(self):
+        """Their formal name for those who must not trust it, where nobody recognised them."""
+        return f"{self.formal_name} {UNCHECKED}" if self.is_unrecognised else self.formal_name
 
     @property
     def has_unrecognised_account(self):

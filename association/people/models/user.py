@@ -10,6 +10,10 @@ from cms.cleaners import plain_address
 WHO_COMES_IN = ("email", "password", "is_active", "is_superuser")
 
 
+#: After a name that is only what somebody typed.
+UNCHECKED = "(nom non vérifié)"
+
+
 class UserManager(BaseUserManager):
     """Accounts are named by their e-mail address, in lower case."""
 
@@ -56,7 +60,7 @@ class User(AbstractUser):
 
     def get_full_name(self):
         name = super().get_full_name()
-        return f"{name} (nom non vérifié)" if name and self.name_unchecked else name
+        return f"{name} {UNCHECKED}" if name and self.name_unchecked else name
 
     def save(self, **options):
         """Of the columns that say who may come in, write only those that were changed since the row was read.

@@ -6,6 +6,7 @@ from django.views.generic import TemplateView, View
 
 from association.membership.dues.espace.dues import paper as pdf_response
 from association.people.espace.pages import SpacePage
+from association.people.models.user import UNCHECKED
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
 from training.billing.documents import paper_pdf
@@ -76,7 +77,7 @@ class AgreeView(MinePaper):
     http_method_names = ["post"]
 
     def post(self, request, pk):
-        unchecked = " (nom non vérifié)" if self.person.is_unrecognised else ""
+        unchecked = f" {UNCHECKED}" if self.person.is_unrecognised else ""
         name = self.person.formal_name[:140] + unchecked
         try:
             paper = agree(paper=self.find(), by=name, user=request.user)

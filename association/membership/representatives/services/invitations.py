@@ -1,10 +1,10 @@
 """Inviting the representatives of members to open their account, all at once."""
 
+from collections import defaultdict
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import Count
 from django.utils import timezone
 
 from association.membership.representatives.models import Representative
@@ -38,26 +38,31 @@ def invitations():
     for row in rows.order_by("person__search_text", "person", "organisation__search_text"):
         named.setdefault(row.person, []).append(str(row.organisation))
     found = [Invitation(who, tuple(names), who.preferred_email) for who, names in named.items()]
-    shared = _shared({one.address for one in found})
+    owners = _owners({one.address for one in found})
     lately = _invited_lately()
-    return [replace(one, obstacle=_obstacle(one, shared, lately)) for one in found]
+    return [replace(one, obstacle=_obstacle(one, owners, lately)) for one in found]
 
 
-def _obstacle(one, shared, lately):
+def _obstacle(one, owners, lately):
     if not one.address:
         return "sans adresse e-mail\u00a0: ne recevra rien"
-    if one.address in shared:
+    if owners[one.address] - {one.person.pk}:
         return f"{one.address}, partagée\u00a0: un compte veut une adresse à soi"
     if one.person.pk in lately:
         return f"{one.address}, déjà invité le {timezone.localtime(lately[one.person.pk]):%d/%m}"
     return ""
 
 
-def _shared(addresses):
-    """Those that several people have: an account opened there would find none of them."""
-    owners = PersonEmail.objects.trusted().filter(address__in=addresses - {None}).order_by()
-    owners = owners.values("address").annotate(number=Count("person", distinct=True))
-    return set(owners.filter(number__gt=1).values_list("address", flat=True))
+def _owners(addresses):
+    """{address: the keys of those whose it is}: an account opened there finds its person if they are alone.
+
+    What a member typed of somebody counts only where the network knows no surer owner.
+    """
+    known = PersonEmail.objects.trusted().filter(address__in=addresses - {None})
+    sure, said = defaultdict(set), defaultdict(set)
+    for email in known:
+        (said if email.is_hearsay else sure)[email.address].add(email.person_id)
+    return said | sure
 
 
 def _invited_lately():
