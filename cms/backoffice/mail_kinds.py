@@ -2,4 +2,9 @@
 
 from cms.outbox import kinds
 
-kinds.register("backoffice.security_alert", "Alerte de sécurité", warning=True)
+kinds.register(
+    "backoffice.security_alert",
+    "Alerte de sécurité",
+    warning=True,
+    permission="backoffice.view_securityevent",
+)

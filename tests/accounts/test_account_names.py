@@ -6,6 +6,7 @@ from association.people.models import User
 from association.people.services import invitations
 from association.people.services.account_detaching import detach_account
 from association.people.services.public_profiles import recognise
+from association.people.services.staff import end_role
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import confirm, sign_in, sign_up
@@ -61,3 +62,21 @@ def test_staff_do_not_take_a_colleague_s_name(client, staff):
     for typed in ({}, {"name_email-first_name": "Florence", "name_email-last_name": "Delmas"}):
         assert client.post("/admin/account/", looks | typed).status_code == 302
         assert shown() == "Max Invité"
+
+
+def test_nor_once_their_role_has_ended(client, staff):
+    user = staff(Role.MEMBERSHIP_ADMINISTRATOR, email=ADDRESS, first_name="Max", last_name="Invité")
+    factories.person(first_name="Odile", last_name="Marty", user=user)
+    end_role(holding=user.role_holdings.get(), by=staff(Role.NETWORK_ADMINISTRATOR))
+    sign_in(client, user)
+    assert shown() == "Max Invité"
+
+
+def test_a_colleague_hears_of_an_account_invited_under_their_name(site, staff):
+    karim = staff(Role.TRAINING_MANAGER, first_name="Karim", last_name="Bousquet")
+    names, by = {"first_name": "karim", "last_name": "BOUSQUET"}, staff(Role.NETWORK_ADMINISTRATOR)
+    invitations.invite(email=ADDRESS, roles=[Role.TRAINING_MANAGER], by=by, **names)
+    key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
+    invitations.accept_invitation(key=key, password="une longue phrase que personne ne devine")
+    (told,) = mailed(karim.email)
+    assert ADDRESS in told.text

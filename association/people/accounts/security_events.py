@@ -17,7 +17,7 @@ from django.utils import timezone
 from association.people.accounts import known_browsers, password_attempts
 from association.people.models import PersonEmail, User
 from association.people.rules.browser_names import device
-from association.people.services import emails, staff
+from association.people.services import account_names, emails, staff
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
@@ -101,6 +101,8 @@ def groups_changed(instance, action, reverse, pk_set, **kwargs):
     users = User.objects.filter(pk__in=pk_set) if reverse else [instance]
     groups = [instance] if reverse else Group.objects.filter(pk__in=pk_set)
     for user in users:
+        if kind == Kind.ROLE_GIVEN:
+            account_names.note_as_staff(user=user)
         for group in groups:
             journal.record(kind, user=user, role=group.name)
 

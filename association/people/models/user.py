@@ -7,7 +7,7 @@ from django.db.models.functions import Lower
 from cms.cleaners import plain_address
 
 #: The columns that decide who may sign in, and with what rights.
-WHO_COMES_IN = ("email", "password", "is_active", "is_superuser")
+WHO_COMES_IN = ("email", "password", "is_active", "is_superuser", "was_staff")
 
 
 #: After a name that is only what somebody typed.
@@ -41,6 +41,8 @@ class User(AbstractUser):
     email = models.EmailField("adresse e-mail", unique=True)
     #: Whoever signs up types any name: what the account does is not shown under it without a warning.
     name_unchecked = models.BooleanField("nom non vérifié", default=False, editable=False)
+    #: Histories show the present name of an account: that of whoever had a role no longer follows a record.
+    was_staff = models.BooleanField("a eu un rôle dans l’équipe", default=False, editable=False)
 
     USERNAME_FIELD = "email"
     REQUIRED_FIELDS = []
@@ -67,6 +69,8 @@ class User(AbstractUser):
 
         Wagtail and allauth write a whole account back: a request begun before would undo its closing.
         """
+        if vars(self).get("is_superuser"):
+            self.was_staff = True
         read = getattr(self, "_as_read", {})
         if read and not self._state.adding and options.get("update_fields") is None:
             untouched = {name for name, value in read.items() if getattr(self, name) == value}

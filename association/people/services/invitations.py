@@ -152,8 +152,7 @@ def _take_roles(invitation, user):
         staff_ranks.may_grant(staff.rank_of(inviter), role) for role in invitation.roles
     ):
         raise Refusal("La personne qui vous a invité ne peut plus confier ces rôles : demandez au réseau.")
-    if not staff.standing_rank(user):
-        account_names.give_checked_name(user=user, named=invitation)
+    account_names.give_checked_name(user=user, named=invitation)
     held = staff.roles_of(user)
     for role in invitation.roles:
         if role not in held:

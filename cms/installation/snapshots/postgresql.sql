@@ -5042,7 +5042,8 @@ CREATE TABLE public.people_user (
     is_active boolean NOT NULL,
     date_joined timestamp with time zone NOT NULL,
     email character varying(254) NOT NULL,
-    name_unchecked boolean NOT NULL
+    name_unchecked boolean NOT NULL,
+    was_staff boolean NOT NULL
 );
 CREATE TABLE public.people_user_groups (
     id bigint NOT NULL,
@@ -8413,21 +8414,22 @@ INSERT INTO public.django_migrations VALUES (321, 'pages', '0005_top_of_the_page
 INSERT INTO public.django_migrations VALUES (322, 'people', '0009_declarations_known_at', '2026-01-01 00:00:00');
 INSERT INTO public.django_migrations VALUES (323, 'people', '0010_handed_back_at', '2026-01-01 00:00:00');
 INSERT INTO public.django_migrations VALUES (324, 'people', '0011_unchecked_names', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (325, 'privacy', '0001_initial', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (326, 'registration', '0002_replacements', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (327, 'registration', '0003_changes_told', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (328, 'registration', '0004_objectives_assessed', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (329, 'quality', '0001_proofs_and_declarations', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (330, 'quality', '0002_papers_of_trainers', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (331, 'registration', '0005_papers_signed_by_hand', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (332, 'registration', '0006_convocations', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (333, 'search', '0001_initial', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (334, 'sending', '0001_initial', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (335, 'sending', '0002_several_audiences', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (336, 'steering', '0001_initial', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (337, 'traffic', '0001_initial', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (338, 'wagtailimages', '0001_squashed_0021', '2026-01-01 00:00:00');
-INSERT INTO public.django_migrations VALUES (339, 'wagtailcore', '0001_squashed_0016_change_page_url_path_to_text_field', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (325, 'people', '0012_was_staff', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (326, 'privacy', '0001_initial', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (327, 'registration', '0002_replacements', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (328, 'registration', '0003_changes_told', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (329, 'registration', '0004_objectives_assessed', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (330, 'quality', '0001_proofs_and_declarations', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (331, 'quality', '0002_papers_of_trainers', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (332, 'registration', '0005_papers_signed_by_hand', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (333, 'registration', '0006_convocations', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (334, 'search', '0001_initial', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (335, 'sending', '0001_initial', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (336, 'sending', '0002_several_audiences', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (337, 'steering', '0001_initial', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (338, 'traffic', '0001_initial', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (339, 'wagtailimages', '0001_squashed_0021', '2026-01-01 00:00:00');
+INSERT INTO public.django_migrations VALUES (340, 'wagtailcore', '0001_squashed_0016_change_page_url_path_to_text_field', '2026-01-01 00:00:00');
 INSERT INTO public.pages_newscategory VALUES (1, 'Vie du réseau', 'vie-du-reseau', 10);
 INSERT INTO public.pages_newscategory VALUES (2, 'Référentiels et outils', 'referentiels-et-outils', 20);
 INSERT INTO public.pages_newscategory VALUES (3, 'Formations et rencontres', 'formations-et-rencontres', 30);
@@ -8478,8 +8480,8 @@ INSERT INTO public.wagtailcore_grouppagepermission VALUES (5, 2, 1, 79);
 INSERT INTO public.wagtailcore_grouppagepermission VALUES (6, 1, 1, 83);
 INSERT INTO public.wagtailcore_grouppagepermission VALUES (7, 1, 1, 85);
 INSERT INTO public.wagtailcore_locale VALUES (1, 'fr');
-INSERT INTO public.wagtailcore_page VALUES (2, '00010001', 2, 0, 'Welcome to your new Wagtail site!', 'home', true, false, '/home/', '', false, '', NULL, NULL, false, 1, NULL, false, NULL, NULL, NULL, NULL, 'Welcome to your new Wagtail site!', NULL, NULL, '3022d200-480d-467f-b7b1-27e656966de2', 1, NULL, NULL);
-INSERT INTO public.wagtailcore_page VALUES (1, '0001', 1, 1, 'Toutes les pages', 'root', true, false, '/', '', false, '', NULL, NULL, false, 1, NULL, false, NULL, NULL, NULL, NULL, 'Toutes les pages', NULL, NULL, '2dba5c70-4a3c-4626-bbed-28c982af24ed', 1, NULL, NULL);
+INSERT INTO public.wagtailcore_page VALUES (2, '00010001', 2, 0, 'Welcome to your new Wagtail site!', 'home', true, false, '/home/', '', false, '', NULL, NULL, false, 1, NULL, false, NULL, NULL, NULL, NULL, 'Welcome to your new Wagtail site!', NULL, NULL, '43dab2c0-784c-4ed4-a9b1-52529aa57d88', 1, NULL, NULL);
+INSERT INTO public.wagtailcore_page VALUES (1, '0001', 1, 1, 'Toutes les pages', 'root', true, false, '/', '', false, '', NULL, NULL, false, 1, NULL, false, NULL, NULL, NULL, NULL, 'Toutes les pages', NULL, NULL, 'fe0ff665-216d-4868-ac02-159ff9e6b96a', 1, NULL, NULL);
 INSERT INTO public.wagtailcore_site VALUES (1, 'localhost', 80, true, 2, '');
 INSERT INTO public.wagtailcore_task VALUES (1, 'Moderators approval', true, 5);
 INSERT INTO public.wagtailcore_workflow VALUES (1, 'Moderators approval', true);
@@ -8551,7 +8553,7 @@ SELECT pg_catalog.setval('public.charter_independencethresholds_id_seq', 1, fals
 SELECT pg_catalog.setval('public.charter_legalfigure_id_seq', 1, false);
 SELECT pg_catalog.setval('public.charter_programmeinterest_id_seq', 1, false);
 SELECT pg_catalog.setval('public.django_content_type_id_seq', 337, true);
-SELECT pg_catalog.setval('public.django_migrations_id_seq', 339, true);
+SELECT pg_catalog.setval('public.django_migrations_id_seq', 340, true);
 SELECT pg_catalog.setval('public.editorial_crisis_id_seq', 1, false);
 SELECT pg_catalog.setval('public.editorial_crisisitem_id_seq', 1, false);
 SELECT pg_catalog.setval('public.editorial_outsideaddress_id_seq', 1, false);
