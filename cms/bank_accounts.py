@@ -27,6 +27,10 @@ def _holds_account(plain):
     # Every RIB of figures whose key is right has an IBAN that begins so.
     if any(iban.is_valid(f"FR76{''.join(parts)}") for parts in RIB.findall(plain)):
         return True
+    figures = re.sub(r"\D", "", plain)  # words may stand between them
+    french = (figures[found.start() : found.start() + 25] for found in re.finditer("(?=76)", figures))
+    if "FR" in plain and any(len(one) == 25 and iban.is_valid(f"FR{one}") for one in french):
+        return True
     compact = re.sub("[^A-Z0-9]", "", plain)
     begins = [found.start() for found in IBAN_BEGINS.finditer(compact)]
     return any(

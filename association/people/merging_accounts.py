@@ -140,11 +140,18 @@ def after_separation(kept, absorbed, before, merged_at):
 
 
 def _note_reopened(keys):
-    """Write in the security journal which of these accounts is open, though it last said it was closed."""
+    """Write in the security journal which of these accounts is open, though it last said it was closed.
+
+    One that was given a role since the merge stays closed: those who manage the staff open it.
+    """
     kinds = (SecurityEvent.Kind.ACCOUNT_CLOSED, SecurityEvent.Kind.ACCOUNT_REOPENED)
     for account in User.objects.filter(pk__in=keys, is_active=True):
         last = SecurityEvent.objects.filter(user=account, kind__in=kinds).order_by("pk").last()
-        if last and last.kind == SecurityEvent.Kind.ACCOUNT_CLOSED:
+        if not last or last.kind != SecurityEvent.Kind.ACCOUNT_CLOSED:
+            continue
+        if staff.standing_rank(account):
+            User.objects.filter(pk=account.pk).update(is_active=False)
+        else:
             journal.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=account)
 
 

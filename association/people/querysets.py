@@ -10,17 +10,10 @@ from cms.cleaners import plain_address
 
 class PersonQuerySet(models.QuerySet):
     def matching(self, text):
-        """Every word of the text is found in the names, the RPPS number or an address, accents or not."""
-        addresses = self.model._meta.get_field("emails").related_model.objects
+        """Every word of the text is found in the names or the RPPS number, accents or not."""
         found = self
-        for word in (text or "").split():
-            if "@" in word:
-                found = found.filter(
-                    Exists(addresses.filter(person=OuterRef("pk"), address__contains=word.lower()))
-                )
-            else:
-                for part in folded(word).split():
-                    found = found.filter(search_text__contains=part)
+        for word in folded(text or "").split():
+            found = found.filter(search_text__contains=word)
         return found
 
     def known(self, on=None):

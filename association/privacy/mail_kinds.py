@@ -6,6 +6,10 @@ from cms.outbox import kinds
 ERASED = "privacy.erased"
 
 kinds.register(ERASED, "Effacement fait", secret=True, warning=True)
-kinds.register("privacy.request_received", "Demande d’effacement reçue")
-kinds.register("privacy.request_refused", "Demande d’effacement refusée")
+kinds.register(
+    "privacy.request_received", "Demande d’effacement reçue", permission="privacy.view_erasurerequest"
+)
+kinds.register(
+    "privacy.request_refused", "Demande d’effacement refusée", permission="privacy.view_erasurerequest"
+)
 kinds.register("privacy.inactive_account", "Compte bientôt supprimé")

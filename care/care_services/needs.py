@@ -185,7 +185,7 @@ def needs_in(text):
 
 def _stem(word):
     """The same for « épuisé », « épuisées » and « épuiser »."""
-    return re.sub(r"(?<=\w{3})(er|e*[sx]?)$", "", word, count=1)
+    return re.sub(r"(?<=\w{3})(er|e*[sx]?)$", "", word[:50], count=1)
 
 
 def _corrected(word):

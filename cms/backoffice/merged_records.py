@@ -33,3 +33,13 @@ def find_by_link(rows, key, **said):
 def former_keys(record):
     """The keys of the records merged into this one."""
     return [key for _, find in _rooms for key in find(record)]
+
+
+def address_of_link(row, key, addresses):
+    """Which of these addresses a link went to, or None. row: what find_by_link() found for the key.
+
+    The row that stays after a merge may have been sent to another address than the one it replaces.
+    """
+    if row.pk == key:
+        return row.address if row.address in addresses else None
+    return next((one for one in addresses if current_key(type(row), key, address=one)), None)

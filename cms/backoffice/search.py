@@ -2,6 +2,10 @@
 
 from cms.cleaners import without_accents
 
+#: Among the fields of a search: words with « @ » are looked for there. Only for those who read these
+#: addresses: letter by letter, a search tells them.
+ADDRESSES = "emails__address"
+
 
 def search_words(queryset, fields, text):
     """The rows where each word of the text is found in one of the fields, accents and case aside.
@@ -10,6 +14,11 @@ def search_words(queryset, fields, text):
     others (vocabularies, colleges…) hold a few hundred rows: they are compared here, since no
     comparison without accents is common to SQLite and PostgreSQL.
     """
+    if ADDRESSES in fields:
+        for word in (one for one in text.split() if "@" in one):
+            having = queryset.model.objects.filter(**{f"{ADDRESSES}__contains": word.lower()})
+            queryset = queryset.filter(pk__in=having.values("pk"))
+        text = " ".join(one for one in text.split() if "@" not in one)
     if hasattr(queryset, "matching"):
         return queryset.matching(text)
     words = without_accents(text).split()

@@ -61,6 +61,10 @@ class PagePart(Part):
         if crisis.page is None:
             crisis.page = add_page(said, user)
         page, written = crisis.page, crisis.page.as_written()
+        if page.get_ancestors().filter(depth__gt=2, first_published_at=None, live=False).exists():
+            raise Refusal(
+                "La page de crise est sous un brouillon\u00a0: déplacez-la, ou laissez le site la créer."
+            )
         draft = page.get_latest_revision_as_object() if page.live and page.has_unpublished_changes else None
         if write_in(written, crisis, said) or not page.live:
             # In a crisis whoever may press the switch publishes this page, and this page alone.

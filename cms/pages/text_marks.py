@@ -21,7 +21,7 @@ IDENTITY = {
     "adresse e-mail du réseau": "address",
 }
 IDENTITY_MARK = re.compile(rf"\[({'|'.join(IDENTITY)})\]")
-TO_FILL = re.compile(r"\[à (?:compléter|vérifier)[^\]]*\]", re.IGNORECASE)
+TO_FILL = re.compile(r"\[à (?:compléter|vérifier)[^\[\]]*\]", re.IGNORECASE)
 
 
 def with_identity(text):

@@ -6,7 +6,8 @@ from association.people.models import User
 from association.people.services import invitations
 from association.people.services.account_detaching import detach_account
 from association.people.services.public_profiles import recognise
-from association.people.services.staff import end_role
+from association.people.services.staff import end_role, grant_role
+from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.accounts.doing import confirm, sign_in, sign_up
@@ -80,3 +81,8 @@ def test_a_colleague_hears_of_an_account_invited_under_their_name(site, staff):
     invitations.accept_invitation(key=key, password="une longue phrase que personne ne devine")
     (told,) = mailed(karim.email)
     assert ADDRESS in told.text
+
+
+def test_no_role_is_given_under_a_name_that_nobody_checked(signs_up_as_anne, staff):
+    with pytest.raises(Refusal, match="confirmez d’abord son identité"):
+        grant_role(user=signs_up_as_anne(), role=Role.TRAINING_MANAGER, by=staff(Role.NETWORK_ADMINISTRATOR))

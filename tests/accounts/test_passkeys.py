@@ -135,3 +135,12 @@ def test_an_account_has_so_many_keys(user, passkey, monkeypatch):
     for _ in range(2):
         add(client, Passkey(user))
     assert Authenticator.objects.filter(user=user, type="webauthn").count() == 2
+
+
+def test_one_that_was_added_as_a_second_factor_does_not_sign_in_alone(user):
+    client, key, elsewhere = Client(), Passkey(user), Client()
+    sign_in(client, user)
+    client.post(ADD, {"name": "Clé", "credential": json.dumps(key.created(challenge_to_add(client)))})
+    assert Authenticator.objects.filter(type="webauthn").exists()
+    send(elsewhere, key.signed(challenge_to_sign_in(elsewhere)))
+    assert not is_signed_in(elsewhere)

@@ -1,9 +1,13 @@
 """Who pays is asked wherever somebody is signed up for a course with a price."""
 
+from datetime import timedelta
+
 import pytest
+import time_machine
 from django.urls import reverse
 
 from association.people.models import Person
+from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.billing.selling import SIRET, employer, sent_by
@@ -13,6 +17,8 @@ from tests.training import making
 from training.billing.models import Fee
 from training.billing.services.payers import payers_of
 from training.registration.models import Registration
+from training.registration.services import colleagues
+from training.registration.services.registering import register
 from training.registration.services.replacing import replace
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
@@ -160,3 +166,14 @@ def test_somebody_signed_up_at_their_own_expense_is_told_who_said_so(client, ses
     client.post(reverse("espace_sign_up_others", args=[session.pk]), answers)
     (told,) = mailed(colleague.preferred_email)
     assert "a indiqué que vous payez vous-même" in " ".join(told.text.split())
+
+
+def test_an_employer_does_not_learn_who_came_to_a_past_session(session):
+    organisation, representative = employer()
+    colleague = professional(2)
+    factories.affiliation(colleague, organisation)
+    register(session=session, person=colleague)
+    with time_machine.travel(session.ends_at + timedelta(days=1)), pytest.raises(Refusal, match="a eu lieu"):
+        colleagues.sign_up(
+            session=session, organisation=organisation, people=[colleague], user=representative.user
+        )

@@ -311,3 +311,12 @@ def test_a_deputy_hears_of_the_proxy_that_his_link_gives(hers):
     answers.answer(participant=hers, kind="deputy", deputy=deputy, via="link")
     proxies.give(giver=hers, holder=line(hers.meeting, "Hôpitaux 2"), via="link", by=deputy)
     assert told_to_deputy() == ["Un pouvoir est donné"]
+
+
+def test_she_hears_again_that_her_deputy_sits_once_told_that_nobody_did(hers):
+    deputy = deputy_of(hers.organisation)
+    its_hour_comes(hers.meeting)
+    attendance.arrive(participant=hers, person=deputy)
+    attendance.undo_arrival(participant=hers, user=factories.UserFactory())
+    attendance.arrive(participant=hers, person=deputy)
+    assert ["siège" in subject for subject in told(hers)] == [True, False, True]

@@ -7,7 +7,7 @@ import pytest
 from association.governance.meetings.services import attendance, minutes
 from association.governance.votes.redo_result import redo
 from association.governance.votes.rules.tallies import AGAINST
-from association.governance.votes.services import ballots, corrections, counting
+from association.governance.votes.services import ballots, corrections, counting, roll_call
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from tests.documents.reading import read as read_pdf
@@ -15,6 +15,7 @@ from tests.governance.making import again, closed, line
 from tests.governance.screens import act
 from tests.governance.sitting import HTMX, at, read
 from tests.governance.voting import hands, resolution, sitting, votes
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -110,3 +111,20 @@ def test_a_named_vote_counts_no_hands_and_a_secret_one_calls_nobody(secretary):
     assert "n’est pas à l’appel" in read(secretary.get(call))
     assert "rien n’est noté" in read(secretary.post(call, {"autres": "1"}, headers=HTMX))
     assert not secret.electors.filter(voted=True).exists()
+
+
+@pytest.mark.parametrize("how", ["before her", "after she left", "after the result"])
+def test_she_is_written_to_when_her_answer_is_changed_where_she_may_not_hear_it(site, how):
+    meeting = sitting(colleges=["Hôpitaux"])
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    hers = line(meeting, "Hôpitaux 4")
+    roll_call.note_answer(ballot=ballot, answer="contre")
+    if how == "after she left":
+        attendance.leave(participant=hers)
+    if how == "after the result":
+        corrections.count_again(ballot=roll_call.end_roll_call(ballot=ballot), because="Coquille")
+    roll_call.note_answer(ballot=ballot, answer="pour", elector=ballot.electors.get(participant=hers).pk)
+    told = [
+        one for one in mailed(hers.person.preferred_email) if one.subject.startswith("Un vote est corrigé")
+    ]
+    assert len(told) == (how != "before her")

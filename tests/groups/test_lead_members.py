@@ -13,6 +13,7 @@ from cms.outbox.models import Message
 from cms.pages.models import NetworkSettings
 from tests import factories
 from tests.backoffice.forms import shown
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -26,6 +27,7 @@ def test_the_lead_adds_a_member_they_can_name_in_full(lead, room):
         row = GroupRole.objects.get(person=room.paul)
         assert (row.role, row.start_on, row.group) == ("expert", timezone.localdate(), room.group)
         row.delete()
+    assert [one.kind for one in mailed("paul@essais.invalid")] == ["groups.added"]
 
 
 def test_nobody_is_found_by_a_name_or_outside_the_members(lead, room):

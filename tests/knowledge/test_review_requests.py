@@ -312,6 +312,14 @@ class TestMerging:
         assert again(review).person_id != kept.pk
         assert client.get(link()).status_code == 200
 
+    def test_a_link_ends_with_its_address_though_the_other_record_was_asked_too(self, review, client):
+        sent, kept = link(), reviewer("autre@exemple.invalid")
+        asked(review.page.standing, kept)
+        merge(model=type(kept), kept_id=kept.pk, absorbed_id=review.person_id, user=None)
+        assert client.get(sent).status_code == 200
+        kept.emails.filter(address=review.address).delete()
+        assert client.get(sent).status_code == 404
+
     def test_of_two_requests_the_one_that_stands_is_kept(self, review, client):
         kept, standing = reviewer("autre@exemple.invalid"), review.page.standing
         other = asked(standing, kept)

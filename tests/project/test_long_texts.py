@@ -7,6 +7,8 @@ import pytest
 from cms.backoffice.security.export_counts import Tally
 from cms.logs import without_personal_data
 from cms.pages.templatetags.typography import typographic
+from cms.pages.text_marks import unfinished
+from observatory.reports.rules.marks import filled
 
 LONG = 60_000
 
@@ -19,8 +21,10 @@ LONG = 60_000
         (lambda text: Tally().add([text]), "a" * LONG + " @"),
         (typographic, "!" * LONG + "x"),
         (typographic, "a" + " " * LONG + "x"),
+        (unfinished, "[à vérifier" * LONG),
+        (lambda text: filled(text, {}), "[[" + " " * LONG),
     ],
-    ids=["log", "details", "export", "marks", "spaces"],
+    ids=["log", "details", "export", "marks", "spaces", "to complete", "figures"],
 )
 def test_a_long_text_is_read_in_a_moment(read, text):
     began = time.process_time()

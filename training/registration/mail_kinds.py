@@ -21,7 +21,12 @@ KINDS = {
 }
 
 for name, label in KINDS.items():
-    kinds.register(f"registration.{name}", label, instead="La personne retrouve sa page dans Mon espace.")
+    kinds.register(
+        f"registration.{name}",
+        label,
+        instead="La personne retrouve sa page dans Mon espace.",
+        permission="registration.view_registration",
+    )
 kinds.register(
     "registration.sheet",
     "Feuille de présence d’une formation",

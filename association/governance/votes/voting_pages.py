@@ -6,6 +6,7 @@ A way in stands before it, and gives `casters`: the lines of the roll its reader
 from dataclasses import dataclass, field
 from uuid import uuid4
 
+from django.db.models import Q
 from django.http import HttpResponse, HttpResponseRedirect
 from django.utils.crypto import salted_hmac
 from django.utils.functional import cached_property
@@ -145,8 +146,11 @@ class VotingPage(TemplateView):
         """
         meetings = {one.meeting_id for one in self.casters}
         rows = Ballot.objects.filter(resolution__item__meeting__in=meetings, state=Ballot.State.CLOSED)
-        if all(one.guest for one in self.casters):
-            rows = rows.filter(resolution__item__audience=AgendaItem.Audience.EVERYONE)
+        as_member = {one.meeting_id for one in self.casters if not one.guest}
+        rows = rows.filter(
+            Q(resolution__item__meeting__in=as_member)
+            | Q(resolution__item__audience=AgendaItem.Audience.EVERYONE)
+        )
         return dict(rows.order_by("-closed_at").values_list("pk", "outcome")[:RESULTS])
 
     @cached_property

@@ -11,6 +11,7 @@ from association.groups.notes_form import NotesPage
 from association.groups.services import meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.minutes import publish_minutes
+from cms.backoffice.errors import Refusal
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 #: By one lead: a year of monthly meetings is convened, and each corrected, in one evening. A mailing
@@ -93,6 +94,8 @@ class InviteView(WritingToAll):
         return 1
 
     def perform(self, data):
+        if data["who"] == self.person:  # as a guest, they would read it once their role has ended
+            raise Refusal("On ne s’invite pas soi-même.")
         told = meetings.invite(meeting=self.meeting, person=data["who"], user=self.request.user)
         return with_told(f"{data['who'].formal_name} est dans la liste des invités", told)
 

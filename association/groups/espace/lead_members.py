@@ -8,6 +8,7 @@ from association.groups.services import coordination_requests
 from association.groups.services.roles import roles
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
+from cms.outbox.services import write
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
 #: Messages of one lead to the coordination.
@@ -30,6 +31,16 @@ class AddMemberView(LeadAct):
             source="Animateur du groupe",
             user=self.request.user,
         )
+        if address := row.person.preferred_email:
+            said = {"role": row, "by": self.person}
+            write(
+                kind="groups.added",
+                to=address,
+                template="groups/added",
+                context=said,
+                recipient=row.person,
+                key=f"groups.added:{self.group.pk}:{row.person_id}:{row.role}:{today()}",
+            )
         return f"{row.person.formal_name} fait partie du groupe depuis aujourd’hui."
 
 

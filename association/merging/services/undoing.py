@@ -16,6 +16,7 @@ from association.merging.services.columns import columns, given_back, value_hash
 from association.merging.services.journal import ADD, DROP, take_back
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 
 ERASED = "Le détail de cette fusion a été effacé\u00a0: elle ne peut plus être défaite."
 TAKEN = "Une ligne ajoutée depuis occupe la place\u00a0: retirez-la d’abord."
@@ -98,6 +99,8 @@ def undo(*, merge, user):
     kept = mergeable.model._base_manager.get(pk=merge.kept_id)
     absorbed = mergeable.model._base_manager.get(pk=merge.absorbed_id)
     both = {"merge": merge.pk, "kept": kept.pk, "absorbed": absorbed.pk}
+    # What the kept record took is the other's again: its person does not read it among their own data.
+    AuditEntry.objects.for_instance(kept).filter(action="merging.merge", data__merge=merge.pk).erase_values()
     for record in (kept, absorbed):
         audit.record(record, "merging.undo", user=user, data=both)
     mergeable.separated(kept, absorbed, remembered, merge.merged_at)

@@ -27,6 +27,10 @@ BRACKET = re.compile(rb"[][{}]")
 GENERATED = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
 
+#: Characters of a text: no column of ours holds more.
+KEPT = 500
+
+
 class Node:
     """An object of the file, whose keys answer in any case; what is missing or of another type is empty."""
 
@@ -48,7 +52,7 @@ class Node:
         found = self._values.get(key.lower())
         if isinstance(found, dict):
             return Node(found).text("code")
-        return "" if found is None or isinstance(found, list | bool) else " ".join(str(found).split())
+        return "" if found is None or isinstance(found, list | bool) else " ".join(str(found)[:KEPT].split())
 
     def day(self, key):
         """An ISO day (the hour of a moment left out), or "". It may not exist: whoever takes it says so."""

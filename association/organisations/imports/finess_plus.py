@@ -94,7 +94,7 @@ class Site:
         self.node = node
         self.general = node.node("informationsGeneralesEGE")
         self.finess = self.general.text("numFinessEge")
-        self.siret = self.general.text("siret")
+        self.siret = self.general.text("siret")[:30]
         self.category = node.text("categorieEntiteGeographiqueExercice")
         self.closed_on = self.general.day("dateFermeture")
         addresses = node.nodes("adresse")

@@ -63,7 +63,12 @@ class AddWebAuthnForm(ShallowCredential, AllauthAddWebAuthnForm):
             raise forms.ValidationError(
                 f"Un compte a {MOST_KEYS} clés au plus\u00a0: retirez-en une d’abord."
             )
-        return super().clean()
+        data = super().clean()
+        if (
+            "credential" in data
+        ):  # where allauth reads whether it opens alone: the choice, not what it could do
+            data["credential"]["clientExtensionResults"] = {"credProps": {"rk": data["passwordless"]}}
+        return data
 
 
 class EditWebAuthnForm(AllauthEditWebAuthnForm):

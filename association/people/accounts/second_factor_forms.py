@@ -123,3 +123,9 @@ class ReauthenticateKeyForm(NotedKey, keys.ReauthenticateWebAuthnForm):
 
 class LoginKeyForm(NotedKey, keys.LoginWebAuthnForm):
     """Sign-in by passkey alone: failures name nobody, as the identity is not proved."""
+
+    def clean_credential(self):
+        key = super().clean_credential()
+        if key.wrap().is_passwordless is False:
+            raise ValidationError("Cette clé ne sert qu’après votre mot de passe.")
+        return key

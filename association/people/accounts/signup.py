@@ -4,6 +4,7 @@ from allauth.account import forms
 from allauth.account.adapter import get_adapter
 from allauth.account.utils import passthrough_next_redirect_url
 from django.contrib.auth import get_user_model
+from django.db import IntegrityError
 from django.urls import reverse
 from django.utils.html import format_html
 
@@ -40,4 +41,8 @@ class QuietSignupForm(forms.SignupForm):
     def try_save(self, request):
         if self.account_already_exists:
             get_user_model()().set_password(self.cleaned_data["password1"])
-        return super().try_save(request)
+        try:
+            return super().try_save(request)
+        except IntegrityError:  # sent twice at once
+            self.account_already_exists = True
+            return super().try_save(request)

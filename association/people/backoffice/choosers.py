@@ -6,6 +6,7 @@ from association.people.backoffice.new_person import NewPersonForm
 from association.people.in_words import professions, with_doubt, with_work
 from association.people.models import Person
 from cms.backoffice.choosers import RecordChooserViewSet
+from cms.backoffice.search import ADDRESSES
 
 
 class PersonChooserViewSet(RecordChooserViewSet):
@@ -13,7 +14,7 @@ class PersonChooserViewSet(RecordChooserViewSet):
 
     model = Person
     icon = "user"
-    search_fields = ("search_text",)
+    search_fields = ("search_text", ADDRESSES)
     choose_one_text = "Choisir une personne"
     choose_another_text = "Choisir une autre personne"
     edit_item_text = "Modifier cette personne"

@@ -24,6 +24,7 @@ from cms.backoffice.display import link_to_record, mailto
 from cms.backoffice.errors import Refusal
 from cms.backoffice.long_choice import LongChoice
 from cms.backoffice.on_date import asked_date
+from cms.backoffice.search import ADDRESSES
 from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
 from cms.backoffice.views.inspection import Facts, Listing, Notice, RecordInspectView
@@ -310,7 +311,7 @@ class PersonViewSet(RecordViewSet):
     inspect_view_class = PersonInspectView
     history_view_class = PersonHistoryView
     filterset_class = PersonFilterSet
-    search_fields = ("search_text",)
+    search_fields = ("search_text", ADDRESSES)
     ordering = ("search_text", "pk")
     transitions = TRANSITIONS
     panels = PANELS

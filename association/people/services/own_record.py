@@ -36,13 +36,14 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
         if name in fields and getattr(person, name) != fields[name]:
             changes[name] = [getattr(person, name), fields[name]]
             setattr(person, name, fields[name])
-    if rpps and not person.rpps:
-        person.rpps = _free_number(rpps)
-        changes["rpps"] = [None, person.rpps]
     renamed = name_key(person.last_name, person.first_name) != known_as or _is_academic(changes)
     known = not person.is_unrecognised or person.source == PersonEmail.FROM_APPLICATION
     if renamed and (known or Organisation.objects.represented_by(user).exists()):
         raise Refusal("Le réseau vous connaît sous un autre nom ou titre\u00a0: écrivez-lui pour en changer.")
+    # After every other refusal: a number that is tried is kept, unless another record has it.
+    if rpps and not person.rpps:
+        person.rpps = _free_number(rpps)
+        changes["rpps"] = [None, person.rpps]
     for name, wanted in (("professions", professions), ("specialties", specialties)):
         before = set(getattr(person, name).all())
         if wanted is None or before == set(wanted):

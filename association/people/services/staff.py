@@ -73,7 +73,8 @@ def grant_role(*, user, role, by, start_on=None, end_on=None):
     """Give a role from a day (today by default) to a day, excluded (None: until it is ended).
 
     by: the account that gives it; None for the installation itself. Returns the RoleHolding.
-    Raises Refusal for a role above the giver's rank, for oneself, and for a role already held.
+    Raises Refusal for a role above the giver's rank, for oneself, for a role already held, and for an
+    account whose name nobody checked.
     """
     start_on = start_on or today()
     user, by = locked_accounts(user, by)
@@ -83,6 +84,10 @@ def grant_role(*, user, role, by, start_on=None, end_on=None):
             raise Refusal("Vous ne pouvez pas confier un rôle plus élevé que le vôtre.")
     if not user.is_active:
         raise Refusal("Ce compte est fermé : rouvrez-le d’abord.")
+    if by is not None and user.name_unchecked:
+        raise Refusal(
+            "Personne n’a vérifié le nom de ce compte\u00a0: confirmez d’abord son identité, ou invitez-le."
+        )
     if end_on and end_on <= start_on:
         raise Refusal("La fin du rôle vient après son début.")
     held = user.role_holdings.filter(role=role).exclude(end_on__lte=start_on)

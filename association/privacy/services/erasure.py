@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.db import transaction
 from wagtail.log_actions import LogContext, get_active_log_context
 
-from association.people.models import User
+from association.people.models import Person, User
 from association.people.services.staff import refuse_staff
 from association.privacy.services.export import overview_of
 from association.privacy.services.subjects import subject_of, subjects_of
@@ -58,6 +58,7 @@ def erase_person(*, person=None, user=None):
     subject = subject_of(person=person, user=user)
     if subject.user_id:
         refuse_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))
+    Person.objects.select_for_update().filter(pk=subject.person_id).first()  # a form under way ends first
     if waiting_warnings(subject).exists():
         raise Refusal("Un avertissement sur cette fiche attend de partir\u00a0: réessayez dans une minute.")
     outcome = {}

@@ -15,6 +15,8 @@ ALIKE = 0.75
 LONGEST = 100
 #: What was said of a heading is surer than any likeness, but for the same words.
 SAID = 0.995
+#: Characters added to a file, in all, by the cells that are the same on all its lines.
+MOST_FILLED = 10_000_000
 
 
 def question(import_format, heading):
@@ -38,6 +40,10 @@ def under_our_headings(table, pairs, filled):
     """The table of a file with the headings that were chosen. filled: our column → its cell on all lines."""
     if not pairs and not filled:
         return table
+    if len(table.lines) * sum(map(len, filled.values())) > MOST_FILLED:
+        raise UnpairedColumns(
+            "Les valeurs données à toutes les lignes sont trop longues\u00a0: raccourcissez-les."
+        )
     lines = []
     for line in table.lines:
         cells = {read_as(name, pairs): cell for name, cell in line.cells.items()}

@@ -1,5 +1,7 @@
 """The audit log: who did what and when; old and new values in a column that can be erased."""
 
+from copy import copy
+
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
 from wagtail.models import BaseLogEntry, BaseLogEntryManager
@@ -46,7 +48,11 @@ class AuditEntryManager(BaseLogEntryManager.from_queryset(AuditEntryQuerySet)):
         return super().log_action(instance, action, object_id=str(instance.pk), **kwargs)
 
     def viewable_by_user(self, user):
-        return super().viewable_by_user(user).told_to(user)
+        """Wagtail keeps on the account the kinds of records of the first log it asks: ours has a copy."""
+        if not hasattr(user, "audit_reader"):
+            user.audit_reader = copy(user)
+            vars(user.audit_reader).pop("_allowed_content_type_ids", None)
+        return super().viewable_by_user(user.audit_reader).told_to(user)
 
     def for_instance(self, instance):
         return self.get_for_model(type(instance)).filter(object_id=str(instance.pk))

@@ -16,7 +16,7 @@ class Tally:
     """People are told apart by their e-mail address."""
 
     def __init__(self):
-        self.rows = 0
+        self.rows = self.unread = 0
         self.addresses = set()
 
     def add(self, cells):
@@ -24,6 +24,15 @@ class Tally:
         for cell in cells:
             if isinstance(cell, str) and "@" in cell:
                 self.addresses.update(address.lower() for address in EMAIL.findall(cell))
+
+    def add_unread(self, rows):
+        """Rows whose cells are not at hand: each may be somebody."""
+        self.rows += rows
+        self.unread += rows
+
+    @property
+    def people(self):
+        return len(self.addresses) + self.unread
 
 
 def current_tally():

@@ -39,8 +39,11 @@ def is_taken_away(request, response):
     """Whether the response is a file to save."""
     if "Content-Disposition" not in response:
         return False
-    own_list = request.path.startswith("/espace/") and response["Content-Type"].startswith(LISTS)
-    return own_list or request.path.startswith("/admin/")
+    if request.path.startswith("/espace/"):  # the staff read there the papers of all groups
+        return response["Content-Type"].startswith(LISTS) or request.user.has_perm(
+            "wagtailadmin.access_admin"
+        )
+    return request.path.startswith("/admin/")
 
 
 def note(request, written):
@@ -50,7 +53,7 @@ def note(request, written):
         user=request.user,
         request=request,
         rows=written.rows or None,
-        people=len(written.addresses) or None,
+        people=written.people or None,
         path=request.path,
         filters={name: ["…"] if name in TYPED else values for name, values in asked.lists() if any(values)},
     )

@@ -4,6 +4,9 @@ from cms.backoffice.models import SecurityEvent
 from cms.privacy.handling import Erasure, declare_table
 from cms.privacy.retention import declare_retention
 
+#: One answers to nobody for having read one's own data.
+OWN_DATA = "/espace/donnees/"
+
 
 def forget_who(rows, subject):
     """Forget whose events they were and from where; that they happened stays.
@@ -13,6 +16,7 @@ def forget_who(rows, subject):
     """
     account = subject.user_id or 0
     taken = rows.filter(kind=SecurityEvent.Kind.EXPORTED, user=account)
+    taken = [event for event in taken if not event.details.get("path", "").startswith(OWN_DATA)]
     for event in taken:
         event.details["account"] = account
         event.user = None

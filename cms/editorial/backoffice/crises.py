@@ -25,7 +25,7 @@ class CrisisForm(WagtailAdminModelForm):
             for name in ("title", "message", "page"):
                 del self.fields[name]
         if "page" in self.fields:
-            self.fields["page"].queryset = CrisisPage.objects.order_by("-pk")
+            self.fields["page"].queryset = CrisisPage.objects.filter(alias_of=None).order_by("-pk")
             self.fields["page"].required = False
             self.fields["page"].help_text = "Déjà écrite, même en brouillon. Vide\u00a0: le site la crée."
 

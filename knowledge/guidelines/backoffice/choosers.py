@@ -10,6 +10,7 @@ from association.people.backoffice.choosers import PersonChooserViewSet
 class AuthorChooserViewSet(PersonChooserViewSet):
     register_widget = False
     reading_permission = "knowledge.view_guidelinestanding"
+    search_fields = ("search_text",)
     beside = PersonChooserViewSet.beside[:2]
     creation_form_class = None
 

@@ -44,12 +44,12 @@ def review_of(token):
     review = merged_records.find_by_link(rows.select_related("person", *standing), key, link_key=link_key)
     if review is None or not under_way(review.page.standing, review):
         return None
-    return review if _still_theirs(review) else None
+    return review if _still_theirs(review, key) else None
 
 
-def _still_theirs(review):
+def _still_theirs(review, key):
     known = {address.lower() for address in review.person.emails.trusted().values_list("address", flat=True)}
-    return review.address in known
+    return merged_records.address_of_link(review, key, known) and not review.person.is_gone()
 
 
 def under_way(standing, review):

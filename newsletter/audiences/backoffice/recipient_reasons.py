@@ -7,6 +7,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 
 from association.people.models import Person
 from association.records.names import folded
+from cms.backoffice.search import ADDRESSES, search_words
 from newsletter.audiences.criteria import facts_of, labels
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules.segment_conditions import excluding_conditions
@@ -56,7 +57,7 @@ def sought(*, lettre, segment, qui):
     everybody = recipients(lettre, *([segment] if segment else []))
     found = [one for one in everybody if all(word in folded(f"{one.name} {one.address}") for word in words)]
     thought_of = {one.person for one in found}
-    people = Person.objects.matching(qui).exclude(pk__in=thought_of - {None})[:MOST]
+    people = search_words(Person.objects.all(), (ADDRESSES,), qui).exclude(pk__in=thought_of - {None})[:MOST]
     away = _taken_away(segment, [person.pk for person in people])
     others = [
         Recipient(person.formal_name, "", person=person.pk, out=away.get(person.pk, NOT_NAMED))

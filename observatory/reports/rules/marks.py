@@ -4,7 +4,7 @@ import re
 from decimal import Decimal
 from typing import NamedTuple
 
-MARK = re.compile(r"\[\[\s*([^\[\]]{0,80}?)\s*\]\]")
+MARK = re.compile(r"\[\[\s{0,9}([^\[\]]{0,80}?)\s{0,9}\]\]")
 #: After the code: which of its texts.
 ASPECTS = {"evolution": "change", "avant": "before", "cible": "target"}
 SENTENCE = re.compile(r"[^\n]+?(?:[.!?](?=\s)|$)", re.MULTILINE)

@@ -89,7 +89,7 @@ class HalfDays(CellWidget):
         found, day, own = [], None, re.findall(r"\[([^][]*)\]", value)
         value = re.sub(r"\[[^][]*\]", " []", value)
         for text in parts(re.sub(r"\s(?:/|et)\s", ";", value)):
-            match = HALF_DAY.fullmatch(text.removesuffix(" []"))
+            match = HALF_DAY.fullmatch(" ".join(text.removesuffix(" []").split()))
             if not match or not (match[1] or day):
                 raise ValueError(
                     f"«\u00a0{text[:60]}\u00a0» ne se lit pas. Écrivez le jour, puis les heures\u00a0: "

@@ -55,7 +55,10 @@ def interest_of(token):
     rows = ProgrammeInterest.objects.select_related("charter__course", "person", "declaration")
     interest = merged_records.find_by_link(rows, key, link_key=link_key)
     opens = interest and not interest.charter.sealed and opens_still(interest.person, prints)
-    return interest if opens else None
+    if opens and interest.pk != key:  # it reads what was declared under the address that it went to
+        known = interest.person.emails.trusted().values_list("address", flat=True)
+        opens = interest.address = merged_records.address_of_link(interest, key, known)
+    return interest if opens and not interest.person.is_gone() else None
 
 
 @transaction.atomic

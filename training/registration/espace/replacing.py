@@ -44,7 +44,8 @@ class ReplaceView(SpacePage, FormView):
         return registration
 
     def get_form_kwargs(self):
-        signed_up = self.registration.session.registrations.holding().values("person")
+        signed_up = self.registration.session.registrations.holding()
+        signed_up = signed_up.filter(organisation=self.registration.organisation).values("person")
         people = Person.objects.known_to_work_at(self.registration.organisation)
         people = people.exclude(pk__in=signed_up.filter(person__isnull=False))
         return super().get_form_kwargs() | {"people": people}

@@ -42,7 +42,7 @@ def opened_by(token):
     if session is None or not sheet_opens(session):
         return None
     person = merged_records.find_by_link(Person.objects.not_erased(), person_key)
-    runs_it = person in trainers_of(session) and opens_still(person, prints)
+    runs_it = person in trainers_of(session) and not person.is_gone() and opens_still(person, prints)
     return (session, person) if runs_it and not was_taken_back(token, person) else None
 
 

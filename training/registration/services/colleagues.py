@@ -13,7 +13,7 @@ from association.people.services.new_people import record_person
 from cms.backoffice.errors import Refusal
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
-from training.registration.services.registering import register
+from training.registration.services.registering import check_open, register
 
 SOURCE = PersonEmail.FROM_TRAINING
 #: People one account may sign up in a day, and those among them that it names itself: each is written to.
@@ -53,6 +53,7 @@ def sign_up(*, session, organisation, people=(), newcomer=None, fee=None, user):
     register() takes it. Each person is written to, and may cancel by themselves. Raises Refusal where the
     session takes nobody, and past the limits of a day.
     """
+    check_open(session)  # first: « déjà inscrit » would tell who came to a past one
     people = list(people)
     check_day(user, len(people) + bool(newcomer), bool(newcomer))
     if newcomer:

@@ -11,6 +11,7 @@ from association.governance.meetings.services.participants import may_speak_for
 from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Answer, Elector, Officer, Presence, Proxy
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 
 
 @transaction.atomic
@@ -45,11 +46,19 @@ def arrive(*, participant, person=None, remote=False, via=None, user=None):
     knows = themselves or lost_proxy or participant.guest
     sits = person and person.formal_name
     if knows:  # once, however often they come and go; each time by a link, which may be somebody else
-        occasion = f"link{made.pk}" if by_link else f"sits{person and person.pk}"
+        occasion = (
+            f"link{made.pk}" if by_link else f"sits{person and person.pk}:{_times_put_out(participant)}"
+        )
         warn_of_act(participant, person, occasion, via=via, sits=sits)
     else:
         warn_of_act(participant, None, f"noted{made.pk}", sits=sits)
     return made
+
+
+def _times_put_out(participant):
+    """How often staff took back its arrival: who was told that nobody sits hears again that one does."""
+    acts = AuditEntry.objects.for_instance(participant.meeting)
+    return acts.filter(action="governance.undo_arrival", data__participant=participant.pk).count()
 
 
 @transaction.atomic

@@ -6,6 +6,7 @@ from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services import meeting_emails
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import speaking_for
+from cms.backoffice import merged_records
 from cms.backoffice.errors import Refusal
 
 
@@ -24,7 +25,10 @@ def replace_links(*, meeting, participant, user=None):
         meeting,
         meeting_emails.LINKS_REPLACED,
         user,
-        data={"participant": participant.pk, "people": [one.pk for one in people]},
+        data={
+            "participant": participant.pk,
+            "people": [key for one in people for key in (one.pk, *merged_records.former_keys(one))],
+        },
     )
     write_to = meeting_emails.email_writer(meeting, "new_link", occasion=entry.pk)
     for one in meeting_emails.recipients(meeting) + meeting_emails.expected_deputies(meeting):

@@ -41,9 +41,9 @@ def settle_interest(*, interest, withdraws, user=None):
     before, row.withdraws = row.withdraws, withdraws
     row.save(update_fields=["withdraws"])
     changes = {"withdraws": [before, withdraws]}
-    log(meeting, "governance.settle_interest", user, data={"interest": row.pk}, changes=changes)
-    if withdraws and row.participant.votes:
-        warn_of_act(row.participant, None, f"interest{row.pk}", withdraws_from=row.item)
+    entry = log(meeting, "governance.settle_interest", user, data={"interest": row.pk}, changes=changes)
+    if withdraws and not before and row.participant.votes:
+        warn_of_act(row.participant, None, f"interest{entry.pk}", withdraws_from=row.item)
     return row
 
 

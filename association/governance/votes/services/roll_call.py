@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from association.governance.meetings.services.meeting_state import log
+from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Ballot, Presence
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services.ballots import close_phones, held
@@ -46,7 +47,8 @@ def note_answer(*, ballot, answer, elector=None, user=None):
     answer: a key of ANSWERS; elector: its number, by default all those left to_call().
 
     Raises Refusal for a vote that is not by name, once it is closed, where it is nobody's, for one cast
-    from a telephone, and for a first vote of somebody who left the room.
+    from a telephone, and for a first vote of somebody who left the room. Whoever may not hear the call is
+    written to: all, once a result was taken back, and who left the room.
     """
     row = held(ballot)
     if not row.by_name or not row.running:
@@ -60,10 +62,16 @@ def note_answer(*, ballot, answer, elector=None, user=None):
     data = {"ballot": row.pk, "elector": elector, "choice": answer}
     if replaced := lines.filter(voted=True).first():
         data["instead_of"] = answer_of(replaced)
+    unheard = lines if row.corrections else lines.exclude(caster__in=_in_the_room())
+    changed = [one for one in unheard.select_related("participant", "caster") if answer_of(one) != answer]
     noted = lines.update(voted=choice is not None, declines=choice is None, choice=choice, by_call=True)
     if not noted:
         raise Refusal("Il n’y a plus personne à appeler\u00a0: rien ne change.")
-    log(row.resolution.item.meeting, "governance.call_name", user, data=data)
+    entry = log(row.resolution.item.meeting, "governance.call_name", user, data=data)
+    for one in changed:
+        called = {"resolution": row.resolution, "member": one.participant, "answer": answer}
+        for line in {one.participant, one.caster}:
+            warn_of_act(line, None, f"called{entry.pk}:{one.pk}", called=called)
     return noted
 
 

@@ -59,8 +59,10 @@ class OriginalView(BatchMixin, View):
     def get(self, request):
         if not self.batch.file:
             raise Http404
+        tally = current_tally()
         for cells in self.batch.rows.values_list("raw", flat=True).iterator():
-            current_tally().add(cells.values())
+            tally.add(cells.values())
+        tally.add_unread(max(self.batch.rows_total - tally.rows, 0))
         if self.format.streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
             return private(FileResponse(file, as_attachment=True, filename=name))
