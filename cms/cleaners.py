@@ -46,6 +46,10 @@ INVISIBLE = re.compile(
     "[\x00\u00ad\u061c\u180e\u200b\u200e\u200f\u202a-\u202e\u2060-\u206f\ud800-\udfff\ue000-\uf8ff"
     "\ufeff\ufff9-\ufffb\ufffe\uffff\U000e0000-\U000e007f\U000f0000-\U0010ffff]"
 )
+#: Unseen too, but of use in emoji and other scripts: left out of comparisons only.
+UNSEEN_MARKS = re.compile(
+    "[\u034f\u115f\u1160\u180b-\u180f\u200c\u200d\u3164\ufe00-\ufe0f\uffa0\U000e0100-\U000e01ef]"
+)
 #: Joiners are part of some emoji and of scripts other than ours: elsewhere they are of no use.
 USELESS_JOINERS = re.compile("(?<![\u0370-\u1fff\u2030-\U0010ffff])[\u200c\u200d]")
 CONTROLS = re.compile(r"[\x01-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
@@ -103,7 +107,7 @@ def without_accents(text: str) -> str:
     text = text.casefold()
     if text.isascii():  # most names of registers: nothing to decompose, and much faster
         return text
-    text = INVISIBLE.sub("", text).replace("œ", "oe").replace("æ", "ae")
+    text = UNSEEN_MARKS.sub("", INVISIBLE.sub("", text)).replace("œ", "oe").replace("æ", "ae")
     return normalized("NFKD", text).translate(_no_accents())
 
 

@@ -16,7 +16,11 @@ EMAIL = re.compile(r"[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+")
 #: The offending row, which PostgreSQL quotes on as many lines as its texts have: up to the next exception.
 ROW = re.compile(r"(?s)(DETAIL: ).*?(?=\n\n(?:The above exception was|During handling of the above)|\Z)")
 # Error messages quote what they choke on.
-_QUOTED_DATA = [(EMAIL, "[e-mail]"), (ROW, r"\1[masked]")]
+_QUOTED_DATA = [
+    (EMAIL, "[e-mail]"),
+    (ROW, r"\1[masked]"),
+    (re.compile(r"/personnes/[\w-]+"), "/personnes/***"),
+]
 
 
 def without_personal_data(text):

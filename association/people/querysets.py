@@ -39,10 +39,9 @@ class PersonQuerySet(models.QuerySet):
         return self.filter(Exists(affiliations.filter(covers(on), here, person=OuterRef("pk"))))
 
     def known_to_work_at(self, organisation):
-        """The same today, but for who signed up and was never recognised: anybody may type any name."""
-        return self.working_at(organisation).exclude(
-            source=self.model.SIGNED_UP, to_confirm=self.model.ToConfirm.IDENTITY
-        )
+        """The same today, but for who signed up and was never recognised: they may type any name and post."""
+        signed_up = Q(source=self.model.SIGNED_UP) | Q(user__isnull=False)
+        return self.working_at(organisation).exclude(signed_up, to_confirm=self.model.ToConfirm.IDENTITY)
 
     def with_main_post(self, on=None):
         """With main_function and main_organisation: where people work that day, in words."""

@@ -86,6 +86,11 @@ class JoinForm(TrappedForm, ServiceForm):
             self.fields[name].label, self.fields[name].help_text = label, help_text
         self.fields["cost"].help_text = "«\u00a050\u00a0€ la séance\u00a0»."
 
+    def clean_keeper_email(self):
+        """Measured again as it is kept: « İ » takes two characters in lower case."""
+        self.fields["keeper_email"].clean(self.cleaned_data["keeper_email"].lower())
+        return self.cleaned_data["keeper_email"]
+
     def get_parts(self, entry):
         return [
             ("Vous", ("title", "keeper_email", "rpps")),

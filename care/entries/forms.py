@@ -54,6 +54,8 @@ class EntryForm(forms.Form):
             return day_field(column.formfield().label, required=False, help_text=column.help_text)
         if column.many_to_many:
             return column.formfield(form_class=RecordsField, widget=forms.CheckboxSelectMultiple)
+        if isinstance(column, models.IntegerField) and not column.choices:
+            return column.formfield(validators=column.validators)
         return column.formfield(
             **{"widget": forms.Textarea({"rows": 3})} if isinstance(column, models.TextField) else {}
         )

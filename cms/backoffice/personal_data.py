@@ -6,7 +6,9 @@ from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from cms.backoffice import merged_records
+from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.formats import all_formats
+from cms.backoffice.imports.reading import read_table
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportEffect, ImportRow
 from cms.backoffice.models.audit import NAMELESS
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, handlings
@@ -16,6 +18,8 @@ from cms.privacy.subjects import Subject
 
 Status = ImportBatch.Status
 IN_PREPARATION = (Status.UPLOADED, Status.ANALYSING, Status.UNDOING)
+#: No more than a few of their lines are in the database.
+UNSTAGED = (Status.PAIRING, Status.ABANDONED, Status.FAILED)
 IMPORT_KEPT = "Douze mois après le dépôt du fichier"
 GIVEN_UP = "Ce fichier a été effacé avant d’être importé\u00a0: déposez-le de nouveau."
 FINISHED = (TaskResultStatus.SUCCESSFUL, TaskResultStatus.FAILED)
@@ -78,8 +82,23 @@ def batches_of(subject):
     called = Mentions(subject).rows(
         ImportBatch.objects.all(), "file_name", "notes", "error", "headings", "options"
     )
-    about = ImportBatch.objects.filter(Q(pk__in=lines) | Q(pk__in=called.values("pk")))
+    unstaged = ImportBatch.objects.filter(status__in=UNSTAGED).exclude(file="")
+    naming = [] if subject.signed_in else [one.pk for one in unstaged if may_name(one, Mentions(subject))]
+    about = ImportBatch.objects.filter(Q(pk__in=lines) | Q(pk__in=called.values("pk")) | Q(pk__in=naming))
     return about.exclude(file="").exclude(status__in=IN_PREPARATION)
+
+
+def may_name(batch, mentions):
+    """Whether a line of its file names the person; one that cannot be read may."""
+    if batch.status != Status.PAIRING:  # left by a crash, or by an earlier version
+        return True
+    try:
+        with batch.file.open("rb") as file:
+            content = file.read()
+        table = read_table("xlsx" if content.startswith(b"PK") else "csv", content)
+    except (Refusal, OSError):
+        return True
+    return any(mentions.found_in(line.cells, apart=True) for line in table.lines)
 
 
 def forget_files(rows, subject=None):

@@ -25,6 +25,7 @@ def messages_to(subject):
         by_record |= Q(recipient_id=key or 0, **record)
     if subject.signed_in:
         by_record &= Q(address__in=subject.emails)
+        to &= Q(recipient_id=None) | ~Q(recipient_type__model__in=("person", "user"))  # who had it before
     return Message.objects.filter(to | by_record)
 
 

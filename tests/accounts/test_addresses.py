@@ -15,8 +15,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import ConsentPurpose, PersonEmail
-from association.people.services import account_linking
+from association.people.models import ConsentPurpose, Person, PersonEmail
+from association.people.services import account_linking, address_proofs, emails
 from association.privacy.services.subjects import subject_of
 from cms.backoffice import audit
 from cms.backoffice.roles import Role
@@ -235,3 +235,20 @@ def test_a_session_left_open_changes_the_colours_and_not_the_name(client, staff)
     assert ["reauthenticate" in answer.url for answer in answers] == [False, True]
     user.refresh_from_db()
     assert user.last_name == "Martin"
+
+
+def test_the_network_writes_to_her_new_address_not_to_an_older_one_of_her_record(site):
+    account = factories.UserFactory(email=NEW)
+    hers = factories.person(user=account, email="ancienne@chu.invalid")
+    former = hers.emails.get()
+    for address in ("secretariat@ancien.invalid", NEW):
+        PersonEmail.objects.create(person=hers, address=address)
+    assert Person.objects.get(pk=emails.remove_email(email=former, user=account).pk).preferred_email == NEW
+
+
+def test_she_hears_of_an_address_that_is_proved_on_her_record(site):
+    account = factories.UserFactory()
+    hers = factories.person(user=account, email=account.email)
+    added = emails.add_email(person=hers, address=NEW, source=PersonEmail.FROM_SPACE, user=account)
+    address_proofs.prove_email(person=hers, token=address_proofs.token_of(added), user=account)
+    assert NEW in mailed(account.email)[-1].text

@@ -81,3 +81,11 @@ def test_a_new_password_says_what_still_opens_the_account(client, account):
 def test_messages_to_an_address_it_had_are_erased_with_the_account(account):
     account.emailaddress_set.filter(email=OTHER).delete()
     assert messages_to(Subject(user_id=account.pk)).filter(address=OTHER).exists()
+
+
+def test_a_stranger_does_not_end_the_link_to_an_address_that_a_superuser_gave(client, site):
+    user = UserFactory(verified=False)
+    client.post("/compte/login/", {"login": user.email, "password": PASSWORD})
+    Client().post("/compte/signup/", {"email": user.email})
+    confirm(client, user.email)
+    assert user.emailaddress_set.get().verified

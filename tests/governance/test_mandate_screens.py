@@ -260,3 +260,11 @@ def test_a_body_made_by_hand_finds_its_address_and_keeps_its_nature(secretary):
     assert (made.kind, made.slug) == ("scientific", "cs")
     nameless = data | {"name": "Συμβούλιο", "short_name": "Σ"}
     assert "tapez une adresse" in shown(secretary.post(reverse("body:add"), nameless))
+
+
+def test_who_has_a_mandate_hears_that_a_namesake_is_given_a_seat(secretary, board):
+    hers = mandate(seat(board), factories.person(last_name="Nguyen", email="elle@chu.invalid"))
+    namesake = factories.person(last_name="Nguyen", first_name=hers.person.first_name)
+    sits = {"person": namesake.pk, "start_on": f"{factories.today():%d/%m/%Y}", "no_term": "on"}
+    secretary.post(reverse("seat:titulaire", args=[seat(board, "Autre").pk]), sits | {"origin": "ex_officio"})
+    assert "siège sous votre nom" in mailed("elle@chu.invalid")[-1].subject

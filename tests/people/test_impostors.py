@@ -79,3 +79,8 @@ def test_nor_is_he_taken_for_a_trainer_whose_name_is_typed(impostor):
 
 def test_he_coordinates_no_tumour_board(impostor, office):
     assert DOUBT in shown(office.post("/admin/tumorboard/new/", {"coordinator": impostor.pk}))
+
+
+def test_he_is_not_among_the_professionals_of_a_hospital_that_he_named(impostor):
+    Person.objects.filter(pk=impostor.pk).update(user=impostor.user or factories.UserFactory())
+    assert not Person.objects.known_to_work_at(factories.affiliation(impostor).organisation).exists()

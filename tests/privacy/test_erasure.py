@@ -21,6 +21,7 @@ from association.privacy.services.subjects import subject_of
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.confirmation import confirm
+from cms.backoffice.imports.uploads import abandon
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportRow
 from cms.backoffice.roles import Role
 from cms.outbox import services as outbox
@@ -130,6 +131,22 @@ def test_an_import_that_waited_is_given_up_and_says_so():
         confirm(batch=batch, user=user)
     batch.refresh_from_db()
     assert "déposez-le de nouveau" in batch.error
+
+
+def test_so_is_one_that_waits_for_its_columns_and_names_her_beyond_its_first_lines():
+    person = factories.person(first_name="Xaviera", last_name="Canari")
+    others = [["Zzz", "Yyy"], *([f"Merle{number}", "Paul"] for number in range(5))]
+    hers, other = (upload("people", lines) for lines in ([*others, ["Canari", "Xaviera"]], others))
+    assert hers.status == "pairing"
+    erase_person(person=person)
+    assert [bool(type(one).objects.get(pk=one.pk).file) for one in (hers, other)] == [False, True]
+
+
+def test_the_file_of_an_abandoned_import_is_not_kept(django_capture_on_commit_callbacks):
+    batch = upload("people", [["Nom", "Prénom"], ["Canari", "Xaviera"]])
+    with django_capture_on_commit_callbacks(execute=True):
+        abandon(batch=batch)
+    assert not batch.file.storage.exists(batch.file.name)
 
 
 def test_the_uploaded_file_goes_with_its_lines(known):

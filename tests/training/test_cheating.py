@@ -16,6 +16,7 @@ from hypothesis import strategies as st
 from association.governance.models import Mandate
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
+from cms.outbox import kinds
 from tests import factories
 from tests.outbox.reading import mailed
 from tests.training import making
@@ -237,6 +238,7 @@ def test_whoever_it_is_signed_for_receives_the_charter():
     making.signed(making.course(), payers=[making.funder()])
     [message] = mailed("presidente@exemple.invalid")
     assert "Signée en votre nom" in message.subject
+    assert message.kind in kinds.warnings(), "nobody cancels it"
     assert "Laboratoire Exemple" in message.text and "Vous ne l’avez pas décidé" in message.text
 
 

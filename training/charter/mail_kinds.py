@@ -11,4 +11,5 @@ kinds.register(
     "charter.signed",
     "Charte de formation signée au nom de quelqu’un",
     instead="La charte signée est sur sa fiche\u00a0: transmettez-la.",
+    warning=True,
 )

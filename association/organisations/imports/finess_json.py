@@ -92,11 +92,14 @@ class Shallow(Unfolded):
         self._text_length = self._text_length + len(data) if self._in_text and len(pieces) == 1 else 0
         if self._text_length > MAX_TEXT:
             raise Refusal(self._too_long)
+        self._brackets += outside.count(b",")  # each value takes memory too
         for bracket in BRACKET.findall(outside):
             self._depth += 1 if bracket in b"[{" else -1
             self._brackets += 1
-            if self._depth > MAX_DEPTH or self._brackets > MAX_BRACKETS:
+            if self._depth > MAX_DEPTH:
                 raise Refusal(self._too_long)
+        if self._brackets > MAX_BRACKETS:
+            raise Refusal(self._too_long)
         return data
 
 

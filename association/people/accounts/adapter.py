@@ -114,7 +114,8 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         address = plain_address(super().clean_email(email))
         validate_email(address)  # again: « （a） » has become a comment, which mail servers drop
-        EmailAddress.objects.filter(email=address, verified=False, primary=False).delete()
+        added = EmailAddress.objects.filter(email=address, verified=False, primary=False)
+        added.exclude(user__email=address).delete()  # one that a superuser gave is not ticked as the main one
         return address
 
     def can_delete_email(self, email_address):

@@ -31,6 +31,8 @@ def detach_account(*, person, user, keep=None):
     if person.is_gone():
         raise Refusal(person.gone_in_words)
     staff.refuse_staff(account)
+    if staff.standing_rank(account):
+        raise Refusal("Ce compte fermé a encore un rôle dans l’équipe\u00a0: mettez-y fin d’abord.")
     kept = [email.pk for email in (likely_theirs(person) if keep is None else keep)]
     going = addresses_of_account(person) | person.emails.exclude(pk__in=kept)
     lost = list(going.values_list("address", flat=True))

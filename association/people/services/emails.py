@@ -4,7 +4,7 @@ from allauth.account.models import EmailAddress
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 from django.db import transaction
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, F, OuterRef
 
 from association.people.models import Person, PersonEmail
 from cms.backoffice import audit
@@ -65,7 +65,7 @@ def prefer_email(*, email, user=None):
 
 @transaction.atomic
 def remove_email(*, email, user=None):
-    """Remove an address; if it was the one to write to, the oldest other one becomes it.
+    """Remove an address; if it was the one to write to, that of their account becomes it, or else the oldest.
 
     An address that the network was sure of is told when somebody else removes it. Raises Refusal for the last
     address of a person who has an account, and as refuse_sign_in_address() does.
@@ -82,7 +82,9 @@ def remove_email(*, email, user=None):
     told = email.address if by_another and person.emails.sure().contains(email) else before
     audit.record(person, "people.remove_email", user=user, changes={"emails": [email.address, None]})
     email.delete()
-    if was_preferred and (following := others.first()):
+    if was_preferred and (
+        following := others.filter(address=F("person__user__email")).first() or others.first()
+    ):
         following.preferred = True
         following.save(update_fields=["preferred"])
     tell_former_address(person, told)

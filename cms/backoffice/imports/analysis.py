@@ -42,9 +42,9 @@ def analyse(batch_id, between_batches=None, seconds=None):
             whole = _stage_all(batch, file, between_batches, seconds)
     except Refusal as refusal:
         status = Status.PAIRING if isinstance(refusal, UnpairedColumns) else Status.FAILED
-        ImportBatch.objects.filter(pk=batch.pk, status=Status.ANALYSING).update(
-            status=status, error=str(refusal)
-        )
+        analysed = ImportBatch.objects.filter(pk=batch.pk, status=Status.ANALYSING)
+        if analysed.update(status=status, error=str(refusal)) and status == Status.FAILED:
+            batch.drop_file()
         return
     if whole:
         ImportBatch.objects.filter(pk=batch.pk, status=Status.ANALYSING).update(status=Status.READY)

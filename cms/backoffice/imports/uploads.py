@@ -126,11 +126,12 @@ def correct_row(*, batch, line, cells):
 
 @transaction.atomic
 def abandon(*, batch):
-    """Give up an import that was not confirmed; its rows go, its file stays in the history."""
+    """Give up an import that was not confirmed; its rows and its file go."""
     batch = locked(batch.pk)
     if batch.status not in (Status.UPLOADED, Status.ANALYSING, Status.PAIRING, Status.READY):
         raise Refusal(f"Cet import ne peut plus être abandonné : il est « {batch.get_status_display()} ».")
     batch.rows.all().delete()
+    batch.drop_file()
     batch.status = Status.ABANDONED
     batch.save(update_fields=["status"])
 

@@ -1,8 +1,10 @@
 """Tables of an import: the file, its rows, and what it wrote."""
 
+from functools import partial
+
 from django.conf import settings
 from django.core.serializers.json import DjangoJSONEncoder
-from django.db import models
+from django.db import models, transaction
 
 from cms.private_storage import private_storage
 
@@ -53,6 +55,13 @@ class ImportBatch(models.Model):
 
     def __str__(self):
         return self.file_name
+
+    def drop_file(self):
+        """For an import whose lines are not kept: an erasure could not tell whom its file names."""
+        if name := self.file.name:
+            transaction.on_commit(partial(self.file.storage.delete, name))
+            self.file = ""
+            self.save(update_fields=["file"])
 
     @property
     def has_columns_to_pair(self):

@@ -195,18 +195,24 @@ def sign(*, charter, signatory, seen=None, user):
 
 
 def _tell(signer, charter, content, pdf, user):
-    """Send the signed charter to the person in whose name it was signed."""
-    contact = signer.person.preferred_contact
-    write(
-        kind="charter.signed",
-        to=contact.address,
-        unproven=contact.is_hearsay,
-        template="charter/signed",
-        context={"person": signer.person, "capacity": signer.capacity, "content": content, "by": str(user)},
-        recipient=signer.person,
-        attachments=[File(f"charte-{charter.year}-{charter.course.slug}.pdf", "application/pdf", pdf)],
-        key=f"charter.signed:{charter.pk}",
-    )
+    """Send the signed charter to the person in whose name it was signed, and to whoever has the same name or
+    office: readers cannot tell them apart, and staff may have made up the signatory."""
+    said = {"signer": signer.person, "capacity": signer.capacity, "content": content, "by": str(user)}
+    for one in signatories().values():
+        alike = one.office == signer.office or one.person.name_key == signer.person.name_key
+        if alike and (contact := one.person.preferred_contact):
+            write(
+                kind="charter.signed",
+                to=contact.address,
+                unproven=contact.is_hearsay,
+                template="charter/signed",
+                context=said | {"person": one.person},
+                recipient=one.person,
+                attachments=[
+                    File(f"charte-{charter.year}-{charter.course.slug}.pdf", "application/pdf", pdf)
+                ],
+                key=f"charter.signed:{charter.pk}:{one.person.pk}",
+            )
 
 
 @transaction.atomic

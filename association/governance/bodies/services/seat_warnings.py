@@ -3,7 +3,9 @@
 from contextlib import contextmanager
 
 from django.db import transaction
+from django.db.models import Q
 
+from association.governance.models import Mandate, Seat
 from association.records.dated import ends_after, today
 from association.records.term_services import to_come
 from cms.outbox.services import write
@@ -18,6 +20,16 @@ def sitters_warned(*seats):
         for seat, rows in before.items():
             if to_come(rows) != to_come(terms := _not_over(seat)):
                 _warn(rows, "governance/seat_changed", seat=seat, terms=terms)
+            for person in {row.person for row in terms} - {row.person for row in rows}:
+                _warn(_alike(person, seat), "governance/alike_seated", seat=seat, newcomer=person)
+
+
+def _alike(person, seat):
+    """The mandates that the person's could be taken for: of the same name, or of the same presidency."""
+    alike = Q(person__name_key=person.name_key)
+    if seat.office == Seat.Office.PRESIDENT:
+        alike |= Q(seat__office=seat.office, seat__body=seat.body_id)
+    return Mandate.objects.active().filter(alike).exclude(person=person).exclude(seat=seat)
 
 
 def warn_of_vote(seat):

@@ -46,19 +46,19 @@ def arrive(*, participant, person=None, remote=False, via=None, user=None):
     knows = themselves or lost_proxy or participant.guest
     sits = person and person.formal_name
     if knows:  # once, however often they come and go; each time by a link, which may be somebody else
-        occasion = (
-            f"link{made.pk}" if by_link else f"sits{person and person.pk}:{_times_put_out(participant)}"
-        )
+        occasion = f"link{made.pk}" if by_link else f"sits{person and person.pk}:{_turn(participant, person)}"
         warn_of_act(participant, person, occasion, via=via, sits=sits)
     else:
         warn_of_act(participant, None, f"noted{made.pk}", sits=sits)
     return made
 
 
-def _times_put_out(participant):
-    """How often staff took back its arrival: who was told that nobody sits hears again that one does."""
+def _turn(participant, person):
+    """A number that grows when staff take an arrival back, or somebody else sits: that the person sits is
+    news again."""
     acts = AuditEntry.objects.for_instance(participant.meeting)
-    return acts.filter(action="governance.undo_arrival", data__participant=participant.pk).count()
+    undone = acts.filter(action="governance.undo_arrival", data__participant=participant.pk)
+    return undone.count() + participant.presences.exclude(person=person).count()
 
 
 @transaction.atomic
