@@ -119,6 +119,8 @@ def addresses(sides):
         return [Obstacle(NOBODY_PROVED)]
     to_prove = {"source": PersonEmail.FROM_SPACE, "preferred": False, "verified_at": None}
     doubted = [row for row in every if row.is_hearsay or row.person_id == closed_stranger(sides)]
+    if sure := {row.address.lower() for row in every if row not in doubted and not row.awaits_proof}:
+        said_by_both &= sure  # one stranger may have given the same address twice
     doubted = [row for row in doubted if row.address.lower() not in said_by_both]
     lost = ", ".join(sorted({row.address for row in doubted if not row.awaits_proof}))
     if lost and all(row in doubted or row.awaits_proof for row in every):

@@ -15,6 +15,7 @@ from cms.backoffice.roles import Role
 from cms.backoffice.security import alerts, journal
 from cms.logs import JSONFormatter
 from cms.outbox.models import Message, State
+from tests import factories
 from tests.accounts.doing import (
     another_code,
     code,
@@ -119,6 +120,7 @@ def test_a_forgotten_password_then_a_changed_one(client, site):
 
 def test_roles_and_accounts_say_who_acted(client, site, staff):
     administrator, colleague = staff(Role.NETWORK_ADMINISTRATOR), UserFactory()
+    factories.person(user=colleague)
     sign_in(Client(), colleague)
     client.force_login(administrator)
     reauthenticate(client)

@@ -8,6 +8,7 @@ from django.urls import reverse
 from wagtail.admin.forms import WagtailAdminModelForm
 
 from association.governance.bodies.backoffice.seats import SeatForm
+from association.governance.bodies.services.seat_warnings import warn_of_office
 from association.governance.models import Body, Mandate, Seat
 from cms.backoffice.roles import Role
 from tests import factories
@@ -268,3 +269,12 @@ def test_who_has_a_mandate_hears_that_a_namesake_is_given_a_seat(secretary, boar
     sits = {"person": namesake.pk, "start_on": f"{factories.today():%d/%m/%Y}", "no_term": "on"}
     secretary.post(reverse("seat:titulaire", args=[seat(board, "Autre").pk]), sits | {"origin": "ex_officio"})
     assert "siège sous votre nom" in mailed("elle@chu.invalid")[-1].subject
+
+
+def test_the_president_hears_that_another_seat_becomes_a_presidency(board):
+    hers = mandate(seat(board, "Présidence", office="president"), factories.person(email="elle@chu.invalid"))
+    other = mandate(seat(board, "Autre"), factories.person(last_name="Inventé", email="moi@exemple.invalid"))
+    other.seat.office = hers.seat.office
+    warn_of_office(other.seat)
+    assert "sous votre nom ou votre fonction" in mailed("elle@chu.invalid")[-1].subject
+    assert "la fonction de votre siège a changé" in mailed("moi@exemple.invalid")[-1].subject

@@ -3,6 +3,7 @@
 import pytest
 
 from association.organisations.models import Organisation
+from cms.backoffice.imports import contradictions
 from cms.backoffice.imports.confirmation import confirm
 from cms.backoffice.imports.uploads import set_included
 from tests import factories
@@ -42,3 +43,18 @@ def test_two_memberships_of_one_organisation_at_once():
     )
     confirm(batch=batch, user=None)
     assert lake.memberships.count() == 2
+
+
+def test_a_line_is_compared_with_so_many_others_about_its_record(monkeypatch):
+    monkeypatch.setattr(contradictions, "MOST_ALIKE", 2)
+    factories.CollegeFactory(name="Établissements")
+    line = {
+        "Référence": factories.OrganisationFactory().reference,
+        "Collège": "Établissements",
+        "Fin : nature": "Refus",
+    }
+    refusals = [
+        line | {"Candidature le": f"10/01/{year}", "Fin le": f"10/03/{year}"} for year in (2014, 2015, 2016)
+    ]
+    batch = staged("memberships", *refusals)
+    assert ["c’est le maximum" in said_of(row) for row in batch.rows.all()] == [False, False, True]

@@ -12,6 +12,8 @@ from django.utils import timezone
 
 from cms.jobs import health, heartbeat, runner
 from cms.jobs.models import PeriodicJob, Worker
+from tests.accounts.doing import give_application, sign_in, signed_in_fully
+from tests.factories import UserFactory
 
 pytestmark = pytest.mark.django_db
 
@@ -133,3 +135,15 @@ def test_the_disk_is_full(client, worker, monkeypatch):
     assert failing(client) == {"disk"}
     monkeypatch.setattr(shutil, "disk_usage", lambda path: usage(total, total - 3 * 10**9, 3 * 10**9))
     assert failing(client) == set()
+
+
+@pytest.mark.parametrize("with_second_factor", [False, True])
+def test_its_parts_are_told_after_the_second_factor(client, site, worker, settings, with_second_factor):
+    settings.SECOND_FACTOR_REQUIRED = True
+    user = UserFactory(is_superuser=True)
+    if with_second_factor:
+        give_application(user)
+        client = signed_in_fully(user)
+    else:
+        sign_in(client, user)
+    assert ("checks" in client.get("/health/").json()) is with_second_factor

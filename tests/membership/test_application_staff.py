@@ -19,6 +19,7 @@ from cms.outbox.models import Message
 from tests import factories
 from tests.backoffice.forms import shown
 from tests.membership.joining import accepted, accepting, applied, confirmed, link_in, read, typed
+from tests.outbox.reading import mailed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("joining")]
 
@@ -66,6 +67,8 @@ def test_a_person_already_known_is_not_noted_twice(visitor):
     done = accepted(application, holder=paul)
     assert done.organisation.representatives.get().person == paul
     assert Person.objects.filter(last_name="Titulaire").count() == 1
+    assert not paul.affiliations.exists(), "an applicant may name anybody"
+    assert mailed("paul@essais.invalid")[-1].subject.startswith("Une demande d’adhésion vous désigne")
 
 
 def test_a_number_known_elsewhere_is_a_question_first(visitor):

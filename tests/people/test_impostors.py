@@ -9,6 +9,7 @@ from association.governance.models import Body
 from association.governance.votes.services import resolutions
 from association.groups.backoffice.meeting_forms import InviteForm
 from association.membership.models import Representative
+from association.merging.services.merging import merge
 from association.people.models import Person, PersonEmail
 from cms.backoffice.errors import Refusal
 from tests import factories
@@ -84,3 +85,19 @@ def test_he_coordinates_no_tumour_board(impostor, office):
 def test_he_is_not_among_the_professionals_of_a_hospital_that_he_named(impostor):
     Person.objects.filter(pk=impostor.pk).update(user=impostor.user or factories.UserFactory())
     assert not Person.objects.known_to_work_at(factories.affiliation(impostor).organisation).exists()
+
+
+@pytest.mark.parametrize("hers_is_kept", [True, False])
+def test_a_merge_does_not_make_sure_the_address_he_gave_for_her_then_signed_up_with(site, hers_is_kept):
+    hers = factories.person(**NAME, user=factories.UserFactory(email="elle@chu.invalid"))
+    false = {"address": "moi@exemple.invalid", "preferred": True}
+    PersonEmail.objects.create(person=hers, source=PersonEmail.FROM_APPLICATION, **false)
+    PersonEmail.objects.create(person=hers, address="elle@chu.invalid", verified_at=factories.now())
+    account = factories.UserFactory(email=false["address"])
+    his = factories.person(
+        **NAME, source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY, user=account
+    )
+    PersonEmail.objects.create(person=his, source=Person.SIGNED_UP, verified_at=factories.now(), **false)
+    kept, absorbed = (hers, his) if hers_is_kept else (his, hers)
+    merge(model="people.Person", kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+    assert [one.address for one in PersonEmail.objects.trusted().filter(person=kept)] == ["elle@chu.invalid"]

@@ -6,6 +6,8 @@ from association.governance.models import Body, Mandate, Seat
 from association.people.models import Person
 
 RANKS = list(Seat.Office.values)
+#: The bodies whose officers sign.
+SIGNING = (Body.Kind.BOARD, Body.Kind.EXECUTIVE_BOARD)
 
 
 @dataclass(frozen=True)
@@ -32,7 +34,7 @@ def signatories(on=None):
             kind=Mandate.Kind.HOLDER,
             person__gone_on=None,
             seat__body__in_use=True,
-            seat__body__kind__in=(Body.Kind.BOARD, Body.Kind.EXECUTIVE_BOARD),
+            seat__body__kind__in=SIGNING,
         )
         .exclude(seat__office="")
     )

@@ -57,6 +57,8 @@ class CompareView(MergingPage):
                 mark=request.POST.get("mark") or "-",
             )
         except Refusal as refusal:
+            if any(current_key(self.kind.model, one.pk) for one in (self.kept, self.absorbed)):
+                return self.already_one(refusal)
             self.refusal = str(refusal)
             return self.render_to_response(self.get_context_data(chosen=chosen))
         messages.success(

@@ -37,9 +37,10 @@ class FinessActivities:
         for _, entity in legal_entities(file, WRONG):
             if not {"numFiness", "ege", "activitesAutorisees"} & set(filter(entity.__contains__, KEYS)):
                 raise Refusal(WRONG)
+            granted = granted_to(entity)
             for site in entity.nodes("ege"):
                 read += 1
-                if self._keeps(site) and licences(site, entity, self._day):
+                if self._keeps(site) and licences(site, granted, self._day):
                     found.add(site.text("numFinessEge"))
         self._lost = sorted(
             set(
@@ -62,9 +63,10 @@ class FinessActivities:
         """A line per authorised site, then the recorded sites that are authorised no more."""
         number = 0
         for _, entity in legal_entities(self._file, WRONG):
+            granted = granted_to(entity)
             for site in entity.nodes("ege"):
                 number += 1
-                if self._keeps(site) and (found := licences(site, entity, self._day)):
+                if self._keeps(site) and (found := licences(site, granted, self._day)):
                     yield FileLine(number, self._cells(site.text("numFinessEge"), found))
         for rank, finess in enumerate(self._lost, start=1):
             yield FileLine(number + rank, self._cells(finess, []))
@@ -88,13 +90,17 @@ class FinessActivities:
 KEYS = ("numFiness", "ege", "activitesAutorisees")
 
 
-def licences(site, entity, day):
-    """(code, number, start, end) of the cancer activities of a site that run on an ISO day, sorted."""
-    granted = {}
-    for one in entity.nodes("activitesAutorisees"):
-        general = one.node("caracteristiquesGeneriques")
-        if key := general.text("activiteAeId"):
-            granted[key] = one
+def granted_to(entity):
+    """{identifier: Node} of the licences of a legal entity."""
+    named = ((one.node("caracteristiquesGeneriques"), one) for one in entity.nodes("activitesAutorisees"))
+    return {key: one for general, one in named if (key := general.text("activiteAeId"))}
+
+
+def licences(site, granted, day):
+    """(code, number, start, end) of the cancer activities of a site that run on an ISO day, sorted.
+
+    granted: as granted_to() returns it.
+    """
     found = set()
     for exercised in site.nodes("activitesExercees"):
         general = exercised.node("caracteristiquesGeneriques")

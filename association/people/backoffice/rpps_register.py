@@ -1,5 +1,7 @@
 """The RPPS register in the back office: loading its file, searching it, and comparing a person with it."""
 
+import zipfile
+
 from django import forms
 from django.http import HttpResponseRedirect
 from django.urls import path, reverse
@@ -79,12 +81,12 @@ class RegisterFileView(RegisterPage):
             except Refusal as refusal:
                 form.add_error("file", str(refusal))
             else:
-                self.start(load, form.cleaned_data["file"].size)
+                self.start(load, form.cleaned_data["file"])
                 return HttpResponseRedirect(reverse("rpps_file"))
         return self.render_to_response(self.get_context_data(form=form))
 
-    def start(self, load, size):
-        if size > SMALL:
+    def start(self, load, file):
+        if file.size > SMALL or zipfile.is_zipfile(file):  # a small one may unfold to gigabytes
             read_rpps_file.enqueue(load.pk)
             messages.success(self.request, "Le fichier est reçu : sa lecture commence.")
             return

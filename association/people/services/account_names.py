@@ -43,10 +43,15 @@ def note_as_staff(*, user):
 
 def tell_namesakes(user):
     """Write to the other accounts of the same name: what this one does will read as if they had done it."""
-    if user.name_unchecked or not (key := name_key(user.last_name, user.first_name)):
+    if user.name_unchecked or not (letters := _letters(user)):
         return
     others = User.objects.filter(name_unchecked=False).exclude(pk=user.pk)
     for other in others.only("email", "first_name", "last_name"):
-        if name_key(other.last_name, other.first_name) == key:
+        if _letters(other) == letters:
             said = {"account": user}
             write(kind="people.account_notice", to=other.email, template="account/namesake", context=said)
+
+
+def _letters(user):
+    """Those of its name, sorted: a thin space inside a word is not seen."""
+    return sorted(name_key(user.last_name, user.first_name).replace(" ", ""))

@@ -31,6 +31,7 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     ]
     if any(map(is_no_name, typed)):
         raise Refusal(NOT_A_NAME)
+    number = _clean_number(rpps) if rpps and not person.rpps else None
     changes, known_as = {}, person.name_key
     for name in OWN_FIELDS:
         if name in fields and getattr(person, name) != fields[name]:
@@ -40,10 +41,9 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     known = not person.is_unrecognised or person.source == PersonEmail.FROM_APPLICATION
     if renamed and (known or Organisation.objects.represented_by(user).exists()):
         raise Refusal("Le réseau vous connaît sous un autre nom ou titre\u00a0: écrivez-lui pour en changer.")
-    # After every other refusal: a number that is tried is kept, unless another record has it.
-    if rpps and not person.rpps:
-        person.rpps = _free_number(rpps)
-        changes["rpps"] = [None, person.rpps]
+    if number:  # after every other refusal: a number that is tried is kept, unless another record has it
+        _refuse_taken(number)
+        person.rpps, changes["rpps"] = number, [None, number]
     for name, wanted in (("professions", professions), ("specialties", specialties)):
         before = set(getattr(person, name).all())
         if wanted is None or before == set(wanted):
@@ -63,12 +63,14 @@ def _is_academic(changes):
     return changes.get("title", [""])[-1] in (Person.Title.DOCTOR, Person.Title.PROFESSOR)
 
 
-def _free_number(typed):
-    """The RPPS number typed, that no other record bears. Raises Refusal."""
-    try:
-        number = clean_rpps(typed)
-    except ValueError as error:
-        raise Refusal(str(error)) from None
+def _refuse_taken(number):
     if Person.objects.filter(rpps=number).exists():
         raise Refusal("Ce numéro RPPS est déjà noté sur une autre fiche : écrivez au réseau.")
-    return number
+
+
+def _clean_number(typed):
+    """The RPPS number typed. Raises Refusal."""
+    try:
+        return clean_rpps(typed)
+    except ValueError as error:
+        raise Refusal(str(error)) from None

@@ -5,6 +5,9 @@ from collections import defaultdict
 from cms.backoffice.imports.formats import NAMESAKE
 from cms.backoffice.models import ImportRow
 
+#: Lines of a file about one record: each is compared with all the others.
+MOST_ALIKE = 300
+
 
 class EarlierLines:
     """The lines read so far that would be imported, by their keys: two that share one are compared.
@@ -25,6 +28,12 @@ class EarlierLines:
 
     def compare(self, line, finding):
         """Refuse what a line says where an earlier one contradicts it, or ask; remember it otherwise."""
+        if any(len(self._by_key.get(key, ())) >= MOST_ALIKE for key in finding.keys):
+            finding.refuse(
+                f"{MOST_ALIKE} lignes du fichier parlent déjà de la même fiche\u00a0: c’est le maximum."
+            )
+            finding.state = ImportRow.State.REFUSED
+            return
         for key in finding.keys:
             for earlier, values in self._by_key.get(key, ()):
                 if self._compare_namesakes and key.startswith(NAMESAKE):

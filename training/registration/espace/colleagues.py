@@ -35,7 +35,7 @@ class ColleaguesForm(PayerFields, ColleagueOrKnownForm):
         super().__init__(*args, **kwargs)
         self.fields["organisation"].queryset = organisations
         self.fields["people"].queryset = people
-        self.fields["people"].choices = [(one.pk, one.formal_name) for one in shown]
+        self.fields["people"].choices = [(one.pk, one.marked_name) for one in shown]
         if "payer" in self.fields:
             self.fields["payer"].initial = Fee.Payer.EMPLOYER
 

@@ -13,7 +13,7 @@ from association.governance.bodies.backoffice.seat_acts import TRANSITIONS
 from association.governance.bodies.backoffice.seat_filters import SeatFilterSet
 from association.governance.bodies.rules.seats import Standing
 from association.governance.bodies.services.mandates import may_sit
-from association.governance.bodies.services.seat_warnings import warn_of_vote
+from association.governance.bodies.services.seat_warnings import warn_of_office, warn_of_vote
 from association.governance.models import Body, Mandate, Seat
 from association.records.dated import today
 from cms.backoffice.days import DayField
@@ -116,6 +116,8 @@ class SeatEditView(SavedOnce, RecordEditView):
         seat = super().save_instance()
         if "votes" in self.form.changed_data:
             warn_of_vote(seat)
+        if "office" in self.form.changed_data:
+            warn_of_office(seat)
         return seat
 
 

@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from django.db import transaction
 from django.db.models import Q
 
+from association.governance.bodies.signatories import SIGNING
 from association.governance.models import Mandate, Seat
 from association.records.dated import ends_after, today
 from association.records.term_services import to_come
@@ -20,15 +21,28 @@ def sitters_warned(*seats):
         for seat, rows in before.items():
             if to_come(rows) != to_come(terms := _not_over(seat)):
                 _warn(rows, "governance/seat_changed", seat=seat, terms=terms)
-            for person in {row.person for row in terms} - {row.person for row in rows}:
-                _warn(_alike(person, seat), "governance/alike_seated", seat=seat, newcomer=person)
+            _warn_alike({row.person for row in terms} - {row.person for row in rows}, seat)
+
+
+def warn_of_office(seat):
+    """Tell whoever has a mandate that is not over that the office of their seat has changed, and those whom
+    they could now be taken for."""
+    terms = _not_over(seat)
+    _warn(terms, "governance/seat_office_changed", seat=seat)
+    _warn_alike({row.person for row in terms}, seat)
+
+
+def _warn_alike(people, seat):
+    for person in people:
+        _warn(_alike(person, seat), "governance/alike_seated", seat=seat, newcomer=person)
 
 
 def _alike(person, seat):
     """The mandates that the person's could be taken for: of the same name, or of the same presidency."""
     alike = Q(person__name_key=person.name_key)
     if seat.office == Seat.Office.PRESIDENT:
-        alike |= Q(seat__office=seat.office, seat__body=seat.body_id)
+        bodies = Q(seat__body__kind__in=SIGNING) if seat.body.kind in SIGNING else Q(seat__body=seat.body_id)
+        alike |= bodies & Q(seat__office=seat.office)
     return Mandate.objects.active().filter(alike).exclude(person=person).exclude(seat=seat)
 
 

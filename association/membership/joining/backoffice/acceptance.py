@@ -48,7 +48,7 @@ class AcceptForm(forms.Form):
             (
                 str(person.pk),
                 f"La fiche de {person} ({person.reference}, {person.preferred_email or 'sans adresse'}), "
-                + ("identité non vérifiée" if person.may_be_impostor else "déjà connue"),
+                + ("identité non vérifiée" if person.is_unrecognised else "déjà connue"),
             )
             for person in people
         ]

@@ -8,6 +8,7 @@ from association.people.models import Person, PersonEmail
 from association.people.rules.names import name_key
 from association.people.services.affiliations import begin_affiliation
 from association.people.services.new_people import record_person
+from cms.outbox.services import write
 
 SOURCE = PersonEmail.FROM_APPLICATION
 ROLES = (Representative.Kind.HOLDER, Representative.Kind.DEPUTY)
@@ -25,6 +26,7 @@ def represent(application, organisation, *, holder=None, deputy=None, user=None)
     """Designate the holder, and the deputy if one is named, from today on. Inside accept()'s transaction.
 
     holder, deputy: persons already known; None notes a new one, with the address and function typed.
+    An applicant may name anybody: a known person is written to, and their record is given no post.
     Who represents the organisation already stays so. Raises Refusal where there is another holder.
     """
     today = timezone.localdate()
@@ -43,7 +45,7 @@ def represent(application, organisation, *, holder=None, deputy=None, user=None)
             to_confirm=Person.ToConfirm.IDENTITY,
             user=user,
         )
-        if not Person.objects.working_at(organisation).filter(pk=person.pk).exists():
+        if known is None:
             begin_affiliation(
                 person=person,
                 organisation=organisation,
@@ -61,3 +63,11 @@ def represent(application, organisation, *, holder=None, deputy=None, user=None)
                 decision=f"Candidature en ligne n° {application.pk}",
                 user=user,
             )
+            if known and known.preferred_email:
+                write(
+                    kind="membership.representatives_changed",
+                    to=known.preferred_email,
+                    template="members/named_by_applicant",
+                    context={"person": known, "organisation": organisation, "kind": kind},
+                    recipient=known,
+                )

@@ -5,7 +5,7 @@ from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.users.views import groups, users
 
-from association.people.services import staff
+from association.people.services import account_names, staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import alerts, journal
 
@@ -16,8 +16,11 @@ class WithItsHooks:
     @transaction.atomic
     def form_valid(self, form):
         administered = alerts.administrators().filter(pk=form.instance.pk).exists()
+        was_staff = form.instance.was_staff
         response = super().form_valid(form)
         promoted = "is_superuser" in form.changed_data and self.object.is_superuser
+        if promoted and not was_staff:
+            account_names.tell_namesakes(self.object)
         if promoted or (not administered and alerts.administrators().contains(self.object)):
             staff.tell_of_administrator(user=self.object, by=self.request.user)
         return response
