@@ -18,12 +18,14 @@ PARTS = {
     "act",
     "account/not_you",
     "account/not_your_factor",
+    "account/other_ways",
     "groups/facts",
     "care/includes/otherwise",
     "groups/answers",
     "governance/facts",
     "registration/facts",
     "registration/other_dates",
+    "registration/price",
     "terms_noted",
 }
 ALL = sorted(str(path.relative_to(FOLDER).with_suffix("")) for path in FOLDER.rglob("*.html"))
@@ -49,6 +51,8 @@ CONTEXT = {
     "roles": ["Communication", "Formations"],
     "by": "Hugo Petit",
     "account": "autre@chu.invalid",
+    "name": "Éva Durand",
+    "other_ways": "une clé d’accès",
     "code": "4F7-K2M",
     "device": "Firefox sur Windows",
     "person": SimpleNamespace(formal_name="Dr Éva Durand"),

@@ -19,6 +19,7 @@ from association.people.models import PersonEmail
 from association.people.services.account_detaching import hand_back
 from association.people.services.declaration_requests import token_of as declaration_token
 from association.privacy.services.erasure import erase_person
+from cms.outbox.models import Message, State
 from knowledge.models import GuidelineReview
 from newsletter.audiences.services import links as letters
 from newsletter.letters.models import Letter
@@ -193,6 +194,7 @@ class LinksSurvive(TestCase):
             assert self.closed() == theirs - {"letters_choose", "letters_stop"}
 
     def test_erased_it_says_so(self):
+        Message.objects.update(state=State.ACCEPTED)  # the warnings about signed charters have left
         for person in readers(self.known):
             erase_person(person=person)
         theirs = {name for name, (_, person) in self.known.items() if person}

@@ -48,7 +48,7 @@ def tell_namesakes(user):
     others = User.objects.filter(name_unchecked=False).exclude(pk=user.pk)
     for other in others.only("email", "first_name", "last_name"):
         if _letters(other) == letters:
-            said = {"account": user}
+            said = {"account": user.email, "name": str(user)}
             write(kind="people.account_notice", to=other.email, template="account/namesake", context=said)
 
 
