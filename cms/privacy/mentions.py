@@ -31,7 +31,7 @@ MOST_SEARCHED = 600_000
 ACCENTED, MOST_SPELT = [chr(code) for code in range(0xC0, 0x180)], 12
 #: Between the words of a name; in rich text, one of them may be bold, or a link.
 TAG = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
-BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|[\W_])+"
+BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|[\W_])++"
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 

@@ -8,6 +8,8 @@ from cms.backoffice.security.export_counts import Tally
 from cms.logs import without_personal_data
 from cms.pages.templatetags.typography import typographic
 from cms.pages.text_marks import unfinished
+from cms.privacy.mentions import Mentions
+from cms.privacy.subjects import Subject
 from observatory.reports.rules.marks import filled
 
 LONG = 60_000
@@ -23,8 +25,9 @@ LONG = 60_000
         (typographic, "a" + " " * LONG + "x"),
         (unfinished, "[à vérifier" * LONG),
         (lambda text: filled(text, {}), "[[" + " " * LONG),
+        (Mentions(Subject(names=(("Éva", "Durand"),))).blanked, "Éva" + "<a />" * 26 + "x"),
     ],
-    ids=["log", "details", "export", "marks", "spaces", "to complete", "figures"],
+    ids=["log", "details", "export", "marks", "spaces", "to complete", "figures", "tags in a name"],
 )
 def test_a_long_text_is_read_in_a_moment(read, text):
     began = time.process_time()

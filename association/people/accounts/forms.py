@@ -64,9 +64,8 @@ class AddWebAuthnForm(ShallowCredential, AllauthAddWebAuthnForm):
                 f"Un compte a {MOST_KEYS} clés au plus\u00a0: retirez-en une d’abord."
             )
         data = super().clean()
-        if (
-            "credential" in data
-        ):  # where allauth reads whether it opens alone: the choice, not what it could do
+        if "credential" in data:
+            # allauth reads there whether the key opens alone: its owner's choice, not what it could do.
             data["credential"]["clientExtensionResults"] = {"credProps": {"rk": data["passwordless"]}}
         return data
 

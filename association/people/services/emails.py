@@ -82,9 +82,8 @@ def remove_email(*, email, user=None):
     told = email.address if by_another and person.emails.sure().contains(email) else before
     audit.record(person, "people.remove_email", user=user, changes={"emails": [email.address, None]})
     email.delete()
-    if was_preferred and (
-        following := others.filter(address=F("person__user__email")).first() or others.first()
-    ):
+    of_account = others.filter(address=F("person__user__email"))
+    if was_preferred and (following := of_account.first() or others.first()):
         following.preferred = True
         following.save(update_fields=["preferred"])
     tell_former_address(person, told)

@@ -39,10 +39,9 @@ def is_taken_away(request, response):
     """Whether the response is a file to save."""
     if "Content-Disposition" not in response:
         return False
-    if request.path.startswith("/espace/"):  # the staff read there the papers of all groups
-        return response["Content-Type"].startswith(LISTS) or request.user.has_perm(
-            "wagtailadmin.access_admin"
-        )
+    if request.path.startswith("/espace/"):
+        is_list = response["Content-Type"].startswith(LISTS)
+        return is_list or request.user.has_perm("wagtailadmin.access_admin")  # who read any group's papers
     return request.path.startswith("/admin/")
 
 
