@@ -8,7 +8,7 @@ from association.records.names import folded
 from cms.cleaners import plain_address
 
 
-class PersonQuerySet(models.QuerySet):
+class NamedQuerySet(models.QuerySet):
     def matching(self, text):
         """Every word of the text is found in the names or the RPPS number, accents or not."""
         found = self
@@ -16,6 +16,8 @@ class PersonQuerySet(models.QuerySet):
             found = found.filter(search_text__contains=word)
         return found
 
+
+class PersonQuerySet(NamedQuerySet):
     def known(self, on=None):
         """People the network could name that day: entered by then, or in a post that had begun by then."""
         if on is None:
@@ -82,10 +84,5 @@ class PersonEmailQuerySet(models.QuerySet):
         return self.trusted() | self.filter(preferred=True)
 
 
-class RppsEntryQuerySet(models.QuerySet):
-    def matching(self, text):
-        """Every word of the text is found in the names or the number."""
-        found = self
-        for word in folded(text or "").split():
-            found = found.filter(search_text__contains=word)
-        return found
+class RppsEntryQuerySet(NamedQuerySet):
+    """The professionals of the national register."""

@@ -8,7 +8,7 @@ from django_tasks_db.models import DBTaskResult
 from cms.backoffice import merged_records
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.formats import all_formats
-from cms.backoffice.imports.reading import read_table
+from cms.backoffice.imports.reading import kind_of_content, read_table
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportEffect, ImportRow
 from cms.backoffice.models.audit import NAMELESS
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, handlings
@@ -95,7 +95,7 @@ def may_name(batch, mentions):
     try:
         with batch.file.open("rb") as file:
             content = file.read()
-        table = read_table("xlsx" if content.startswith(b"PK") else "csv", content)
+        table = read_table(kind_of_content(content), content)
     except (Refusal, OSError):
         return True
     return any(mentions.found_in(line.cells, apart=True) for line in table.lines)

@@ -22,13 +22,13 @@ MAX_DEPTH = 40
 #: Bytes of one text: a key is copied at each level below it.
 MAX_TEXT = 256 * 1024
 #: Of one entry: each pair becomes an object in memory.
-MAX_BRACKETS = 2_000_000
+MAX_PUNCTUATION = 2_000_000
 BRACKET = re.compile(rb"[][{}]")
 GENERATED = re.compile(rb'"generatedAt"\s*:\s*"([0-9]{4}-[0-9]{2}-[0-9]{2})')
 
 
 #: Characters of a text: no column of ours holds more.
-KEPT = 500
+KEPT_CHARACTERS = 500
 
 
 class Node:
@@ -52,7 +52,11 @@ class Node:
         found = self._values.get(key.lower())
         if isinstance(found, dict):
             return Node(found).text("code")
-        return "" if found is None or isinstance(found, list | bool) else " ".join(str(found)[:KEPT].split())
+        return (
+            ""
+            if found is None or isinstance(found, list | bool)
+            else " ".join(str(found)[:KEPT_CHARACTERS].split())
+        )
 
     def day(self, key):
         """An ISO day (the hour of a moment left out), or "". It may not exist: whoever takes it says so."""
@@ -70,16 +74,16 @@ class Node:
 
 
 class Shallow(Unfolded):
-    """The bytes of a JSON file, refused where brackets are too deep or too many, or a text is too long."""
+    """The bytes of a JSON file, refused for deep brackets, too many brackets and commas, or a long text."""
 
     def __init__(self, file, too_long):
         super().__init__(file, too_long)
         self._depth, self._in_text, self._text_length, self._held = 0, 0, 0, b""
-        self._brackets = 0
+        self._punctuation = 0
 
     def entry_done(self):
         super().entry_done()
-        self._brackets = 0
+        self._punctuation = 0
 
     def read(self, size=-1):
         data = super().read(size)
@@ -92,13 +96,13 @@ class Shallow(Unfolded):
         self._text_length = self._text_length + len(data) if self._in_text and len(pieces) == 1 else 0
         if self._text_length > MAX_TEXT:
             raise Refusal(self._too_long)
-        self._brackets += outside.count(b",")  # each value takes memory too
+        self._punctuation += outside.count(b",")  # each value takes memory too
         for bracket in BRACKET.findall(outside):
             self._depth += 1 if bracket in b"[{" else -1
-            self._brackets += 1
+            self._punctuation += 1
             if self._depth > MAX_DEPTH:
                 raise Refusal(self._too_long)
-        if self._brackets > MAX_BRACKETS:
+        if self._punctuation > MAX_PUNCTUATION:
             raise Refusal(self._too_long)
         return data
 

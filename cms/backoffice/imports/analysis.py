@@ -19,7 +19,7 @@ from cms.backoffice.imports.contradictions import EarlierLines
 from cms.backoffice.imports.formats import ERROR, Finding, get_format
 from cms.backoffice.imports.pairing import check_unused, known_pairs, under_our_headings
 from cms.backoffice.imports.printed_tables import is_title_or_total
-from cms.backoffice.imports.reading import FileLine, read_table
+from cms.backoffice.imports.reading import FileLine, kind_of_content, read_table
 from cms.backoffice.models import ImportBatch, ImportRow
 
 BATCH = 500
@@ -100,7 +100,7 @@ def _open(batch, file):
         return _open_stream(batch, import_format, file)
     content = file.read()
     names = names_of(import_format.columns())
-    table = read_table("xlsx" if content.startswith(b"PK") else "csv", content, names)
+    table = read_table(kind_of_content(content), content, names)
     if not batch.options:
         pairs = known_pairs(import_format, table.headings)
         batch.options = {"headings": table.headings, "columns": pairs, "filled": {}}

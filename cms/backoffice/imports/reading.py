@@ -41,6 +41,11 @@ class Table:
     notes: list
 
 
+def kind_of_content(content):
+    """The kind, xlsx or csv, of a file that was checked already: a workbook is a zip."""
+    return "xlsx" if content.startswith(b"PK") else "csv"
+
+
 def read_table(kind, content, names=frozenset(), *, room=FOR_AN_IMPORT, most_lines=inf, most_text=MAX_TEXT):
     """Read a checked file, whose headings are its first line of several cells, or the first that has several
     of these names (columns.names_of). Returns a Table.
