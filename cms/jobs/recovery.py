@@ -18,6 +18,8 @@ logger = logging.getLogger(__name__)
 
 BACKEND = "background"
 MAX_ATTEMPTS = 3
+#: What a task fails with when the database, not the task, is at fault: restarted, cut off, locked.
+DATABASE_FAULTS = {"django.db.utils.OperationalError", "django.db.utils.InterfaceError"}
 
 
 class TaskInterrupted(Exception):
@@ -77,14 +79,21 @@ def recover_lost_tasks():
     return len(lost)
 
 
+def recover_if_database_failed(task):
+    """Treat a task that has just failed for lack of its database as one whose worker died.
+
+    A connection lost inside a transaction is opened again by Django, so the queue can write the failure down.
+    """
+    if task.status == TaskResultStatus.FAILED and task.exception_class_path in DATABASE_FAULTS:
+        _recover(task)
+
+
 def _recover(task):
     attempts = len(task.worker_ids)
     recovery = _decide(task.task_path, attempts)
     with transaction.atomic():
         # The start time makes sure that it is still the same attempt.
-        same = DBTaskResult.objects.filter(
-            pk=task.pk, status=TaskResultStatus.RUNNING, started_at=task.started_at
-        )
+        same = DBTaskResult.objects.filter(pk=task.pk, status=task.status, started_at=task.started_at)
         if not same.update(**_new_state(recovery)):
             return
         if react := _reactions.get(task.task_path):
@@ -114,7 +123,7 @@ def _decide(task_path, attempts):
 
 def _new_state(recovery):
     if recovery.resumed:
-        return {"status": TaskResultStatus.READY, "started_at": None}
+        return {"status": TaskResultStatus.READY, "started_at": None, "finished_at": None}
     return {
         "status": TaskResultStatus.FAILED,
         "finished_at": timezone.now(),

@@ -10,7 +10,7 @@ from django_tasks_db.management.commands import db_worker
 
 from cms.jobs.heartbeat import registered_worker
 from cms.jobs.models import Worker
-from cms.jobs.recovery import BACKEND, recover_lost_tasks
+from cms.jobs.recovery import BACKEND, recover_if_database_failed, recover_lost_tasks
 from cms.jobs.registry import TICK, lanes
 from cms.jobs.runner import run_due_jobs
 
@@ -41,6 +41,10 @@ class QueueWorker(db_worker.Worker):
             os._exit(1)
         logger.info("Stopping after the current task (a second signal stops at once)")
         self.running = False
+
+    def run_task(self, db_task_result):
+        super().run_task(db_task_result)
+        recover_if_database_failed(db_task_result)
 
     def work_as(self, worker):
         self.worker_id = str(worker.pk)

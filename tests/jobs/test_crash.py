@@ -146,7 +146,16 @@ def test_a_worker_cut_off_from_its_database_comes_back_and_takes_up_its_task(dri
     eventually(lambda: task_now.get().status == "SUCCESSFUL")
     assert process.poll() is None
     assert steps() == STEPS
-    assert len(set(task_now.get().worker_ids)) == 2
+    assert len(task_now.get().worker_ids) == 2
+
+
+@pytest.mark.long
+@pytest.mark.postgresql
+def test_a_task_that_loses_its_database_inside_a_transaction_is_taken_up_again(drill):
+    task = enqueue("lose_the_database_once", "étape")
+    assert drill.manage("run_jobs").wait(timeout=30) == 0
+    task.refresh_from_db()
+    assert (task.status, len(task.worker_ids), steps()) == ("SUCCESSFUL", 2, 1)
 
 
 @pytest.mark.long

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.contrib.auth.models import Group
+from django.db import connection, transaction
 from django_tasks import task
 
 from cms.jobs.recovery import on_recovery, resumable
@@ -66,3 +67,15 @@ def sending_recovered(recovery, name):
 def take_short_step(name):
     Group.objects.get_or_create(name=name)
     note(name)
+
+
+@resumable
+@task(backend="background")
+def lose_the_database_once(name):
+    """The first time, the connection ends inside a transaction: Django then opens another by itself."""
+    first_time = not JOURNAL.exists() or "cut" not in JOURNAL.read_text()
+    with transaction.atomic():
+        Group.objects.create(name=name)
+        if first_time:
+            note("cut")
+            connection.cursor().execute("SELECT pg_terminate_backend(pg_backend_pid())")
