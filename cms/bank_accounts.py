@@ -15,11 +15,19 @@ LOOK_ALIKES = str.maketrans("АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟ�
 READ_AS_FIGURES = str.maketrans("OIL", "011")
 #: A French account as a RIB writes it: bank, branch, account, key.
 RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d{11})\D{0,20}(\d{2})(?!\d)")
+#: A letter or a figure of another script beside a figure: some are printed like ours.
+FOREIGN_BESIDE_FIGURE = re.compile(r"\d[^\x00-\x7f\W]|[^\x00-\x7f\W]\d")
+FEWEST_FIGURES = 12
 
 
 def holds_iban(text):
-    """Whether a text holds an IBAN, whatever stands between its characters, or a RIB of figures alone."""
+    """Whether a text holds an IBAN, whatever stands between its characters, or a RIB of figures alone.
+
+    A long number with characters of another script among its figures is taken for one.
+    """
     plain = normalized("NFKD", text).upper().translate(LOOK_ALIKES)
+    if FOREIGN_BESIDE_FIGURE.search(plain) and sum(map(str.isdigit, plain)) >= FEWEST_FIGURES:
+        return True
     return any(map(_holds_account, {plain, plain.translate(READ_AS_FIGURES)}))
 
 

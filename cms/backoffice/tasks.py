@@ -39,9 +39,9 @@ def _analysis_recovered(recovery, batch_id):
 
 
 def _fail(batch_id, error):
-    ImportBatch.objects.filter(pk=batch_id, status__in=(Status.UPLOADED, Status.ANALYSING)).update(
-        status=Status.FAILED, error=error
-    )
+    unfinished = ImportBatch.objects.filter(pk=batch_id, status__in=(Status.UPLOADED, Status.ANALYSING))
+    if unfinished.update(status=Status.FAILED, error=error):
+        ImportBatch.objects.get(pk=batch_id).drop_file()
 
 
 def begin_undo(*, batch, user):

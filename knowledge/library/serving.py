@@ -3,12 +3,15 @@
 A part of a document may be asked for: Safari shows no film otherwise.
 """
 
+from django.core.cache import cache
 from django.http import FileResponse, Http404, HttpResponse
 from django.shortcuts import redirect
 from wagtail.documents import get_document_model
 from wagtail.documents.views.serve import serve
 from wagtail.documents.wagtail_hooks import check_view_restrictions
 
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
 from cms.page_cache.lent_files import lend
 from knowledge.library.long_downloads import unless_too_many
 from knowledge.library.range_requests import partial_response
@@ -47,7 +50,10 @@ def _as_it_leaves(request, document_id, response):
     # A browser that shows a PDF does so with its own program, which a sandbox would stop.
     if response["Content-Disposition"].startswith("attachment"):
         response["Content-Security-Policy"] = SAVED_NEVER_RUN
-    if address := _lent(request, document_id):
+    document = get_document_model().objects.select_related("collection").get(pk=document_id)
+    if document.collection.get_view_restrictions():
+        _note_if_staff(request, document)
+    elif address := _lent(request, document):
         response["X-Accel-Redirect"] = address
         response.streaming_content = ()
         del response["Content-Length"]
@@ -55,11 +61,16 @@ def _as_it_leaves(request, document_id, response):
     return unless_too_many(request, partial_response(request, response))
 
 
-def _lent(request, document_id):
-    """Where nginx finds the file of a document that nothing restricts, or None."""
-    document = get_document_model().objects.select_related("collection").get(pk=document_id)
-    if document.collection.get_view_restrictions():
-        return None
+def _note_if_staff(request, document):
+    """Log a restricted document that one of the staff takes: once an hour, as a film comes in many parts."""
+    user = request.user
+    if user.has_perm("wagtailadmin.access_admin") and cache.add(f"taken:{user.pk}:{document.pk}", True, 3600):
+        path = f"/documents/{document.pk}/"  # the name of a file may be somebody's
+        journal.record(SecurityEvent.Kind.EXPORTED, user=user, request=request, path=path, filters={})
+
+
+def _lent(request, document):
+    """Where nginx finds the file of a document, or None."""
     try:
         return lend(request, document.file.path)
     except NotImplementedError:  # in an object store

@@ -5,6 +5,7 @@ from unittest.mock import Mock
 
 import pytest
 import time_machine
+from allauth.mfa.models import Authenticator
 from django.conf import settings
 from django.test import Client
 from django.urls import reverse
@@ -160,3 +161,17 @@ def test_the_browser_that_chose_a_password_is_not_kept_out_by_its_neighbours(cli
         Client().post("/compte/login/", {"login": f"{number}@exemple.invalid", "password": PASSWORD})
     client.post("/compte/login/", {"login": user.email, "password": CHOSEN})
     assert is_signed_in(client)
+
+
+def test_the_passkey_of_a_thief_does_not_outlive_the_password_that_a_superuser_gives(client, site):
+    user = UserFactory()
+    for kind in (Authenticator.Type.WEBAUTHN, Authenticator.Type.RECOVERY_CODES):
+        Authenticator.objects.create(user=user, type=kind, data={})
+    client.force_login(UserFactory(is_superuser=True))
+    reauthenticate(client)
+    form = {"email": user.email, "first_name": "Anne", "last_name": "Martin", "is_active": "on"}
+    edit = reverse("wagtailusers_users:edit", args=[user.pk])
+    client.post(edit, form)
+    assert user.authenticator_set.count() == 2
+    client.post(edit, form | {"password1": CHOSEN, "password2": CHOSEN})
+    assert not user.authenticator_set.exists()

@@ -17,6 +17,8 @@ from training.billing.models import BillingSettings
         ("RIB 30006 00001 12345678901 89", True),
         ("Banque 30006, guichet 00001, compte 12345678901, clé 89", True),
         ("30006000011234567890189", True),
+        ("FR76 \N{CYRILLIC CAPITAL LETTER ZE}000 6000 0112 3456 7890 189", True),
+        ("Hôpital Sacré-Cœur, bât. É2, SIRET n°26310012500016", False),
         ("30006 00001 12345678901 88", False),
         ("SIRET 26310012500016, 31059 Toulouse, 05 61 77 22 33", False),
     ],

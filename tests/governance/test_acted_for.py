@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from association.governance.meetings.services import answers, attendance, proxies
+from association.governance.meetings.services.participants import sync_participants
 from association.governance.votes.espace.voting import sitting_now
 from association.governance.votes.services import interests, voting_codes
 from association.membership.models import Membership
@@ -15,6 +16,7 @@ from association.merging.services.merging import merge
 from association.people.models import Person
 from association.people.services.gone import note_gone, take_back
 from association.privacy.services.erasure import erase_person
+from cms.backoffice.errors import Refusal
 from cms.outbox import services as outbox
 from cms.outbox.models import Message
 from tests import factories
@@ -320,3 +322,23 @@ def test_she_hears_again_that_her_deputy_sits_once_told_that_nobody_did(hers):
     attendance.undo_arrival(participant=hers, user=factories.UserFactory())
     attendance.arrive(participant=hers, person=deputy)
     assert ["siège" in subject for subject in told(hers)] == [True, False, True]
+
+
+def test_her_proxy_does_not_come_back_to_a_holder_who_has_all_he_may_since(hers):
+    meeting, holder = hers.meeting, line(hers.meeting, "Hôpitaux 2")
+    type(meeting.rule_set).objects.update(proxy_cap=1)
+    proxies.give(giver=hers, holder=holder, via="staff")
+    its_hour_comes(meeting)
+    attendance.arrive(participant=hers)
+    later = proxies.give(giver=line(meeting, "Hôpitaux 3"), holder=holder, via="staff")
+    attendance.undo_arrival(participant=hers)
+    assert list(holder.held.filter(ended_at=None)) == [later]
+
+
+def test_the_voting_code_printed_for_her_ends_when_somebody_replaces_her(hers):
+    codes = dict(voting_codes.issue_all(meeting=hers.meeting))
+    Representative.objects.filter(person=hers.person).update(person=factories.person())
+    sync_participants(hers.meeting)
+    with pytest.raises(Refusal, match="aucun vote"):
+        voting_codes.use(codes[hers], "telephone")
+    assert voting_codes.use(codes[line(hers.meeting, "Hôpitaux 2")], "telephone").used

@@ -263,9 +263,10 @@ def test_a_body_made_by_hand_finds_its_address_and_keeps_its_nature(secretary):
     assert "tapez une adresse" in shown(secretary.post(reverse("body:add"), nameless))
 
 
-def test_who_has_a_mandate_hears_that_a_namesake_is_given_a_seat(secretary, board):
+@pytest.mark.parametrize("spelt", ["Nguyen", "Dr Nguyen", "Ngu\N{THIN SPACE}yen"])
+def test_who_has_a_mandate_hears_that_a_namesake_is_given_a_seat(secretary, board, spelt):
     hers = mandate(seat(board), factories.person(last_name="Nguyen", email="elle@chu.invalid"))
-    namesake = factories.person(last_name="Nguyen", first_name=hers.person.first_name)
+    namesake = factories.person(last_name=spelt, first_name=hers.person.first_name)
     sits = {"person": namesake.pk, "start_on": f"{factories.today():%d/%m/%Y}", "no_term": "on"}
     secretary.post(reverse("seat:titulaire", args=[seat(board, "Autre").pk]), sits | {"origin": "ex_officio"})
     assert "siège sous votre nom" in mailed("elle@chu.invalid")[-1].subject

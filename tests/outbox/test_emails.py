@@ -40,6 +40,7 @@ CONTEXT = {
     "from_email": "ancienne@chu.invalid",
     "to_email": "nouvelle@chu.invalid",
     "token": "jeton-4f",
+    "new_password": True,
     "activate_url": LINK,
     "password_reset_url": LINK,
     "signup_url": LINK,

@@ -4,8 +4,10 @@ import pytest
 from django.utils import timezone
 from wagtail.models import CollectionViewRestriction
 
+from cms.backoffice.models import SecurityEvent
 from cms.editorial.models import CrisisItem, CrisisPage
 from cms.pages.models import PressPage, StandardPage
+from tests.factories import UserFactory
 from tests.public_site import add, document, publish
 from tests.queries import MOST_QUERIES, queries_of
 
@@ -69,3 +71,11 @@ def test_it_stays_in_the_text_and_comes_back_with_its_collection(client, site, d
     publish(site.about, page)
     CollectionViewRestriction.objects.all().delete()
     assert documents[1].url in client.get(page.url).text
+
+
+def test_the_journal_says_once_that_one_of_the_staff_took_a_reserved_document(client, site, documents):
+    client.force_login(user := UserFactory(is_superuser=True))
+    for each in documents * 2:
+        assert b"".join(client.get(each.url).streaming_content)
+    [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
+    assert (event.user, event.details["path"]) == (user, f"/documents/{documents[1].pk}/")

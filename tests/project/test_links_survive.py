@@ -208,7 +208,7 @@ class LinksSurvive(TestCase):
         assert self.closed() == {"guideline_review"}
 
     def test_sent_to_an_address_that_a_member_gave_it_ends_with_that_address(self):
-        """Whoever made the address up acts no more, but in what docs/security.md names."""
+        """Whoever made the address up acts no more, but in what the security reference names."""
         people = readers(self.known)
         PersonEmail.objects.filter(person__in=people).delete()
         for person in people:

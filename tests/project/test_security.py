@@ -7,6 +7,7 @@ from django.conf import settings
 DOCUMENT = (settings.BASE_DIR / "docs" / "security.md").read_text()
 #: How many requirements of levels 1 and 2 each chapter of ASVS 5.0 has.
 REQUIREMENTS = [27, 11, 19, 10, 9, 35, 18, 7, 7, 29, 14, 9, 13, 9, 13, 16, 7]
+WORDS_A_PAGE = 450
 ROW = re.compile(r"^\| (\d+)\.(\d+\.\d+) \| [^|]+ \| (met|n/a|\*\*not met\*\*) \| [^|]+ \|$", re.MULTILINE)
 
 
@@ -28,3 +29,8 @@ def test_what_is_not_met_is_told_first():
     numbers = re.findall(r"\d+\.\d+\.\d+", " ".join(first_cells))
     lacking = [f"{chapter}.{number}" for chapter, number, answer in ROW.findall(DOCUMENT) if "not" in answer]
     assert sorted(numbers) == sorted(lacking)
+
+
+def test_three_pages_are_read_before_the_table():
+    before = DOCUMENT.split("## Requirement by requirement")[0]
+    assert len(before.replace("|", " ").split()) <= 3 * WORDS_A_PAGE

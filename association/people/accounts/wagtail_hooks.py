@@ -1,5 +1,7 @@
 """Adds the staff pages to the back office."""
 
+from allauth.mfa.base.internal.flows import delete_dangling_recovery_codes
+from allauth.mfa.models import Authenticator
 from django.shortcuts import redirect
 from django.urls import include, path
 from wagtail import hooks
@@ -67,10 +69,13 @@ def tell_of_new_credentials(request, user):
     changed = {Kind.ADDRESS_CHANGED: user.email != address, Kind.PASSWORD_CHANGED: user.password != password}
     for kind in filter(changed.get, changed):
         journal.record(kind, user=user)
+    if changed[Kind.PASSWORD_CHANGED]:
+        remove_passkeys(user)
     if any(changed.values()):  # it may be taken back from a thief, who added an address or a card
         user.emailaddress_set.exclude(email=user.email.lower()).delete()
         staff.revoke_access(user=user)
         said = {"by": request.user, "address": user.email if user.email != address else ""}
+        said["new_password"] = changed[Kind.PASSWORD_CHANGED]
         write(
             kind="people.account_notice",
             to=address,
@@ -78,6 +83,13 @@ def tell_of_new_credentials(request, user):
             context=said,
             recipient=user,
         )
+
+
+def remove_passkeys(user):
+    """A passkey signs in without the password: a thief's would outlive the new one."""
+    if user.authenticator_set.filter(type=Authenticator.Type.WEBAUTHN).delete()[0]:
+        delete_dangling_recovery_codes(user)
+        journal.record(Kind.FACTOR_REMOVED, user=user)
 
 
 @hooks.register("after_bulk_action")

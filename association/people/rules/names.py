@@ -12,6 +12,19 @@ def name_key(last_name, first_name):
     return " ".join(sorted(folded(f"{last_name} {first_name}").split()))
 
 
+def reads_alike(one, other):
+    """Whether readers may take one name for the other. one, other: what has a last_name and a first_name.
+
+    Their letters are compared in any order, titles aside: a thin space inside a word is not seen.
+    """
+    return _letters(one) == _letters(other) != []
+
+
+def _letters(named):
+    words = name_key(named.last_name, named.first_name).split()
+    return sorted("".join(word for word in words if not TITLE.match(f"{word} ")))
+
+
 def in_parts(name):
     """(title, last name, first name) of a name in one cell: « Dr LE GOFF Yann ». Capitals tell the last name
     from the first; without them, all is the last name.

@@ -5,7 +5,7 @@ other account has that of its record once the network has recognised it; until t
 """
 
 from association.people.models import Person, User
-from association.people.rules.names import name_key
+from association.people.rules.names import reads_alike
 from cms.outbox.services import write
 
 
@@ -43,15 +43,10 @@ def note_as_staff(*, user):
 
 def tell_namesakes(user):
     """Write to the other accounts of the same name: what this one does will read as if they had done it."""
-    if user.name_unchecked or not (letters := _letters(user)):
+    if user.name_unchecked:
         return
     others = User.objects.filter(name_unchecked=False).exclude(pk=user.pk)
     for other in others.only("email", "first_name", "last_name"):
-        if _letters(other) == letters:
+        if reads_alike(other, user):
             said = {"account": user.email, "name": str(user)}
             write(kind="people.account_notice", to=other.email, template="account/namesake", context=said)
-
-
-def _letters(user):
-    """Those of its name, sorted: a thin space inside a word is not seen."""
-    return sorted(name_key(user.last_name, user.first_name).replace(" ", ""))

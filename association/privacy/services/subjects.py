@@ -66,10 +66,10 @@ def subjects_of(subject):
 def _shared(addresses, person, user):
     """Those of the addresses that somebody else has too (a secretariat): they name nobody."""
     others = PersonEmail.objects.vouched().filter(address__in=addresses)
-    # What a member or an applicant typed of somebody else takes no address from whoever proved it.
-    others = others.filter(
-        ~Q(address__in=confirmed_addresses(user)) | Q(pk__in=PersonEmail.objects.sure().values("pk"))
-    )
+    # What a member or an applicant typed of somebody else takes no address from whoever surely has it.
+    sure = PersonEmail.objects.sure()
+    theirs = {*confirmed_addresses(user), *sure.filter(person=person).values_list("address", flat=True)}
+    others = others.filter(~Q(address__in=theirs) | Q(pk__in=sure.values("pk")))
     # Whoever has no account may well own one not linked yet: it is not somebody else's.
     accounts = EmailAddress.objects.filter(email__in=addresses if user else (), verified=True)
     if person is not None:

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from association.governance.bodies.signatories import signatories
 from association.people.models import User
+from association.people.rules.names import reads_alike
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -199,7 +200,7 @@ def _tell(signer, charter, content, pdf, user):
     office: readers cannot tell them apart, and staff may have made up the signatory."""
     said = {"signer": signer.person, "capacity": signer.capacity, "content": content, "by": str(user)}
     for one in signatories().values():
-        alike = one.office == signer.office or one.person.name_key == signer.person.name_key
+        alike = one.office == signer.office or reads_alike(one.person, signer.person)
         if alike and (contact := one.person.preferred_contact):
             write(
                 kind="charter.signed",

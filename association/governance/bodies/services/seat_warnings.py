@@ -7,6 +7,7 @@ from django.db.models import Q
 
 from association.governance.bodies.signatories import SIGNING
 from association.governance.models import Mandate, Seat
+from association.people.rules.names import reads_alike
 from association.records.dated import ends_after, today
 from association.records.term_services import to_come
 from cms.outbox.services import write
@@ -39,11 +40,12 @@ def _warn_alike(people, seat):
 
 def _alike(person, seat):
     """The mandates that the person's could be taken for: of the same name, or of the same presidency."""
-    alike = Q(person__name_key=person.name_key)
+    others = Mandate.objects.active().exclude(person=person).exclude(seat=seat).select_related("person")
+    alike = Q(pk__in=[row.pk for row in others if reads_alike(row.person, person)])
     if seat.office == Seat.Office.PRESIDENT:
         bodies = Q(seat__body__kind__in=SIGNING) if seat.body.kind in SIGNING else Q(seat__body=seat.body_id)
         alike |= bodies & Q(seat__office=seat.office)
-    return Mandate.objects.active().filter(alike).exclude(person=person).exclude(seat=seat)
+    return others.filter(alike)
 
 
 def warn_of_vote(seat):

@@ -104,7 +104,7 @@ def undo_arrival(*, participant, user=None):
         raise Refusal(f"{participant} a pris part à un vote\u00a0: notez plutôt son départ.")
     if here.assessed:
         raise Refusal(f"{participant} est assesseur d’un vote secret\u00a0: notez plutôt son départ.")
-    proxies.reinstate(participant, ended_since=here.arrived_at)
+    proxies.reinstate(meeting, participant, ended_since=here.arrived_at)
     # One printed before waits for whoever will come.
     participant.voting_codes.filter(issued_at__gte=here.arrived_at).delete()
     log(meeting, "governance.undo_arrival", user, data={"presence": here.pk, "participant": participant.pk})

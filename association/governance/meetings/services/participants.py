@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from django.utils import timezone
 
 from association.governance.bodies.rules.statutes import weight
-from association.governance.models import Mandate, Participant, Seat
+from association.governance.models import Mandate, Participant, Presence, Seat, VotingCode
 from association.membership.dues.services.arrears import verdicts
 from association.membership.models import College, Membership
 from association.membership.representatives.models import Representative
@@ -82,17 +82,21 @@ def drift(meeting):
 def sync_participants(meeting):
     """Update the participants with the members and mandates of the day of the meeting. Returns those added.
 
-    Whoever is not entitled any more stays, without a vote: what they answered is kept. The caller holds the
-    meeting.
+    Whoever is not entitled any more stays, without a vote: what they answered is kept. A voting code
+    printed for somebody who is replaced ends. The caller holds the meeting.
     """
     wanted = {_key(line): line for line in draw_participants(meeting)}
     known = {_key(line): line for line in meeting.participants.filter(guest=False)}
-    changed = []
+    changed, replaced = [], []
     for key, line in known.items():
         if changes := _changes(line, wanted.get(key)):
             for name, value in changes.items():
                 setattr(line, name, value)
             changed.append(line)
+            if "person_id" in changes:
+                replaced.append(line)
+    in_the_room = Presence.objects.filter(left_at=None).values("participant")
+    VotingCode.objects.filter(participant__in=replaced).exclude(participant__in=in_the_room).delete()
     Participant.objects.bulk_update(changed, REDRAWN)
     return Participant.objects.bulk_create(line for key, line in wanted.items() if key not in known)
 

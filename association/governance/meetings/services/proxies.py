@@ -108,10 +108,16 @@ def end_locked(meeting, giver, why, user, by=None, via=None):
     return bool(standing)
 
 
-def reinstate(giver, *, ended_since):
-    """The proxy a member lost by coming holds again: it never came. The caller holds the meeting."""
+def reinstate(meeting, giver, *, ended_since):
+    """The proxy a member lost by coming holds again: it never came. The caller holds the meeting.
+
+    Not where the statutes allow it no more: its holder may have been given another since.
+    """
     lost = giver.given.filter(end=Proxy.End.GIVER_CAME, ended_at__gte=ended_since).order_by("pk").last()
-    if lost and not giver.given.filter(ended_at=None).exists():
+    if not lost or giver.given.filter(ended_at=None).exists():
+        return
+    now = situation(meeting)
+    if not objection(now.roll, now.given, Given(giver.pk, lost.holder_id), meeting.rule_set.proxy_rule):
         lost.ended_at, lost.end = None, ""
         lost.save(update_fields=["ended_at", "end"])
         warn_of_act(giver, None, f"again{timezone.now().timestamp()}", given=lost)

@@ -35,6 +35,7 @@ NO_ACT = dict.fromkeys(
         "right_of",
         "renamed",
         "called",
+        "settles",
     )
 )
 #: The messages that give somebody a link to answer by.
@@ -64,8 +65,9 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     gets forwarded). occasion: one message leaves for each. what: the proxy that is `given` or `reworded`, the
     one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
     `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
-    vote has changed: its own, or that of who holds its proxy; the name of a holder who was `renamed`; or
-    the answer noted as if it was `called`: {resolution, member, answer}.
+    vote has changed: its own, or that of who holds its proxy; the name of a holder who was `renamed`;
+    the answer noted as if it was `called`: {resolution, member, answer}; or the tie that its vote `settles`:
+    {resolution, in_favour}.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None

@@ -7,6 +7,7 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import log
 from association.governance.meetings.services.officers import chair_of, counter_name
+from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Ballot, Candidate, Count
 from association.governance.votes.choices import still_standing
 from association.governance.votes.result_sheet import all_votes, sheet_of, withheld
@@ -89,7 +90,7 @@ def discrepancies(ballot):
 
 @transaction.atomic
 def cast_deciding_vote(*, ballot, in_favour, user=None):
-    """Settle a tie by the vote of who presides. Returns the Ballot.
+    """Settle a tie by the vote of who presides, who is written to. Returns the Ballot.
 
     Where nobody has a casting vote, the text is rejected. Raises Refusal where there is no tie, and for a
     vote in favour that is nobody's.
@@ -106,7 +107,10 @@ def cast_deciding_vote(*, ballot, in_favour, user=None):
     row.save(update_fields=["outcome", "sheet"])
     apply_result(row)
     meeting = row.resolution.item.meeting
-    log(meeting, "governance.casting_vote", user, data={"ballot": row.pk, "outcome": row.outcome})
+    entry = log(meeting, "governance.casting_vote", user, data={"ballot": row.pk, "outcome": row.outcome})
+    if chair:
+        settled = {"resolution": row.resolution, "in_favour": in_favour}
+        warn_of_act(chair.presence.participant, None, f"settles{entry.pk}", settles=settled)
     return row
 
 

@@ -1,0 +1,20 @@
+"""What a member or an applicant typed of somebody else does not get in the way of an erasure."""
+
+import pytest
+
+from association.people.models import PersonEmail
+from association.privacy.services.erasure import erase_person
+from cms.outbox import services as outbox
+from cms.outbox.models import Message
+from tests import factories
+
+pytestmark = pytest.mark.django_db
+
+
+def test_a_colleague_made_up_at_her_address_does_not_keep_her_messages():
+    address = "eva@chu.invalid"
+    hers, made_up = factories.person(email=address), factories.person()
+    PersonEmail.objects.create(person=made_up, address=address, source=PersonEmail.FROM_TRAINING)
+    outbox.store(kind="outbox.other", to=address, subject="Bonjour", text="…")
+    erase_person(person=hers)
+    assert not Message.objects.filter(address=address).exists()
