@@ -13,6 +13,7 @@ from django.db import connection
 
 from cms.backoffice.imports import analysis, checking, uploads
 from cms.backoffice.imports.formats import get_format
+from cms.backoffice.tasks import analyse_import
 from tests.imports.files import csv_bytes
 
 ROWS = 2_300
@@ -98,3 +99,14 @@ def test_a_duplicate_is_found_across_the_interruption(monkeypatch):
     last = batch.rows.get(line=8)
     assert last.state == "refused"
     assert "Même identifiant que la ligne 2" in str(last.messages)
+
+
+@pytest.mark.django_db
+def test_the_file_of_an_analysis_that_breaks_is_not_kept(monkeypatch):
+    monkeypatch.setitem(checking.SMALL_BYTES, "csv", 0)
+    batch = received([["Nom reçu", "Nature"], ["LIGUE", "Autre (de fait)"]])
+    monkeypatch.setattr(analysis, "analyse", Mock(side_effect=RuntimeError))
+    with pytest.raises(RuntimeError):
+        analyse_import.call(batch.pk)
+    batch.refresh_from_db()
+    assert (batch.status, bool(batch.file)) == ("failed", False)
