@@ -10,6 +10,8 @@ from stdnum import iban
 from cms.cleaners import normalized
 
 IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
+#: How a foreign account begins, and how many characters further its figures are looked for.
+COUNTRY_AND_KEY, FURTHEST = re.compile(r"\b[A-Z]{2} ?\d{2}"), 200
 #: Cyrillic, then Greek capitals that are printed like Latin ones.
 LOOK_ALIKES = str.maketrans("АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "ABCEHIJKMOPSTXYABEZHIKMNOPTYX")
 READ_AS_FIGURES = str.maketrans("OIL", "011")
@@ -39,6 +41,10 @@ def _holds_account(plain):
     french = (figures[found.start() : found.start() + 25] for found in re.finditer("(?=76)", figures))
     if "FR" in plain and any(len(one) == 25 and iban.is_valid(f"FR{one}") for one in french):
         return True
+    for found in COUNTRY_AND_KEY.finditer(plain):
+        after = re.sub(r"\D", "", plain[found.end() : found.end() + FURTHEST])
+        if any(iban.is_valid(found[0] + after[: size - 4], check_country=False) for size in IBAN_LENGTHS):
+            return True
     compact = re.sub("[^A-Z0-9]", "", plain)
     begins = [found.start() for found in IBAN_BEGINS.finditer(compact)]
     return any(

@@ -32,31 +32,34 @@ ACCENTED, MOST_SPELT = [chr(code) for code in range(0xC0, 0x180)], 12
 #: Between the words of a name; in rich text, one of them may be bold, or a link.
 TAG = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
 BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|[\W_])++"
+#: Letters of a name below which ordinary words hold it: « Li An » is in « reliant ».
+SHORTEST_GLUED = 8
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 
 class Mentions:
     """What names one person. An empty subject is mentioned nowhere.
 
-    more: other texts that are theirs. lone_names: a last name without a first one counts too; to search
-    only, as half the region is called Martin.
+    more: other texts that are theirs. only_searched: nothing will be blanked, so more counts: a last name
+    without a first one (half the region is called Martin), and a name inside a longer word.
     """
 
-    def __init__(self, subject, more=(), *, lone_names=False):
+    def __init__(self, subject, more=(), *, only_searched=False):
         names = [tuple(words(part) for part in name) for name in subject.names]
         self.is_bounded = subject.signed_in
-        self.names = [(first, last) for first, last in names if last and (first or lone_names)]
+        self.names = [(first, last) for first, last in names if last and (first or only_searched)]
         exact = [folded(text) for text in (*subject.emails, subject.rpps, *more) if text]
         self.addresses = {plain_address(address) for address in subject.emails}
         # Not a part of a longer address or number.
         choices = [rf"(?<![\w.+-])(?<!\w['’&]){re.escape(text)}(?![\w-]|\.\w)" for text in exact]
         for first, last in self.names:
             choices += [BETWEEN.join([*first, *last]), BETWEEN.join([*last, *first])]
-        self.pattern = (
-            re.compile(rf"(?<!\w)(?:{'|'.join(choices)})(?!\w)") if choices and subject.quoted else None
-        )
+        # Not \w: the name of a file has « _ » for its spaces.
+        whole = [rf"(?<![^\W_])(?:{'|'.join(choices)})(?![^\W_])"]
+        glued = [one for name in self.names for one in _glued(*name)] if only_searched else []
+        self.pattern = re.compile("|".join(whole + glued)) if choices and subject.quoted else None
         self.hints = exact + [
-            plain_run(last) for first, last in subject.names if last and (first or lone_names)
+            plain_run(last) for first, last in subject.names if last and (first or only_searched)
         ]
         for address in subject.emails:
             if not address.isascii():  # SQLite knows the capitals of ASCII only, and JSON may escape the rest
@@ -148,6 +151,13 @@ class Mentions:
             except (DataError, IntegrityError):
                 logger.error("row %s of %s could not be blanked", row.pk, row._meta.label)
         return number
+
+
+def _glued(first, last):
+    """The patterns of a name that letters or figures touch: « photoEvaDurand2 ». None for a short one."""
+    if not first or len("".join([*first, *last])) < SHORTEST_GLUED:
+        return []
+    return [f"(?:{BETWEEN})?".join(order) for order in ([*first, *last], [*last, *first])]
 
 
 def _fitted(value, row, column):

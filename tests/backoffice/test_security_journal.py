@@ -110,14 +110,16 @@ def test_more_people_than_usual_are_told(staff, staff_client, monkeypatch):
     for number in range(5):
         factories.person(email=f"personne{number}@exemple.invalid")
     taken(client, "/admin/person/?export=csv")
-    taken(client, "/admin/person/?export=csv")
     exporter = exports().first().user
+    journal.record(Kind.EXPORTED, user=exporter, people=2)
     (told,) = mailed(administrator.email)
     assert told.subject == f"{exporter} a exporté les coordonnées de 5 personnes"
     assert mailed(exporter.email)[0].subject.startswith("Votre compte vient d’exporter")
+    taken(client, "/admin/person/?export=csv")
+    assert mailed(administrator.email)[-1].subject.endswith("de 12 personnes"), "twice as many is told again"
     with time_machine.travel(timezone.now() + timedelta(days=2)):
         journal.record(Kind.EXPORTED, user=exporter, people=9)
-    assert len(mailed(administrator.email)) == 1, "as many as the other day is usual"
+    assert len(mailed(administrator.email)) == 2, "as many as the other day is usual"
 
 
 def test_administrators_read_the_journal(staff_client):

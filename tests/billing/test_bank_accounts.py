@@ -14,6 +14,7 @@ from training.billing.models import BillingSettings
         ("à régler sur FR76 3000 6000 0112 3456 7890 189", True),
         ("D\N{CYRILLIC CAPITAL LETTER IE}89 3704 0044 0532 0130 00", True),
         ("FR76 3000 6000 0112 (suite) 3456 7890 189", True),
+        ("IBAN DE89, banque 3704 0044, compte 0532 0130 00", True),
         ("RIB 30006 00001 12345678901 89", True),
         ("Banque 30006, guichet 00001, compte 12345678901, clé 89", True),
         ("30006000011234567890189", True),

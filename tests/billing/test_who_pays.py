@@ -129,9 +129,9 @@ def test_staff_are_warned_before_invoicing_a_hospital_for_somebody_not_known_the
     sign_up(client, session, person, payer="employer", siret=SIRET)
     client.force_login(staff(Role.TRAINING_MANAGER))
     sales = reverse("paper:session", args=[session.pk])
-    assert "Employeur à vérifier" in client.get(sales).text
+    assert "Payeur à vérifier" in client.get(sales).text
     factories.affiliation(person, hospital)
-    assert "Employeur à vérifier" not in client.get(sales).text
+    assert "Payeur à vérifier" not in client.get(sales).text
 
 
 def test_a_hospital_named_by_an_unknown_account_is_not_ticked(client, session, staff):
@@ -177,3 +177,18 @@ def test_an_employer_does_not_learn_who_came_to_a_past_session(session):
         colleagues.sign_up(
             session=session, organisation=organisation, people=[colleague], user=representative.user
         )
+
+
+def test_a_payer_whose_name_was_typed_is_for_staff_to_check_and_tick(client, session, staff):
+    sent_by(employer()[0], session)
+    Fee.objects.update(siret="", billed_to="CHU de Toulouse\n31000 Toulouse")
+    client.force_login(staff(Role.TRAINING_MANAGER))
+    page = client.get(reverse("paper:session", args=[session.pk]))
+    assert "nom saisi à l’inscription" in page.text
+    assert [row["ticked"] for row in page.context["rows"]] == [False]
+
+
+def test_who_pays_their_own_place_is_named_first_whatever_they_typed(session):
+    person = factories.person(last_name="Toulouse")
+    register(session=session, person=person, fee={"payer": "person", "billed_to": "CHU de Toulouse\nPurpan"})
+    assert payers_of(session)[0].lines[0] == person.formal_name

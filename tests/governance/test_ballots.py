@@ -285,3 +285,14 @@ def test_an_interest_is_read_in_her_own_data_by_who_sat_not_by_whom_the_roll_nam
         interests_of(Subject(person_id=key, signed_in=True)).count() for key in (deputy.pk, seat.person_id)
     ]
     assert read == [1, 0]
+
+
+def test_a_secret_ballot_is_not_cut_short_after_its_first_voters(monkeypatch):
+    monkeypatch.setattr(counting, "MANY_SILENT", 6)
+    meeting = sitting()
+    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+    votes(ballot, meeting, "Hôpitaux 1", FOR)
+    votes(ballot, meeting, "Hôpitaux 2", AGAINST)
+    ballots.close_phones(ballot=ballot)
+    with pytest.raises(Refusal, match="dirait leur vote"):
+        counting.close_as_it_is(ballot=ballot)

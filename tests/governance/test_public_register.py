@@ -3,7 +3,12 @@
 import pytest
 
 from association.governance.models import AgendaItem, Body, GovernancePage
+from association.governance.register.public_decisions import erased_names, with_results
+from association.governance.votes.decision_documents import extract_pdf
+from association.people.models import Person
+from tests.documents.reading import read as read_pdf
 from tests.governance.sitting import read
+from tests.governance.test_elections import election, round_of, stands
 from tests.governance.test_register import approved
 from tests.governance.voting import by_hand, hands, sitting
 from tests.public_site import add, make_site
@@ -50,3 +55,15 @@ def test_what_the_network_keeps_for_itself_is_not_there(client, decided, what, c
     decision = decided.items.get(resolutions__isnull=False).resolutions.get()
     assert client.get(f"{PAGE}decisions/{decision.pk}/").status_code == 404
     assert "Le budget est adopté" not in client.get(PAGE).text
+
+
+def test_a_candidate_who_was_erased_is_not_named_to_the_public(client, decided):
+    vote = election(decided)
+    wins, loses = stands(vote, "Hôpitaux 1"), stands(vote, "Hôpitaux 2")
+    round_of(vote, Hôpitaux_1=[wins], Hôpitaux_2=[wins], Hôpitaux_3=[loses])
+    vote.refresh_from_db()
+    assert loses.entered_name in with_results([vote])[0][1]
+    Person.objects.filter(pk=loses.person_id).update(source=Person.ERASED)
+    [(_, said)] = with_results([vote])
+    assert wins.entered_name in said and loses.entered_name not in said
+    assert loses.entered_name not in read_pdf(extract_pdf(vote, hidden=erased_names([vote]))).words

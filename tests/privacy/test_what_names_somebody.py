@@ -1,14 +1,17 @@
 """What an erasure takes for the name, or the address, of a person."""
 
 import pytest
+from wagtail.contrib.forms.models import FormSubmission
 
 from association.people.models import PersonEmail
+from association.privacy.services.remaining_mentions import leftovers_of
 from association.privacy.services.subjects import subject_of
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from tests import factories
 
 pytestmark = pytest.mark.django_db
+EVA = Subject(names=(("Éva", "Durand"),))
 
 
 @pytest.mark.parametrize(
@@ -27,3 +30,20 @@ def test_a_hospital_s_address_that_a_member_gave_for_somebody_is_not_erased_with
     invented = factories.person()
     PersonEmail.objects.create(person=invented, address=hospital.email, source=PersonEmail.FROM_TRAINING)
     assert subject_of(person=invented).emails == ()
+
+
+def test_a_name_is_blanked_in_the_name_of_a_file():
+    assert Mentions(EVA).blanked("CV_Eva_Durand_2.pdf") == "CV_[effacé]_2.pdf"
+
+
+@pytest.mark.parametrize(
+    ("answer", "found"),
+    [
+        ({"nom": "Durand", "ville": "Albi", "prenom": "Éva"}, True),
+        ({"photo": "portraitEvaDurand2.jpg"}, True),
+        ({"nom": "Durand", "prenom": "Maeva"}, False),
+    ],
+)
+def test_the_last_search_finds_a_name_in_two_fields_or_inside_a_word(site, answer, found):
+    FormSubmission.objects.create(page=site.home, form_data=answer)
+    assert ("wagtailforms.FormSubmission" in leftovers_of(EVA)) is found

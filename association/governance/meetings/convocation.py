@@ -60,6 +60,11 @@ class Convocation:
         """Whether the reader may refuse the proxies received: somebody else may still take them."""
         return self.ahead and (self.decides or self.expected)
 
+    @property
+    def carries(self):
+        """Whether the reader would cast the proxies received, and so reads how their givers want to vote."""
+        return self.decides or self.expected or self.sits
+
     @cached_property
     def here(self):
         """The Presence of the person who attends for the member now, or None."""

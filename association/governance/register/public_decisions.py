@@ -2,9 +2,10 @@
 
 from django.http import Http404, HttpResponse
 
-from association.governance.models import Resolution
+from association.governance.models import Candidate, Resolution
 from association.governance.votes.decision_documents import extract_pdf
-from association.governance.votes.result_wording import last_result
+from association.governance.votes.result_wording import last_result, without
+from association.people.models import Person
 
 #: On the page of a body; the others are on theirs.
 LATEST = 5
@@ -20,7 +21,17 @@ def decisions_of(body):
 
 def with_results(rows):
     """[(decision, result of its last vote)]."""
-    return [(row, last_result(row)) for row in rows]
+    rows = list(rows)
+    names = erased_names(rows)
+    return [(row, without(names, last_result(row))) for row in rows]
+
+
+def erased_names(resolutions):
+    """The names under which people who were erased since stood in these elections: the archive keeps them,
+    the public reads them no more."""
+    elections = [row for row in resolutions if row.elects]
+    erased = Candidate.objects.filter(resolution__in=elections, person__source=Person.ERASED)
+    return list(erased.exclude(entered_name="").values_list("entered_name", flat=True))
 
 
 def extract(body, pk):
@@ -35,7 +46,7 @@ def extract(body, pk):
         raise Http404
     name = f"{str(row.item.meeting.register_entry).replace(' ', '-')}-{row.pk}.pdf"
     return HttpResponse(
-        extract_pdf(row),
+        extract_pdf(row, hidden=erased_names([row])),
         content_type="application/pdf",
         headers={"Content-Disposition": f'inline; filename="{name}"', "X-Robots-Tag": "noindex"},
     )

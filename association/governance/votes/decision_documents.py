@@ -10,14 +10,18 @@ from association.governance.votes.result_wording import (
     count_steps,
     ranking,
     votes_in_words,
+    without,
 )
 from association.governance.votes.rules.decisions import Outcome
 from cms.documents import pdf
 from cms.french import counted, french_date
 
 
-def extract_pdf(resolution):
-    """What a meeting decided of one text, without the rest of its minutes. Returns bytes."""
+def extract_pdf(resolution, hidden=()):
+    """What a meeting decided of one text, without the rest of its minutes. Returns bytes.
+
+    hidden: names of candidates that it does not say.
+    """
     meeting = resolution.item.meeting
     ballots = list(resolution.ballots.exclude(state=Ballot.State.VOID).order_by("pk"))
     entry = getattr(meeting, "register_entry", None)
@@ -30,7 +34,9 @@ def extract_pdf(resolution):
             "item": resolution.item.title,
             "text": resolution.text,
             "state": resolution.get_state_display(),
-            "ballots": [ballot_in_words(one, names_counters=False) for one in ballots if one.sheet],
+            "ballots": [
+                without(hidden, ballot_in_words(one, names_counters=False)) for one in ballots if one.sheet
+            ],
             "quorum": ballots[-1].quorum if ballots else "",
             "register": str(entry) if entry else "",
             "approved": french_date(meeting.minutes_approved_on) if meeting.minutes_approved_on else "",

@@ -9,6 +9,7 @@ from association.governance.votes.rules.decisions import Outcome, arithmetic, th
 from association.governance.votes.rules.majorities import MajorityRule
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from cms.french import counted, enumeration
+from cms.privacy.mentions import BLANK
 
 #: Said in place of the figures.
 WITHHELD = "les voix ne sont pas publiées, leur total dirait ce qu’un membre a voté en secret"
@@ -117,6 +118,13 @@ def last_result(resolution):
     """What the last vote on a resolution decided, its ballots being prefetched; nothing without one."""
     closed = [one for one in resolution.ballots.all() if one.state == Ballot.State.CLOSED]
     return result_in_words(closed[-1]) if closed else ""
+
+
+def without(names, text):
+    """A result in words, where these names are not said."""
+    for name in names:
+        text = text.replace(name, BLANK)
+    return text
 
 
 def votes_in_words(sheet):

@@ -60,7 +60,8 @@ def reset_attempts(request, user):
     Their session counts apart from then on: whoever kept them out would fill the count again in seconds.
     """
     request.session[RESET_HERE] = user.get_session_auth_hash()
-    ratelimit.clear(request, key=f"account:{user.pk}", **LIMIT)
+    for count in ("account", f"browser:{known_browsers.read(request)[0]}"):
+        ratelimit.clear(request, key=f"{count}:{user.pk}", **LIMIT)
 
 
 def note_locked_out(user):

@@ -67,6 +67,12 @@ def factor_removed(request, user, authenticator, **kwargs):
     staff.end_sessions(user=user, but=request.session.session_key)
 
 
+def codes_renewed(request, user, authenticator, **kwargs):
+    """The former ones may have been stolen: the sessions that they opened elsewhere end."""
+    factor_changed(Kind.RECOVERY_RENEWED, user, authenticator)
+    staff.end_sessions(user=user, but=request.session.session_key)
+
+
 def note_event(kind, user, **kwargs):
     journal.record(kind, user=user)
 
@@ -119,7 +125,7 @@ LISTENERS = [
     (mfa.authenticator_used, factor_used),
     (mfa.authenticator_added, partial(factor_changed, Kind.FACTOR_ADDED)),
     (mfa.authenticator_removed, factor_removed),
-    (mfa.authenticator_reset, partial(factor_changed, Kind.RECOVERY_RENEWED)),
+    (mfa.authenticator_reset, codes_renewed),
     (account.password_reset, known_browsers.note_new_password),
     (account.password_changed, known_browsers.note_new_password),
     (account.password_set, known_browsers.note_new_password),

@@ -33,6 +33,7 @@ from cms.french import french_date, since
 from cms.outbox import kinds
 from cms.outbox.models import Message
 
+WHO_READS_NOTES = "Lues par l’équipe, et par la personne dans « Mes données ». Jamais de donnée de santé."
 DOUBTFUL_ACCOUNT = (
     "Son compte a été ouvert depuis une adresse donnée par un tiers. Si ce n’est pas la sienne, utilisez "
     "«\u00a0Détacher ce compte\u00a0»\u00a0: jusque-là, il agit en son nom et ses liens restent ouverts."
@@ -86,7 +87,7 @@ PANELS = [
     ),
     InlinePanel("emails", [FieldRowPanel([FieldPanel("address"), FieldPanel("preferred")])],
                 heading="Adresses e-mail", label="adresse"),
-    MultiFieldPanel([FieldPanel("source"), FieldPanel("notes")], heading="Suivi"),
+    MultiFieldPanel([FieldPanel("source"), FieldPanel("notes", help_text=WHO_READS_NOTES)], heading="Suivi"),
 ]  # fmt: skip
 
 

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from association.people.accounts.psc.claims import identity
 from association.people.models import Person, PersonEmail, User
-from association.people.rules.names import name_key
+from association.people.rules.names import name_key, reads_alike
 from association.people.rules.rpps import clean_rpps
 from association.people.services import account_names
 from association.people.services.address_proofs import confirmed_addresses
@@ -51,7 +51,7 @@ def _find_and_link(user):
         return _link(person, user, addresses, number, how="psc") if _is_free(person, user) else None
     if not addresses:
         return None
-    known = list(_having(addresses)[:2])
+    known = list(_having(addresses, user)[:2])
     if len(known) > 1 or (known and _contradicts(known[0], number)):
         logger.warning("Account without a person", extra={"fields": {"user": user.pk, "people": len(known)}})
         return None
@@ -122,7 +122,7 @@ def _of_number(number, user):
     return None
 
 
-def _having(addresses):
+def _having(addresses, user):
     """The people whose address it is. What somebody typed of themselves and never confirmed proves
     nothing, and must not stand in the way of whose address it is; nor must what a member said of another."""
     known = PersonEmail.objects.trusted().filter(address__in=addresses)
@@ -131,6 +131,8 @@ def _having(addresses):
         return _locked(surer)
     # Records joined to another since tell nothing of whose address a member gave, nor do several records.
     named = [person for person in _locked(known) if not merged_records.former_keys(person)]
+    if len(named) > 1:  # but for the name given at sign-up
+        named = [person for person in named if reads_alike(person, user)]
     return named if len(named) == 1 else []
 
 

@@ -134,7 +134,8 @@ class RequestInspectView(RecordInspectView):
             what = f"{capfirst(line.model._meta.verbose_name_plural)} ({line.number})"
             rows.append([what, links, ", ".join(line.fields), line.reason or "À relire, et à corriger"])
         nowhere = (
-            "Nulle part\u00a0: son nom, ses adresses et ses numéros ont été cherchés dans toute la base."
+            "Nulle part\u00a0: son nom, ses adresses et ses numéros ont été cherchés dans toute la base. "
+            "Des initiales, un nom seul ou mal écrit et le contenu des fichiers échappent à cette recherche."
         )
         headings = ["Quoi", "Où", "Dans", "Que faire"]
         return [Listing("Où la personne est encore nommée", headings, rows, nowhere)]

@@ -44,7 +44,7 @@ def leftovers_of(subject, numbers=()):
 
     Nothing in it says the name: it is kept with the request, and read with told().
     """
-    mentions, found = Mentions(subject, numbers, lone_names=True), {}
+    mentions, found = Mentions(subject, numbers, only_searched=True), {}
     if mentions.pattern is None:
         return found
     for model in apps.get_models():
@@ -55,7 +55,7 @@ def leftovers_of(subject, numbers=()):
             continue
         keys, named = [], set()
         for key, *texts in _suspected(model, fields, mentions):
-            if mentions.found_in(*texts):
+            if mentions.found_in(*texts, apart=True):
                 keys.append(key)
                 # The first and the last name may stand in two columns: those with a part of them are told.
                 named |= {

@@ -62,7 +62,8 @@ def alert_if_many_exports(event):
     days = before.annotate(day=TruncDate("at")).values("day").annotate(people=Sum("people"))
     busiest = max((day["people"] or 0 for day in days), default=0)
     if people > TIMES_USUAL * busiest:
-        send_alert("exports", event, f"exports:{event.user_id}", {"number": people})
+        size = (people // MANY_PEOPLE).bit_length()  # told again within the hour each time it doubles
+        send_alert("exports", event, f"exports:{event.user_id}:{size}", {"number": people})
 
 
 def send_alert(template, event, subject, context, *, the_person=True):

@@ -81,12 +81,15 @@ class SessionSalesView(ActView):
             if lacking:
                 return {
                     "kind": kind,
-                    "payers": [one.key for one in lacking if not self.is_named_by_stranger(one)],
+                    "payers": [one.key for one in lacking if not self.is_to_check(one)],
                 }
         return {}
 
     @staticmethod
-    def is_named_by_stranger(payer):
+    def is_to_check(payer):
+        """Whether staff tick this payer themselves: its name was typed, or a stranger named it."""
+        if payer.is_typed and not payer.has_papers:
+            return True
         return not payer.person and any(
             fee.registration.person.has_unrecognised_account for fee in payer.fees
         )

@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
+from association.people.rules.names import TITLE, name_key
 from association.records.names import folded
 from cms.french import ZERO
 from training.billing.models import Fee, PaperLine
@@ -40,6 +41,18 @@ class Payer:
     @property
     def total(self):
         return sum((fee.price for fee in self.fees), ZERO)
+
+    @property
+    def is_typed(self):
+        """Whether its name is somebody's word, not that of a record: anybody may type a hospital's."""
+        if self.person or not self.lines:
+            return False
+        return self.organisation is None or folded(self.lines[0]) != folded(str(self.organisation))
+
+    @property
+    def has_papers(self):
+        """Whether staff already made a paper in this very name."""
+        return any(line.paper.payer.splitlines() == self.lines for line in self.written)
 
     @property
     def lack(self):
@@ -100,7 +113,8 @@ def payers_of(session):
 
 
 def doubtful_fees(payers):
-    """The Fees that name an organisation where the network does not know their person to work. One query.
+    """The Fees that name an organisation where the network does not know their person to work, or a payer
+    whose name was typed and is on no paper yet. One query.
 
     A SIRET is public: anybody may type that of a hospital, which would be sent the invoice.
     """
@@ -113,7 +127,8 @@ def doubtful_fees(payers):
         for person, *places in posts.values_list("person", "organisation", "organisation__parent")
         for place in places
     }
-    return {fee for fee, place in named if (fee.registration.person_id, place) not in known}
+    typed = {fee for payer in payers if payer.is_typed and not payer.has_papers for fee in payer.fees}
+    return typed | {fee for fee, place in named if (fee.registration.person_id, place) not in known}
 
 
 def _payer(fee, known):
@@ -122,7 +137,7 @@ def _payer(fee, known):
     if not fee.payer:
         return Payer("", "", [])
     if fee.payer == Fee.Payer.PERSON:
-        says_who = typed and folded(person.last_name) in folded(typed[0])
+        says_who = typed and name_key(TITLE.sub("", typed[0]), "") == person.name_key
         named = typed if says_who else [person.formal_name, *typed]
         return Payer(f"person {person.pk}", fee.payer, named, person=person, order_number=fee.order_number)
     organisation = employer_of(fee, known)

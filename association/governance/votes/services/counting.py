@@ -14,10 +14,14 @@ from association.governance.votes.result_sheet import all_votes, sheet_of, withh
 from association.governance.votes.rules.decisions import Outcome, decided
 from association.governance.votes.rules.elections import absolute_majority
 from association.governance.votes.rules.lists import Method, share_out
+from association.governance.votes.rules.secrecy import LEAST
 from association.governance.votes.rules.tallies import FOR, Tally, objection, tally, together
 from association.governance.votes.services.ballots import held
 from association.governance.votes.services.results import apply_result
 from cms.backoffice.errors import Refusal
+
+#: People who have not voted yet. In a smaller body, a few voters may be all who want to vote.
+MANY_SILENT = 10
 
 
 @transaction.atomic
@@ -66,7 +70,8 @@ def unanimous(*, ballot, user=None):
 def close_as_it_is(*, ballot, user=None):
     """Nobody votes beside the telephones: close the ballot. Returns it.
 
-    Raises Refusal where nobody voted, and where somebody counted papers: they would be thrown away.
+    Raises Refusal where nobody voted, where somebody counted papers: they would be thrown away, and for a
+    secret ballot cut short after its first voters: the result would tell their votes.
     """
     row = _counting(ballot)
     if not row.by_phone or not row.electors.filter(voted=True).exists():
@@ -76,7 +81,19 @@ def close_as_it_is(*, ballot, user=None):
             "Des bulletins de papier sont déjà comptés\u00a0: une autre personne les compte à son tour, et "
             "le vote se termine. S’il n’y en a pas, saisissez 0 partout."
         )
+    if row.secret and _is_cut_short(row):
+        raise Refusal(
+            "Si peu de personnes ont voté que le résultat dirait leur vote\u00a0: rouvrez les téléphones, "
+            "comptez les bulletins de papier, ou annulez ce vote."
+        )
     return _close(row, [Tally() for _ in row.urns], user)
+
+
+def _is_cut_short(ballot):
+    """Whether fewer than LEAST people voted, while MANY_SILENT did not."""
+    casters = ballot.electors.order_by().values("caster").distinct()
+    voted = casters.filter(voted=True).count()
+    return voted < LEAST and casters.count() - voted >= MANY_SILENT
 
 
 def discrepancies(ballot):

@@ -2,6 +2,10 @@
 
 from wagtail.admin.forms.account import NameEmailForm
 
+from association.people.services import account_names
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
+
 WHOM_TO_ASK = "Pour en changer, demandez à qui a tous les droits sur le site."
 
 
@@ -14,3 +18,10 @@ class OwnNameForm(NameEmailForm):
             for field in self.fields.values():
                 field.disabled, field.required = True, False
             self.fields["last_name"].help_text = WHOM_TO_ASK
+
+    def save(self, commit=True):
+        user = super().save(commit)
+        if {"first_name", "last_name"} & set(self.changed_data):
+            journal.record(SecurityEvent.Kind.ACCOUNT_EDITED, user=user)
+            account_names.tell_namesakes(user)
+        return user

@@ -19,7 +19,8 @@ class WithItsHooks:
         was_staff = form.instance.was_staff
         response = super().form_valid(form)
         promoted = "is_superuser" in form.changed_data and self.object.is_superuser
-        if promoted and not was_staff:
+        renamed = {"first_name", "last_name"} & set(form.changed_data)
+        if (promoted and not was_staff) or (renamed and was_staff):
             account_names.tell_namesakes(self.object)
         if promoted or (not administered and alerts.administrators().contains(self.object)):
             staff.tell_of_administrator(user=self.object, by=self.request.user)

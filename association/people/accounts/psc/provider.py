@@ -10,6 +10,7 @@ from allauth.socialaccount.providers.oauth2.client import OAuth2Error
 from allauth.socialaccount.providers.openid_connect.provider import OpenIDConnectProvider
 from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOAuth2Adapter
 from django.contrib import messages
+from django.core.cache import cache
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
@@ -18,6 +19,9 @@ from requests import RequestException
 from association.people.accounts.middleware import asked_who_is_there
 from association.people.accounts.psc.claims import NotAProfessional, identity, kept
 
+#: How long the configuration is kept: any stranger may begin a sign-in, again and again.
+CONFIGURATION_SECONDS = 300
+
 
 class Conversation(OpenIDConnectOAuth2Adapter):
     """allauth's, which trusts the connection for two things that are checked here."""
@@ -25,9 +29,13 @@ class Conversation(OpenIDConnectOAuth2Adapter):
     @property
     def openid_config(self):
         """The configuration of the service. Raises OAuth2Error for that of another issuer."""
+        address = self.get_provider().server_url
+        if config := cache.get(f"psc:{address}"):
+            return config
         config = super().openid_config
-        if config.get("issuer") != self.get_provider().server_url.partition("/.well-known/")[0]:
+        if config.get("issuer") != address.partition("/.well-known/")[0]:
             raise OAuth2Error("This configuration is of another issuer.")
+        cache.set(f"psc:{address}", config, CONFIGURATION_SECONDS)
         return config
 
     def _decode_id_token(self, app, id_token):
