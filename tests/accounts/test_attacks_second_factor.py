@@ -322,3 +322,15 @@ def test_who_has_her_password_does_not_use_up_the_codes_of_her_browser(site):
     sign_in(hers, user)
     hers.post(AUTHENTICATE, {"code": code()})
     assert is_signed_in(hers)
+
+
+def test_new_recovery_codes_sign_out_who_came_in_by_a_former_one(site, django_capture_on_commit_callbacks):
+    user = UserFactory()
+    give_application(user)
+    thief, hers = Client(), Client()
+    for client, given in zip((thief, hers), give_recovery_codes(user), strict=False):
+        sign_in(client, user)
+        client.post(AUTHENTICATE, {"code": given})
+    with django_capture_on_commit_callbacks(execute=True):
+        hers.post("/compte/second-facteur/recovery-codes/generate/")
+    assert (is_signed_in(thief), is_signed_in(hers)) == (False, True)

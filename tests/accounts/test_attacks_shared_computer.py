@@ -175,3 +175,13 @@ def test_the_passkey_of_a_thief_does_not_outlive_the_password_that_a_superuser_g
     assert user.authenticator_set.count() == 2
     client.post(edit, form | {"password1": CHOSEN, "password2": CHOSEN})
     assert not user.authenticator_set.exists()
+
+
+def test_whose_name_a_superuser_takes_is_told(client, site):
+    hers = UserFactory(first_name="Florence", last_name="Delmas")
+    client.force_login(UserFactory(is_superuser=True))
+    reauthenticate(client)
+    name = {"name_email-first_name": "Florence", "name_email-last_name": "Delmas"}
+    theme = {"theme-theme": "system", "theme-density": "default", "theme-contrast": "system"}
+    client.post("/admin/account/", name | theme)
+    assert len(mailed(hers.email)) == 1

@@ -76,6 +76,17 @@ def test_nor_do_two_records_made_up_with_it():
     assert str(link_by_verified_address(user=user)) == "Éva Durand"
 
 
+def test_of_two_records_that_members_gave_her_address_she_has_that_of_her_name():
+    hers, made_up = (
+        factories.person(first_name="Éva", last_name="Durand"),
+        factories.person(last_name="Inventé"),
+    )
+    for person in (hers, made_up):
+        add_email(person=person, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
+    user = factories.UserFactory(first_name="Eva", last_name="DURAND", email="eva@chu.invalid")
+    assert link_by_verified_address(user=user) == hers
+
+
 def told():
     """The addresses written to about an account that acts in their name."""
     return list(Message.objects.filter(kind="people.account_notice").values_list("address", flat=True))
