@@ -7,13 +7,11 @@ import re
 from django.core.exceptions import ValidationError
 from stdnum import iban
 
-from cms.cleaners import normalized
+from cms.cleaners import LOOK_ALIKES, normalized
 
 IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
 #: How a foreign account begins, and how many characters further its figures are looked for.
 COUNTRY_AND_KEY, FURTHEST = re.compile(r"\b[A-Z]{2} ?\d{2}"), 200
-#: Cyrillic, then Greek capitals that are printed like Latin ones.
-LOOK_ALIKES = str.maketrans("АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "ABCEHIJKMOPSTXYABEZHIKMNOPTYX")
 READ_AS_FIGURES = str.maketrans("OIL", "011")
 #: A French account as a RIB writes it: bank, branch, account, key.
 RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d{11})\D{0,20}(\d{2})(?!\d)")

@@ -16,6 +16,8 @@ RNA = re.compile(r"W\d{9}", re.ASCII)
 #: An address as it is copied from a letter (« Camille Exemple <camille@exemple.invalid> ») or from a link.
 #: What stands before the < and the @ is bounded: thousands of letters would be read again from each.
 COPIED_ADDRESS = re.compile(r"(?:[^<>;,|\n]{0,200}<|\bmailto:)([^\s<>;,|]{1,64}@[^\s<>;,|]+)>?")
+#: Cyrillic, then Greek capitals that are printed like Latin ones.
+LOOK_ALIKES = str.maketrans("АВСЕНІЈКМОРЅТХУΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "ABCEHIJKMOPSTXYABEZHIKMNOPTYX")
 
 
 def clean_email(text):

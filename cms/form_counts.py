@@ -22,7 +22,7 @@ from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 NEVER_REFUSED = (
     "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",
     "/compte/second-facteur/reauthenticate/", "/compte/second-facteur/webauthn/reauthenticate/",
-    "/espace/instances/voter/", "/mesure/",
+    "/compte/email/", "/compte/second-facteur/totp/activate/", "/espace/instances/voter/", "/mesure/",
 )  # fmt: skip
 #: Forms that a process counts by itself; characters for which a form counts once more.
 BATCH, LONG_FORM = 25, 2_000

@@ -11,3 +11,4 @@ kinds.register(
 kinds.register("people.profile_reminder", "Profil à confirmer")
 kinds.register("people.profile_online", "Fiche publique en ligne")
 kinds.register("people.address_changed", "Changement de l’adresse où le réseau écrit", warning=True)
+kinds.register("people.declared_for_you", "Déclaration d’intérêts saisie par le réseau", warning=True)

@@ -26,6 +26,8 @@ def messages_to(subject):
     if subject.signed_in:
         by_record &= Q(address__in=subject.emails)
         to &= Q(recipient_id=None) | ~Q(recipient_type__model__in=("person", "user"))  # who had it before
+        if not subject.quoted:  # who once proved a shared mailbox may have left: they read their own alone
+            return Message.objects.filter(by_record)
     return Message.objects.filter(to | by_record)
 
 

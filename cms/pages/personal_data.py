@@ -43,7 +43,12 @@ INDEX = "follows pages, images and documents, and is written again with them"
 
 
 def answers_of(subject):
-    """The answers that name the person; their own are those where a field is one of their addresses."""
+    """The answers that name the person; their own are those where a field is one of their addresses.
+
+    An account reads none by itself: the mailbox that it once proved may be somebody else's since.
+    """
+    if subject.signed_in and not subject.quoted:
+        return FormSubmission.objects.none()
     found = Mentions(replace(subject, quoted=True)).rows(FormSubmission.objects.all(), "form_data")
     if subject.quoted:
         return found

@@ -27,11 +27,11 @@ DEEPEST, A_LAYER = 45, 12
 FEW_ROWS = 20
 #: Characters of one table, for who reads their own data; more than is shown to them. Erasure reads all.
 MOST_SEARCHED = 600_000
-#: The Latin letters of European names, and how many letters of a name the database is asked for.
-ACCENTED, MOST_SPELT = [chr(code) for code in range(0xC0, 0x180)], 12
+#: Latin letters with accents, Vietnamese ones too, and how many letters of a name the database is asked for.
+ACCENTED, MOST_SPELT = [chr(code) for code in (*range(0xC0, 0x250), *range(0x1E00, 0x1F00))], 12
 #: Between the words of a name; in rich text, one of them may be bold, or a link.
 TAG = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
-BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|[\W_])++"
+BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
 #: Letters of a name below which ordinary words hold it: « Li An » is in « reliant ».
 SHORTEST_GLUED = 8
 SURROGATE = re.compile("[\ud800-\udfff]")

@@ -5,10 +5,11 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from allauth.core.context import request_context
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal import auth as totp
 from django.core.cache import cache
-from django.test import Client
+from django.test import Client, RequestFactory
 from django.utils import timezone
 
 from association.people.models import User
@@ -331,6 +332,7 @@ def test_new_recovery_codes_sign_out_who_came_in_by_a_former_one(site, django_ca
     for client, given in zip((thief, hers), give_recovery_codes(user), strict=False):
         sign_in(client, user)
         client.post(AUTHENTICATE, {"code": given})
-    with django_capture_on_commit_callbacks(execute=True):
+    reauthenticate(hers)
+    with request_context(RequestFactory().get("/")), django_capture_on_commit_callbacks(execute=True):
         hers.post("/compte/second-facteur/recovery-codes/generate/")
     assert (is_signed_in(thief), is_signed_in(hers)) == (False, True)

@@ -121,6 +121,23 @@ def test_so_is_half_of_it(passkey, field, value):
     assert not is_signed_in(client)
 
 
+@pytest.mark.parametrize("field", ["userHandle", "authenticatorData", "signature", "clientDataJSON"])
+def test_a_number_is_not_made_into_as_many_bytes(passkey, field):
+    client = Client()
+    credential = passkey.signed(challenge_to_sign_in(client))
+    credential["response"][field] = 10**17
+    assert send(client, credential).status_code == 302
+
+
+def test_nor_is_it_where_a_key_is_added(user):
+    client = Client()
+    sign_in(client, user)
+    credential = Passkey(user).created(challenge_to_add(client))
+    credential["response"]["attestationObject"] = 10**17
+    page = client.post(ADD, {"name": "Clé", "credential": json.dumps(credential)})
+    assert page.context["form"].errors["credential"] == ["Cette clé n’est pas lisible."]
+
+
 def test_what_is_nested_thousands_deep_is_refused_like_other_nonsense(client, site):
     answer = client.post("/compte/second-facteur/webauthn/login/", {"credential": "[" * 5000})
     assert answer.status_code < 500

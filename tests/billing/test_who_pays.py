@@ -15,6 +15,7 @@ from tests.outbox.reading import mailed
 from tests.registration.writing import professional
 from tests.training import making
 from training.billing.models import Fee
+from training.billing.services.issuing import issue
 from training.billing.services.payers import payers_of
 from training.registration.models import Registration
 from training.registration.services import colleagues
@@ -136,6 +137,7 @@ def test_staff_are_warned_before_invoicing_a_hospital_for_somebody_not_known_the
 
 def test_a_hospital_named_by_an_unknown_account_is_not_ticked(client, session, staff):
     (place,) = sent_by(employer()[0], session)
+    factories.affiliation(place.person, place.organisation)
     client.force_login(staff(Role.TRAINING_MANAGER))
     for to_confirm, is_ticked in (("", True), ("identity", False)):
         Person.objects.filter(pk=place.person_id).update(to_confirm=to_confirm)
@@ -184,7 +186,7 @@ def test_a_payer_whose_name_was_typed_is_for_staff_to_check_and_tick(client, ses
     Fee.objects.update(siret="", billed_to="CHU de Toulouse\n31000 Toulouse")
     client.force_login(staff(Role.TRAINING_MANAGER))
     page = client.get(reverse("paper:session", args=[session.pk]))
-    assert "nom saisi à l’inscription" in page.text
+    assert "Payeur à vérifier" in page.text
     assert [row["ticked"] for row in page.context["rows"]] == [False]
 
 
@@ -192,3 +194,12 @@ def test_who_pays_their_own_place_is_named_first_whatever_they_typed(session):
     person = factories.person(last_name="Toulouse")
     register(session=session, person=person, fee={"payer": "person", "billed_to": "CHU de Toulouse\nPurpan"})
     assert payers_of(session)[0].lines[0] == person.formal_name
+
+
+def test_no_paper_is_made_in_a_name_that_changed_since_staff_saw_it(session):
+    person = professional(1)
+    register(session=session, person=person, fee={"payer": "person", "billed_to": "1 rue X\nAlbi"})
+    [seen] = payers_of(session)
+    Person.objects.filter(pk=person.pk).update(last_name="CHU de Toulouse")
+    with pytest.raises(Refusal):
+        issue(session=session, payer=seen.key, kind="quote")

@@ -9,6 +9,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from association.governance.bodies.backoffice.seats import SeatForm
 from association.governance.bodies.services.seat_warnings import warn_of_office
+from association.governance.bodies.signatories import Signatory, taken_for
 from association.governance.models import Body, Mandate, Seat
 from cms.backoffice.roles import Role
 from tests import factories
@@ -263,7 +264,9 @@ def test_a_body_made_by_hand_finds_its_address_and_keeps_its_nature(secretary):
     assert "tapez une adresse" in shown(secretary.post(reverse("body:add"), nameless))
 
 
-@pytest.mark.parametrize("spelt", ["Nguyen", "Dr Nguyen", "Ngu\N{THIN SPACE}yen"])
+@pytest.mark.parametrize(
+    "spelt", ["Nguyen", "Dr Nguyen", "Nguy\N{CYRILLIC SMALL LETTER IE}n", "Ngu\N{THIN SPACE}yen"]
+)
 def test_who_has_a_mandate_hears_that_a_namesake_is_given_a_seat(secretary, board, spelt):
     hers = mandate(seat(board), factories.person(last_name="Nguyen", email="elle@chu.invalid"))
     namesake = factories.person(last_name=spelt, first_name=hers.person.first_name)
@@ -279,3 +282,12 @@ def test_the_president_hears_that_another_seat_becomes_a_presidency(board):
     warn_of_office(other.seat)
     assert "sous votre nom ou votre fonction" in mailed("elle@chu.invalid")[-1].subject
     assert "la fonction de votre siège a changé" in mailed("moi@exemple.invalid")[-1].subject
+
+
+def test_a_made_up_signatory_is_taken_for_his_namesake_and_for_the_officers_of_a_body_out_of_use(board):
+    member = mandate(seat(board), factories.person(last_name="Laporte", first_name="Nadia")).person
+    president = mandate(seat(board, "Présidence", office="president"), factories.person()).person
+    mandate(seat(board, "Autre"), factories.person(last_name="Autre"))
+    type(board).objects.update(in_use=False)
+    made_up = Signatory(factories.person(last_name="Laporte", first_name="Nadia"), "president")
+    assert set(taken_for(made_up)) == {member, president}

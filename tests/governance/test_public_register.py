@@ -5,7 +5,8 @@ import pytest
 from association.governance.models import AgendaItem, Body, GovernancePage
 from association.governance.register.public_decisions import erased_names, with_results
 from association.governance.votes.decision_documents import extract_pdf
-from association.people.models import Person
+from association.privacy.services.erasure import erase_person
+from cms.outbox.models import Message
 from tests.documents.reading import read as read_pdf
 from tests.governance.sitting import read
 from tests.governance.test_elections import election, round_of, stands
@@ -63,7 +64,8 @@ def test_a_candidate_who_was_erased_is_not_named_to_the_public(client, decided):
     round_of(vote, Hôpitaux_1=[wins], Hôpitaux_2=[wins], Hôpitaux_3=[loses])
     vote.refresh_from_db()
     assert loses.entered_name in with_results([vote])[0][1]
-    Person.objects.filter(pk=loses.person_id).update(source=Person.ERASED)
+    Message.objects.all().delete()  # the warnings have left
+    erase_person(person=loses.person)
     [(_, said)] = with_results([vote])
     assert wins.entered_name in said and loses.entered_name not in said
     assert loses.entered_name not in read_pdf(extract_pdf(vote, hidden=erased_names([vote]))).words

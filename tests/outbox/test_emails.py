@@ -41,6 +41,7 @@ CONTEXT = {
     "to_email": "nouvelle@chu.invalid",
     "token": "jeton-4f",
     "new_password": True,
+    "declared_on": date(2026, 3, 2),
     "activate_url": LINK,
     "password_reset_url": LINK,
     "signup_url": LINK,

@@ -13,6 +13,8 @@ from association.people.services.address_proofs import prove_email, token_of
 from association.people.services.emails import add_email
 from association.privacy.models import ErasureRequest
 from association.privacy.services import requests
+from association.privacy.services.export import as_json
+from association.privacy.services.subjects import subject_of
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.roles import Role
@@ -151,9 +153,12 @@ def test_an_address_one_typed_and_never_proved_opens_nothing(client, person):
 def test_an_address_that_staff_typed_on_the_record_opens_nothing_that_was_sent_there(client, person):
     store(kind="outbox.other", to="patiente@exemple.invalid", subject="Votre question", text="Sa maladie")
     typed = add_email(person=person, address="patiente@exemple.invalid")
-    assert "Votre question" not in client.get("/espace/donnees/telecharger/").text
+    store(kind="outbox.other", to=typed.address, subject="Votre place", text="…", recipient=person)
+    assert "Votre place" not in client.get("/espace/donnees/telecharger/").text
     prove_email(person=person, token=token_of(typed), user=person.user)
-    assert "Votre question" in client.get("/espace/donnees/telecharger/").text
+    copy = client.get("/espace/donnees/telecharger/").text
+    assert "Votre place" in copy
+    assert "Votre question" not in copy, "whoever once proved a mailbox may have lost it since"
 
 
 def test_a_record_that_bears_one_s_address_does_not_give_away_its_internal_notes(client, person):
@@ -164,14 +169,16 @@ def test_a_record_that_bears_one_s_address_does_not_give_away_its_internal_notes
     assert "Exclusion" not in str(copy) and "contestée" not in str(copy)
 
 
-def test_one_reads_one_s_own_answer_to_a_form_and_of_another_s_nothing(client, person):
+def test_an_account_reads_no_answer_to_a_form_as_its_mailbox_may_be_another_s_since(client, person):
     page = Page.objects.last()
     FormSubmission.objects.create(page=page, form_data={"e-mail": "Anne@chu.invalid", "texte": "Ma question"})
     FormSubmission.objects.create(
         page=page, form_data={"nom": "Durand", "texte": "Suivie par anne@chu.invalid"}
     )
     copy = client.get("/espace/donnees/telecharger/").text
-    assert ("Ma question" in copy, "Suivie par" in copy, "Durand" in copy) == (True, False, False)
+    assert ("Ma question" in copy, "Suivie par" in copy, "Durand" in copy) == (False, False, False)
+    assert "Vous cite" in copy
+    assert "Ma question" in str(as_json(subject_of(person=person))), "staff send it to her"
 
 
 def in_one_another(times):

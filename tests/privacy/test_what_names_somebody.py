@@ -4,8 +4,11 @@ import pytest
 from wagtail.contrib.forms.models import FormSubmission
 
 from association.people.models import PersonEmail
-from association.privacy.services.remaining_mentions import leftovers_of
+from association.privacy.services.other_names import with_other_names
+from association.privacy.services.remaining_mentions import leftovers_of, numbers_of
 from association.privacy.services.subjects import subject_of
+from cms.backoffice import audit
+from cms.backoffice.changes import child_row_in_words
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from tests import factories
@@ -47,3 +50,18 @@ def test_a_name_is_blanked_in_the_name_of_a_file():
 def test_the_last_search_finds_a_name_in_two_fields_or_inside_a_word(site, answer, found):
     FormSubmission.objects.create(page=site.home, form_data=answer)
     assert ("wagtailforms.FormSubmission" in leftovers_of(EVA)) is found
+
+
+def test_an_address_that_staff_replaced_on_the_form_is_looked_for():
+    person = factories.person(email="avant@chu.invalid")
+    before = [child_row_in_words(person.emails.get())]
+    PersonEmail.objects.update(address="apres@chu.invalid")
+    audit.record(person, "wagtail.edit", changes={"emails": [before, []]})
+    assert "avant@chu.invalid" in with_other_names(subject_of(person=person)).emails
+
+
+@pytest.mark.parametrize("text", ["Ioana Ștefănescu", "CV%20Ioana%20Stefanescu.pdf", "+33 6 12 34 56 78"])
+def test_so_are_rare_accents_links_and_the_international_number(text):
+    person = factories.person(first_name="Ioana", last_name="Stefanescu", phone="06 12 34 56 78")
+    factories.OrganisationFactory(notes=text)
+    assert "organisations.Organisation" in leftovers_of(subject_of(person=person), numbers_of(person))

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from association.governance.models import Body, Mandate, Seat
 from association.people.models import Person
+from association.people.rules.names import reads_alike
 
 RANKS = list(Seat.Office.values)
 #: The bodies whose officers sign.
@@ -43,3 +44,14 @@ def signatories(on=None):
     for row in sorted(rows, key=lambda row: RANKS.index(row.seat.office)):
         found.setdefault(row.person_id, Signatory(row.person, Seat.Office(row.seat.office)))
     return found
+
+
+def taken_for(signatory):
+    """The people whom readers may take a signatory for, they included: who has had a mandate under the same
+    name, and who has the same office, be its body out of use."""
+    same_office = Mandate.objects.active().filter(
+        kind=Mandate.Kind.HOLDER, seat__office=signatory.office, seat__body__kind__in=SIGNING
+    )
+    officers = set(same_office.values_list("person", flat=True))
+    people = Person.objects.filter(pk__in=Mandate.objects.values("person"), gone_on=None)
+    return [one for one in people if one.pk in officers or reads_alike(one, signatory.person)]

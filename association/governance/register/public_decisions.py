@@ -31,7 +31,9 @@ def erased_names(resolutions):
     the public reads them no more."""
     elections = [row for row in resolutions if row.elects]
     erased = Candidate.objects.filter(resolution__in=elections, person__source=Person.ERASED)
-    return list(erased.exclude(entered_name="").values_list("entered_name", flat=True))
+    keys = {str(key) for key in erased.filter(list_name="").values_list("pk", flat=True)}
+    sheets = [ballot.sheet for row in elections for ballot in row.ballots.all() if ballot.sheet]
+    return [name for sheet in sheets for key, name in sheet["options"].items() if key in keys]
 
 
 def extract(body, pk):

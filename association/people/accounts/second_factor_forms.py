@@ -13,7 +13,7 @@ from allauth.mfa.webauthn.internal.auth import parse_authentication_response
 from django.core.exceptions import ValidationError
 
 from association.people.accounts import code_attempts, password_attempts, second_factors
-from association.people.accounts.forms import ShallowCredential
+from association.people.accounts.forms import CheckedCredential
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.backoffice.security.alerts import FROM_ONE_ADDRESS
@@ -106,7 +106,7 @@ class ActivateApplicationForm(ActivateTOTPForm):
         return code
 
 
-class NotedKey(ShallowCredential):
+class NotedKey(CheckedCredential):
     def clean_credential(self):
         with refusals_noted(self.user, note_wrong_key):
             refuse_another_site(self.cleaned_data["credential"])

@@ -237,9 +237,10 @@ class PersonInspectView(RecordInspectView):
         return Facts("Compte", [("Adresse de connexion", user.email), ("Dernière visite", visit)])
 
     def messages_section(self):
-        addresses = [email.address for email in self.object.emails.all()]
         user = self.request.user
         readable = user.has_perm("outbox.view_message")
+        # Whoever keeps records could type anybody's address on one, to see what went there.
+        addresses = [email.address for email in self.object.emails.all()] if readable else []
         sent = Message.objects.sent_to(self.object, addresses).exclude(kind__in=kinds.hidden_from(user))
         rows = [
             [

@@ -2,7 +2,7 @@
 
 import re
 
-from association.records.names import folded
+from association.records.names import folded, folded_as_read
 
 TITLE = re.compile(r"(dr|pr|mme|mlle|mr?|docteure?|professeure?|madame|monsieur)\b\.?\s+", re.IGNORECASE)
 
@@ -15,13 +15,13 @@ def name_key(last_name, first_name):
 def reads_alike(one, other):
     """Whether readers may take one name for the other. one, other: what has a last_name and a first_name.
 
-    Their letters are compared in any order, titles aside: a thin space inside a word is not seen.
+    Their letters are compared in any order, titles aside: a thin space or a Cyrillic « e » is not seen.
     """
     return _letters(one) == _letters(other) != []
 
 
 def _letters(named):
-    words = name_key(named.last_name, named.first_name).split()
+    words = folded_as_read(f"{named.last_name} {named.first_name}").split()
     return sorted("".join(word for word in words if not TITLE.match(f"{word} ")))
 
 

@@ -12,7 +12,7 @@ import tempfile
 import zipfile
 from dataclasses import asdict, dataclass
 from datetime import date
-from itertools import groupby
+from itertools import groupby, islice
 from pathlib import Path
 
 from django.db import transaction
@@ -25,6 +25,8 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.checking import READ_BY_STEPS
 
 BATCH = 1000
+#: Lines kept of one professional: a file made for it would fill the memory with more.
+MOST_ACTIVITIES = 500
 #: A line of the register has a thousand characters; one a hundred times longer is no line of it.
 MAX_LINE = 100_000
 #: The real file unzips to about three gigabytes.
@@ -167,7 +169,9 @@ def _replace(shelf, file_date, counts):
     entries = []
     kept = shelf.execute("SELECT number, activity FROM kept ORDER BY number, line")
     for _, rows in groupby(kept, key=lambda row: row[0]):
-        entries.append(_entry([Activity(**json.loads(text)) for _, text in rows], file_date))
+        entries.append(
+            _entry([Activity(**json.loads(text)) for _, text in islice(rows, MOST_ACTIVITIES)], file_date)
+        )
         counts.kept += 1
         if len(entries) >= BATCH:
             RppsEntry.objects.bulk_create(entries)

@@ -54,7 +54,9 @@ def _former_addresses(changes):
     """Not those that a record has today."""
     before = [change["emails"][0] for change in changes if "emails" in change]
     each = [one for old in before if old for one in (old if isinstance(old, list) else [old])]
-    latest = list(dict.fromkeys(one for one in each if "@" in one))[:MOST]
+    # A form logs a whole row: « eva@chu.fr, à utiliser de préférence ».
+    addresses = [one.partition(", ")[0] for one in each if "@" in one]
+    latest = list(dict.fromkeys(addresses))[:MOST]
     return set(latest) - set(PersonEmail.objects.filter(address__in=latest).values_list("address", flat=True))
 
 

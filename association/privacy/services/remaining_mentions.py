@@ -4,6 +4,7 @@ What each table does at an erasure is declared by its app; what somebody typed w
 not. It is shown to staff, who settle it.
 """
 
+import re
 from dataclasses import dataclass
 
 from django.apps import apps
@@ -36,7 +37,8 @@ def numbers_of(person):
     number = person.phone if person else ""
     if not number or Person.objects.filter(phone=number).exclude(pk=person.pk).exists():
         return ()
-    return tuple({number, *(number.replace(" ", mark) for mark in ("", ".", "-", "\u00a0"))})
+    ways = {number, re.sub("^0", "+33 ", number)}
+    return tuple({one.replace(" ", mark) for one in ways for mark in (" ", "", ".", "-", "\u00a0")})
 
 
 def leftovers_of(subject, numbers=()):

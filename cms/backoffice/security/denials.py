@@ -19,7 +19,7 @@ def note_denied(request):
         "account": user.pk,
         "ip": address_of(request),
         "method": request.method,
-        "path": without_tokens(request.path),
+        "path": without_tokens(request.path)[:200],
     }
     logger.warning("access denied", extra={"fields": fields})
 

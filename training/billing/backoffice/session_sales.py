@@ -64,6 +64,10 @@ class SessionSalesView(ActView):
         return payers_of(self.session)
 
     @cached_property
+    def doubts(self):
+        return doubtful_fees(self.payers)
+
+    @cached_property
     def made_elsewhere(self):
         """The agreements and invoices that were made outside the site, and joined."""
         return list(self.session.signed_papers.filter(kind__in=(SignedPaper.AGREEMENT, SignedPaper.INVOICES)))
@@ -72,7 +76,7 @@ class SessionSalesView(ActView):
         return super().get_form_kwargs() | {"payers": self.payers}
 
     def get_initial(self):
-        """What comes next, for all who lack it; an invoice taken back is not made again by itself."""
+        """What comes next, for all who lack it: not a doubtful payer, nor an invoice that was taken back."""
         owed = set(fees_to_invoice().filter(registration__session=self.session))
         for kind, _ in reversed(to_make(self.payers) if not self.made_elsewhere else []):
             lacking = [one for one in self.payers if one.may_have(kind)]
@@ -81,18 +85,9 @@ class SessionSalesView(ActView):
             if lacking:
                 return {
                     "kind": kind,
-                    "payers": [one.key for one in lacking if not self.is_to_check(one)],
+                    "payers": [one.key for one in lacking if self.doubts.keys().isdisjoint(one.fees)],
                 }
         return {}
-
-    @staticmethod
-    def is_to_check(payer):
-        """Whether staff tick this payer themselves: its name was typed, or a stranger named it."""
-        if payer.is_typed and not payer.has_papers:
-            return True
-        return not payer.person and any(
-            fee.registration.person.has_unrecognised_account for fee in payer.fees
-        )
 
     def papers(self):
         """{key of a registration: the papers that list somebody, credited ones too}."""
@@ -115,7 +110,7 @@ class SessionSalesView(ActView):
                     "payer": one,
                     "ticked": one.key in ticked,
                     "total": euros(one.total),
-                    "people": [(fee, euros(fee.price)) for fee in one.fees],
+                    "people": [(fee, euros(fee.price), self.doubts.get(fee)) for fee in one.fees],
                     "papers": sorted(
                         set().union(*(papers[fee.registration_id] for fee in one.fees)),
                         key=lambda paper: paper.pk,
@@ -123,7 +118,6 @@ class SessionSalesView(ActView):
                 }
                 for one in self.payers
             ],
-            "doubtful": doubtful_fees(self.payers),
             "made_elsewhere": self.made_elsewhere,
             "incomplete": any(one.lack for one in self.payers),
             "makes": bool(to_make(self.payers)),

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
 from association.people.rules.names import TITLE, name_key
-from association.records.names import folded
 from cms.french import ZERO
 from training.billing.models import Fee, PaperLine
 from training.billing.rules.kinds import LISTED, PaperKind
@@ -43,18 +42,6 @@ class Payer:
         return sum((fee.price for fee in self.fees), ZERO)
 
     @property
-    def is_typed(self):
-        """Whether its name is somebody's word, not that of a record: anybody may type a hospital's."""
-        if self.person or not self.lines:
-            return False
-        return self.organisation is None or folded(self.lines[0]) != folded(str(self.organisation))
-
-    @property
-    def has_papers(self):
-        """Whether staff already made a paper in this very name."""
-        return any(line.paper.payer.splitlines() == self.lines for line in self.written)
-
-    @property
     def lack(self):
         """What keeps its papers from being made, in a sentence; empty where nothing does."""
         if not self.lines:
@@ -75,6 +62,11 @@ class Payer:
             if fee.registration.state in LISTED[kind]
             and not any(self._says(line, fee) for line in self.written if line.paper.kind == kind)
         ]
+
+    def has_paper_for(self, fee):
+        """Whether staff already made a paper for this place, in this very name."""
+        theirs = (line for line in self.written if line.registration_id == fee.registration_id)
+        return any(line.paper.payer.splitlines() == self.lines for line in theirs)
 
     def may_have(self, kind):
         """Whether a paper of this kind can be made now."""
@@ -109,26 +101,44 @@ def payers_of(session):
         payer = found.setdefault(payer.key, payer)
         payer.fees.append(fee)
         payer.written += written.get(fee.registration_id, [])
+    for payer in found.values():
+        # What staff tick is what they saw: a name changed, or a person added, since then is another key.
+        payer.key = checksum([payer.key, payer.lines, [fee.pk for fee in payer.fees]])
     return sorted(found.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
 
 
 def doubtful_fees(payers):
-    """The Fees that name an organisation where the network does not know their person to work, or a payer
-    whose name was typed and is on no paper yet. One query.
+    """{Fee: why staff check who pays it, in French}, of those on no paper in that name yet. One query.
 
-    A SIRET is public: anybody may type that of a hospital, which would be sent the invoice.
+    Anybody may type the name or the SIRET of a hospital, or open an account under its name.
     """
-    named = [(fee, payer.organisation.pk) for payer in payers if payer.organisation for fee in payer.fees]
-    posts = Affiliation.objects.active().filter(
-        person__in=[fee.registration.person_id for fee, _ in named], person__to_confirm=""
-    )
+    people = [fee.registration.person_id for payer in payers for fee in payer.fees]
+    posts = Affiliation.objects.active().filter(person__in=people, person__to_confirm="")
     known = {
         (person, place)
         for person, *places in posts.values_list("person", "organisation", "organisation__parent")
         for place in places
     }
-    typed = {fee for payer in payers if payer.is_typed and not payer.has_papers for fee in payer.fees}
-    return typed | {fee for fee, place in named if (fee.registration.person_id, place) not in known}
+    return {
+        fee: why
+        for payer in payers
+        for fee in payer.fees
+        if not payer.has_paper_for(fee) and (why := _doubt(payer, fee, known))
+    }
+
+
+def _doubt(payer, fee, known):
+    """known: {(key of a person, key of an organisation where they have a confirmed post)}."""
+    person = fee.registration.person
+    if not payer.lines:
+        return ""
+    if person.has_unrecognised_account:
+        return "personne n’a reconnu ce compte"
+    if payer.person:
+        return ""
+    if payer.organisation and (person.pk, payer.organisation.pk) not in known:
+        return "aucun poste confirmé chez lui"
+    return "nom ou adresse saisis à l’inscription" if fee.billed_to or fee.fund or fee.billing_email else ""
 
 
 def _payer(fee, known):

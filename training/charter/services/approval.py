@@ -7,9 +7,8 @@ from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils import timezone
 
-from association.governance.bodies.signatories import signatories
+from association.governance.bodies.signatories import signatories, taken_for
 from association.people.models import User
-from association.people.rules.names import reads_alike
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -36,6 +35,7 @@ PREPARING = (
     "charter.add_line",
     "charter.change_line",
     "charter.remove_line",
+    "charter.keep_interests",
     "charter.examine_interests",
     "charter.declare_funding",
     "charter.complete_interests",
@@ -199,20 +199,19 @@ def _tell(signer, charter, content, pdf, user):
     """Send the signed charter to the person in whose name it was signed, and to whoever has the same name or
     office: readers cannot tell them apart, and staff may have made up the signatory."""
     said = {"signer": signer.person, "capacity": signer.capacity, "content": content, "by": str(user)}
-    for one in signatories().values():
-        alike = one.office == signer.office or reads_alike(one.person, signer.person)
-        if alike and (contact := one.person.preferred_contact):
+    for person in taken_for(signer):
+        if contact := person.preferred_contact:
             write(
                 kind="charter.signed",
                 to=contact.address,
                 unproven=contact.is_hearsay,
                 template="charter/signed",
-                context=said | {"person": one.person},
-                recipient=one.person,
+                context=said | {"person": person},
+                recipient=person,
                 attachments=[
                     File(f"charte-{charter.year}-{charter.course.slug}.pdf", "application/pdf", pdf)
                 ],
-                key=f"charter.signed:{charter.pk}:{one.person.pk}",
+                key=f"charter.signed:{charter.pk}:{person.pk}",
             )
 
 

@@ -105,8 +105,8 @@ def undo_arrival(*, participant, user=None):
     if here.assessed:
         raise Refusal(f"{participant} est assesseur d’un vote secret\u00a0: notez plutôt son départ.")
     proxies.reinstate(meeting, participant, ended_since=here.arrived_at)
-    # One printed before waits for whoever will come.
-    participant.voting_codes.filter(issued_at__gte=here.arrived_at).delete()
+    # One printed before, and not used, waits for whoever will come.
+    participant.voting_codes.exclude(issued_at__lt=here.arrived_at, used=False).delete()
     log(meeting, "governance.undo_arrival", user, data={"presence": here.pk, "participant": participant.pk})
     if participant.votes and user:
         warn_of_act(participant, None, f"absent{here.pk}", absent=True)

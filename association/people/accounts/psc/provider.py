@@ -53,6 +53,8 @@ class ProSanteConnect(OpenIDConnectProvider):
         The state remembers whose account is open: on a shared computer another may be when the answer comes.
         Who joins a card is asked who they are first: the answer may be opened by somebody else.
         """
+        if process != AuthProcess.CONNECT:  # the session would keep whatever was sent
+            process = AuthProcess.LOGIN
         joins = process == AuthProcess.CONNECT and request.user.is_authenticated
         if joins and (asked := asked_who_is_there(request, then=reverse("socialaccount_connections"))):
             return asked
