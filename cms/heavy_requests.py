@@ -26,6 +26,8 @@ LINE = re.compile(
 MOST_LINES = 4
 #: Python reads a head again from its beginning at each of them.
 MOST_SEMICOLONS = 12
+#: Characters, and words, of a search in the back office that count.
+LONGEST_SEARCH, MOST_WORDS = 254, 12
 #: Characters of a header; of those that browsers and relays make longer.
 LONGEST_HEADER = 400
 LONGER_HEADERS = {"HTTP_COOKIE": 8_192, "HTTP_REFERER": 4_096, "HTTP_AUTHORIZATION": 2_048}
@@ -57,6 +59,12 @@ def forget_charsets(environ, **kwargs):
         del environ["HTTP_ACCEPT"]
 
 
+def short_search(text):
+    """The beginning of a search: each word may cost the database a subquery, and their plan its memory."""
+    words = text[:LONGEST_SEARCH].split()
+    return " ".join(words[:MOST_WORDS]) if len(words) > MOST_WORDS else text[:LONGEST_SEARCH]
+
+
 def letters_in(request):
     """The characters of a form, without its files."""
     return sum(len(name) + sum(map(len, texts)) for name, texts in request.POST.lists())
@@ -68,6 +76,9 @@ class HeavyFormMiddleware(MiddlewareMixin):
     def process_view(self, request, *view):
         """Before the check against CSRF, which reads the form."""
         read_head(request)
+        if request.path.startswith("/admin/") and (typed := request.GET.get("q", "")) != short_search(typed):
+            request.GET = request.GET.copy()
+            request.GET["q"] = short_search(typed)
         if request.path.startswith(ACCOUNTS) and request.method not in ("GET", "POST"):
             return HttpResponseNotAllowed(["GET", "POST"])  # allauth would count it as a form
         if request.path.startswith(ACCOUNTS) and len(request.body) > MOST_BYTES_FOR_ACCOUNTS:

@@ -18,7 +18,7 @@ class BackofficeConfig(AppConfig):
         from wagtail.contrib.redirects.forms import ImportForm
 
         from cms import discovery
-        from cms.backoffice import bulk_actions, csp, exports, typed_dates
+        from cms.backoffice import bulk_actions, csp, exports, moved_files, typed_dates
         from cms.backoffice.imports import redirections
         from cms.backoffice.security import denials, export_counts
         from cms.typed_texts import read_in_one_form
@@ -31,6 +31,7 @@ class BackofficeConfig(AppConfig):
         denials.note_wagtail_denials(auth)
         bulk_actions.limit_to_filtered_list(BulkAction)
         read_in_one_form(CharField)
+        moved_files.watch()
         # No address serves a portrait, and Wagtail would decode any file of any size to make one.
         AvatarSettingsPanel.is_active = lambda panel: False
         typed_dates.leave_typed_text_alone()

@@ -1,6 +1,7 @@
 """Searches in the lists and the choosers of the back office."""
 
 from cms.cleaners import without_accents
+from cms.heavy_requests import short_search
 
 #: Among the fields of a search: words with « @ » are looked for there. Only for those who read these
 #: addresses: letter by letter, a search tells them.
@@ -14,6 +15,7 @@ def search_words(queryset, fields, text):
     others (vocabularies, colleges…) hold a few hundred rows: they are compared here, since no
     comparison without accents is common to SQLite and PostgreSQL.
     """
+    text = short_search(text)
     if ADDRESSES in fields:
         for word in (one for one in text.split() if "@" in one):
             having = queryset.model.objects.filter(**{f"{ADDRESSES}__contains": word.lower()})

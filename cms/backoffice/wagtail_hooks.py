@@ -6,7 +6,6 @@ from django.urls import path, reverse_lazy
 from django.utils.html import format_html, format_html_join
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
-from wagtail.log_actions import log
 
 from cms.backoffice import active_filters as active_filters
 from cms.backoffice import audit
@@ -24,6 +23,7 @@ from cms.backoffice.mail import kept_here as kept_here
 from cms.backoffice.mail.viewsets import messages
 from cms.backoffice.menu import AllowedItem
 from cms.backoffice.models import AuditEntry
+from cms.backoffice.moved_files import note_move
 from cms.backoffice.security.journal_screen import events as security_events
 from cms.backoffice.whats_new import WhatsNewPanel, WhatsNewView
 
@@ -113,7 +113,7 @@ def without_news_of_wagtail(request, menu_items):
 
 @hooks.register("after_bulk_action")
 def log_moves(request, action_type, objects, action):
-    """Wagtail keeps no trace of files moved together, and a collection says who reads them."""
+    """Files moved together are not saved one by one: these still have their former collection."""
     if action_type == "add_to_collection":
         for file in objects:
-            log(file, "wagtail.edit", user=request.user)
+            note_move(file, file.collection, action.cleaned_form.cleaned_data["collection"])

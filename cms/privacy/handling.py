@@ -25,6 +25,9 @@ from django.db.models import Q, TextChoices
 
 from cms.privacy.mentions import Mentions
 
+#: How the paths end by which a row is about an account, and was not only written by it.
+ITS_OWN = ("pk", "user", "account", "accepted_by")
+
 
 class Erasure(TextChoices):
     """What the erasure of a person does to the rows of a table."""
@@ -83,6 +86,14 @@ class Handling:
     @property
     def model_class(self):
         return apps.get_model(self.model)
+
+    def is_handled_by(self, subject):
+        """Whether the account of a subject only worked on the rows that lead to it.
+
+        That of the staff did, unless the table is about accounts: it would read them once its role ended.
+        """
+        about_accounts = not self.account or any(path.endswith(ITS_OWN) for path in self.account)
+        return self.handled or (subject.was_staff and not about_accounts)
 
     def rows_of(self, subject):
         """The rows of a person."""

@@ -11,7 +11,7 @@ class Subject:
     names: (first name, last name) pairs. Any part may be missing: a person without an account, an account
     nobody has linked to a person yet. quoted: whether what only quotes them, in a text that is somebody
     else's, counts as theirs. signed_in: whether they read it themselves, and nobody checks what they are
-    given.
+    given. was_staff: whether the account that reads has, or had, a role.
     """
 
     person_id: int | None = None
@@ -21,3 +21,4 @@ class Subject:
     rpps: str = ""
     quoted: bool = True
     signed_in: bool = False
+    was_staff: bool = False

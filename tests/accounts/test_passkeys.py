@@ -5,6 +5,8 @@ import json
 import pytest
 from allauth.mfa.models import Authenticator
 from django.test import Client
+from fido2 import cbor
+from fido2.utils import websafe_decode, websafe_encode
 
 from cms.backoffice.roles import Role
 from tests.accounts.doing import is_signed_in, reauthenticate, sign_in
@@ -129,11 +131,23 @@ def test_a_number_is_not_made_into_as_many_bytes(passkey, field):
     assert send(client, credential).status_code == 302
 
 
-def test_nor_is_it_where_a_key_is_added(user):
+@pytest.mark.parametrize("field", ["challenge", "origin", "type"])
+def test_nor_inside_what_the_browser_says(passkey, field):
+    client = Client()
+    credential = passkey.signed(challenge_to_sign_in(client))
+    said = json.loads(websafe_decode(credential["response"]["clientDataJSON"])) | {field: 10**17}
+    credential["response"]["clientDataJSON"] = websafe_encode(json.dumps(said).encode())
+    assert send(client, credential).status_code == 302
+
+
+@pytest.mark.parametrize(
+    "attestation", [10**17, websafe_encode(cbor.encode({"fmt": "none", "attStmt": {}, "authData": 10**17}))]
+)
+def test_nor_where_a_key_is_added(user, attestation):
     client = Client()
     sign_in(client, user)
     credential = Passkey(user).created(challenge_to_add(client))
-    credential["response"]["attestationObject"] = 10**17
+    credential["response"]["attestationObject"] = attestation
     page = client.post(ADD, {"name": "Clé", "credential": json.dumps(credential)})
     assert page.context["form"].errors["credential"] == ["Cette clé n’est pas lisible."]
 

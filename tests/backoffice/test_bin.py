@@ -248,6 +248,15 @@ def test_who_may_not_change_the_documents_of_others_does_not_bring_them_back(cli
     assert client.get(restore).status_code == 200
 
 
+def test_nor_does_who_deleted_one_and_has_another_role_since(client, site, staff, editor):
+    client.post(reverse("wagtaildocs:delete", args=[document("Plan").pk]))
+    DeletedRecord.objects.update(deleted_by=(moved_on := staff(Role.OBSERVATORY_MANAGER)))
+    client.force_login(moved_on)
+    assert (
+        client.post(reverse("corbeille:remettre", args=[DeletedRecord.objects.get().pk])).status_code == 404
+    )
+
+
 def test_the_history_of_what_one_may_not_see_in_the_bin_is_not_shown(client, staff):
     paper = TrainerPaper.objects.create(trainer=trainer(), kind="cv", title="CV", dated_on="2026-01-05")
     record = services.keep(record=paper, user=staff(Role.TRAINING_MANAGER))

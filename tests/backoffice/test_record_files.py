@@ -2,10 +2,11 @@
 
 import pytest
 from django.core.files.base import ContentFile
-from wagtail.documents import get_document_model
 from wagtail.log_actions import registry
 from wagtail.models import Collection
 
+from cms.backoffice.models import SecurityEvent
+from tests.public_site import document
 from training.quality.models import AddedProof
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("media")]
@@ -23,11 +24,17 @@ def test_a_file_that_is_replaced_is_deleted(django_capture_on_commit_callbacks):
     assert [proof.file.storage.exists(name) for name in (former, proof.file.name)] == [False, True]
 
 
-def test_documents_moved_together_say_so_in_their_history(site, admin_client):
-    root = Collection.get_first_root_node()
-    reserved = root.add_child(name="Réservé")
-    documents = get_document_model()
-    one = documents.objects.create(title="Note", collection=reserved, file=ContentFile(b"a", "a.txt"))
-    moving = f"/admin/bulk/{documents._meta.app_label}/{documents._meta.model_name}/add_to_collection/"
-    admin_client.post(f"{moving}?id={one.pk}", {"collection": root.pk})
-    assert registry.get_logs_for_instance(one).get().action == "wagtail.edit"
+@pytest.mark.parametrize("screen", ["together", "after an upload"])
+def test_a_document_that_leaves_a_restriction_says_so_in_its_history_and_the_journal(
+    site, admin_client, screen
+):
+    root, one = Collection.get_first_root_node(), document("Note", reserved=True)
+    if screen == "together":
+        moving = f"/admin/bulk/{one._meta.app_label}/{one._meta.model_name}/add_to_collection/"
+        admin_client.post(f"{moving}?id={one.pk}", {"collection": root.pk})
+    else:
+        form = {f"doc-{one.pk}-title": "Note", f"doc-{one.pk}-collection": root.pk}
+        admin_client.post(f"/admin/documents/multiple/{one.pk}/", form)
+    entry = registry.get_logs_for_instance(one).get()
+    assert entry.data == {"collection": [one.collection_id, root.pk]}
+    assert SecurityEvent.objects.get(kind="exported").user == entry.user is not None

@@ -4,8 +4,9 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django_tasks_db.models import DBTaskResult
 
-from cms.backoffice.imports import analysis, formats, uploads
+from cms.backoffice.imports import analysis, formats, spreadsheets, uploads
 from tests.imports import files
+from tests.imports.files import upload
 
 pytestmark = pytest.mark.django_db
 LINES = [["Nom reçu", "Nature"], *([f"LIGUE {number}", "Autre (de fait)"] for number in range(5))]
@@ -31,3 +32,11 @@ def test_a_small_file_that_takes_long_is_left_to_the_worker(monkeypatch):
     DBTaskResult.objects.get(task_path__endswith="analyse_import").task.call(batch.pk)
     batch.refresh_from_db()
     assert (batch.status, batch.rows.count()) == ("ready", 5)
+
+
+def test_one_very_long_line_does_not_widen_the_file_of_refused_rows(monkeypatch):
+    monkeypatch.setattr(spreadsheets, "MOST_CELLS", 36)
+    lines = [["Nom reçu", "Nature"], ["x"] * 1990, *([f"LIGUE {rank}", "inconnue"] for rank in range(5))]
+    written = spreadsheets.refused_rows(upload("organisations", lines), "csv").decode().splitlines()
+    assert written[0].count(";") == 13
+    assert len(written) == 5 and "Et 3 autres" in written[-1]

@@ -4,6 +4,7 @@ import pytest
 
 from tests import factories
 from tests.accounts.doing import reauthenticate
+from training.charter.models import Funder
 
 
 @pytest.mark.parametrize("page", ["tout", "telecharger"])
@@ -15,3 +16,13 @@ def test_they_learn_that_it_quotes_them_and_read_none_of_it(client, site, page):
     said = client.get(f"/espace/donnees/{page}/").text
     assert "Vous cite" in said
     assert "conflit" not in said
+
+
+def test_former_staff_read_no_more_the_records_they_worked_on(client, site):
+    former = factories.UserFactory(was_staff=True)
+    Funder.objects.create(name="Laboratoire", notes="Négociation en cours", asked_by=former)
+    client.force_login(former)
+    reauthenticate(client)
+    said = client.get("/espace/donnees/telecharger/").text
+    assert "charter.Funder" in said and former.email in said
+    assert "Négociation" not in said

@@ -33,6 +33,7 @@ declare_table(
     "Séances préparées par la personne, ou dont le procès-verbal la nomme",
     **MINUTES,
     rows=meetings_of,
+    handled=True,
     describe={
         "Instance": "body",
         "Séance": "title",

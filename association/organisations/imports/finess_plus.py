@@ -9,6 +9,7 @@ from association.organisations.imports.kept_facilities import Wanted
 from association.organisations.imports.national_columns import NationalResource
 from association.organisations.rules.places import department_of
 from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.checking import MAX_ROWS
 from cms.backoffice.imports.reading import FileLine
 from cms.backoffice.imports.sentences import counted
 
@@ -38,7 +39,8 @@ class FinessPlus:
                 read += 1
                 if site.kept(self._wanted):
                     self.rows += 1
-                    sirets[site.siret] += 1
+                    if self.rows <= MAX_ROWS:  # beyond, the file is refused
+                        sirets[site.siret] += 1
         del sirets[""]
         # A SIRET that several kept sites bear tells none of them from the others.
         self._shared = {siret for siret, number in sirets.items() if number > 1}

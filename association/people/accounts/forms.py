@@ -5,14 +5,11 @@ from allauth.mfa.webauthn.forms import EditWebAuthnForm as AllauthEditWebAuthnFo
 from django import forms
 from django.contrib.auth.password_validation import password_validators_help_text_html
 
+from association.people.accounts.credential_field import CredentialField
 from cms.cleaners import NOT_A_NAME, is_no_name
 
 #: Each is read again at every sign-in.
 MOST_KEYS = 10
-#: Characters: a key that comes with its chain of certificates sends a few thousand.
-LONGEST_CREDENTIAL = 16_000
-BINARY_PARTS = ("clientDataJSON", "authenticatorData", "signature", "userHandle", "attestationObject")
-UNREADABLE_KEY = "Cette clé n’est pas lisible."
 
 
 class SignupForm(forms.Form):
@@ -40,34 +37,6 @@ class SignupForm(forms.Form):
         """allauth saves the names itself."""
         user.name_unchecked = True
         user.save(update_fields=["name_unchecked"])
-
-
-class CredentialField(forms.JSONField):
-    """What a key sends, refused before fido2 reads it unless it is short, and its binary parts are texts:
-    fido2 makes of a number as many bytes."""
-
-    def to_python(self, value):
-        if len(value or "") > LONGEST_CREDENTIAL:
-            raise forms.ValidationError(UNREADABLE_KEY)
-        try:
-            credential = super().to_python(value)
-        except (RecursionError, ValueError):  # nested thousands deep; a number of thousands of figures
-            raise forms.ValidationError(UNREADABLE_KEY) from None
-        if credential is not None and not _has_shape(credential):
-            raise forms.ValidationError(UNREADABLE_KEY)
-        return credential
-
-    def bound_data(self, data, initial):
-        """A refused one is not shown again."""
-        return initial
-
-
-def _has_shape(credential):
-    response = credential.get("response") if isinstance(credential, dict) else None
-    if not isinstance(response, dict):
-        return False
-    parts = [credential.get("id"), credential.get("rawId"), *map(response.get, BINARY_PARTS)]
-    return all(part is None or isinstance(part, str) for part in parts)
 
 
 class CheckedCredential(forms.Form):

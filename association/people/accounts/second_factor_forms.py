@@ -13,6 +13,7 @@ from allauth.mfa.webauthn.internal.auth import parse_authentication_response
 from django.core.exceptions import ValidationError
 
 from association.people.accounts import code_attempts, password_attempts, second_factors
+from association.people.accounts.credential_field import UNREADABLE
 from association.people.accounts.forms import CheckedCredential
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
@@ -48,7 +49,7 @@ def refuse_another_site(credential):
     """
     try:
         signed_on = urlsplit(parse_authentication_response(credential).response.client_data.origin)
-    except (KeyError, TypeError, ValueError):
+    except UNREADABLE:
         raise get_adapter().validation_error("incorrect_code") from None
     if signed_on.netloc != context.request.get_host():
         raise get_adapter().validation_error("incorrect_code")

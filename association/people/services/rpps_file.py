@@ -166,16 +166,16 @@ def _sort_out(file, shelf, departments, counts, progress):
 def _replace(shelf, file_date, counts):
     """Put what is on the shelf in the place of the last file."""
     RppsEntry.objects.all()._raw_delete(RppsEntry.objects.db)
-    entries = []
+    entries, held = [], 0
     kept = shelf.execute("SELECT number, activity FROM kept ORDER BY number, line")
     for _, rows in groupby(kept, key=lambda row: row[0]):
-        entries.append(
-            _entry([Activity(**json.loads(text)) for _, text in islice(rows, MOST_ACTIVITIES)], file_date)
-        )
+        activities = [Activity(**json.loads(text)) for _, text in islice(rows, MOST_ACTIVITIES)]
+        entries.append(_entry(activities, file_date))
+        held += len(activities)
         counts.kept += 1
-        if len(entries) >= BATCH:
+        if held >= BATCH:
             RppsEntry.objects.bulk_create(entries)
-            entries.clear()
+            entries, held = [], 0
     RppsEntry.objects.bulk_create(entries)
     if not counts.kept:
         raise Refusal("Personne de ces départements n’est dans ce fichier : rien n’a été remplacé.")

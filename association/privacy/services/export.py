@@ -54,13 +54,14 @@ def _rows(handling, subject):
     read, is_cut = _first_rows(rows, columns, bounded=subject.signed_in)
     if is_cut:
         yield {"Trop de lignes": f"En voici {len(read)}\u00a0: le réseau vous envoie les autres sur demande."}
-    owner = replace(subject, quoted=False, user_id=None if handling.handled else subject.user_id)
+    handled = handling.is_handled_by(subject)
+    owner = replace(subject, quoted=False, user_id=None if handled else subject.user_id)
     theirs = read and set(handling.rows_of(owner).values_list("pk", flat=True))
     for key, said in read:
         if key in theirs:
             yield said
         else:
-            dates = {label: one for label, one in said.items() if handling.handled and isinstance(one, date)}
+            dates = {label: one for label, one in said.items() if handled and isinstance(one, date)}
             yield dates or {"Vous cite": "Le réseau vous envoie le passage sur demande."}
 
 

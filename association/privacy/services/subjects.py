@@ -52,7 +52,7 @@ def signed_in_subject(user):
     subject = subject_of(user=user)
     proved = proved_addresses(user)
     emails = tuple(one for one in subject.emails if one in proved)
-    return replace(subject, names=(), emails=emails, signed_in=True)
+    return replace(subject, names=(), emails=emails, signed_in=True, was_staff=user.was_staff)
 
 
 def subjects_of(subject):

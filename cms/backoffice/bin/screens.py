@@ -39,6 +39,13 @@ def may_bring_back(user, model):
     return policy.user_has_permission(user, "add")
 
 
+def still_keeps(user, model):
+    """Whether somebody may add or delete such things today: their role may have ended since they did."""
+    if model is None:
+        return False
+    return policy_registry.get_by_type(model).user_has_any_permission(user, ["add", "delete"])
+
+
 def gone_on(record):
     return record.deleted_at + services.KEPT_FOR
 
@@ -125,11 +132,12 @@ class BinViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        """What this user deleted, and what they may bring back for a colleague."""
+        """What this user deleted and still has the rights for, and what they may bring back for others."""
         user = request.user
         found = ContentType.objects.filter(pk__in=DeletedRecord.objects.order_by().values("kind"))
         kinds = [kind for kind in found if may_bring_back(user, kind.model_class())]
-        seen = DeletedRecord.objects.filter(Q(kind__in=kinds) | Q(deleted_by=user))
+        own = [kind for kind in found if still_keeps(user, kind.model_class())]
+        seen = DeletedRecord.objects.filter(Q(kind__in=kinds) | Q(deleted_by=user, kind__in=own))
         return seen.select_related("kind", "deleted_by")
 
 

@@ -8,7 +8,8 @@ from django.core.files.base import File
 from django.db import transaction
 from django.utils import timezone
 from wagtail.log_actions import log
-from wagtail.models import Page, ReferenceIndex
+from wagtail.models import CollectionMember, Page, ReferenceIndex
+from wagtail.permissions import policy_registry
 
 from cms.backoffice.bin import page_places, restoring, snapshot
 from cms.backoffice.errors import Refusal
@@ -69,6 +70,10 @@ def restore(*, record, user):
     restoring.write_again(kept.rows, (model._meta.label_lower, kept.object_id))
     restoring.fill_again(kept.emptied)
     back = model._base_manager.get(pk=key)
+    if isinstance(back, CollectionMember) and user:
+        policy = policy_registry.get_by_type(model)
+        if back.collection not in policy.collections_user_has_any_permission_for(user, ["add", "change"]):
+            raise Refusal("Vous ne pouvez plus déposer de fichier dans sa collection.")
     if why := hasattr(back, "objection_to_restoring") and back.objection_to_restoring():
         raise Refusal(why)
     back = _announce(back)

@@ -14,6 +14,8 @@ MAX_BYTES = 5 * 1024 * 1024
 MAX_ENTRIES = 200
 MAX_ROWS = 60_000
 MAX_COLUMNS = 200
+#: Cells beyond the last heading that have a column each; the next one holds the rest.
+MOST_SPILLED = 10
 MAX_CELL = 32_767  # characters: Excel's own limit
 #: A short file is analysed while the person waits; a workbook is weighed unzipped.
 SMALL_BYTES = {"csv": 64 * 1024, "xlsx": 1024 * 1024}

@@ -11,6 +11,7 @@ from cms.backoffice.imports.checking import (
     MAX_COLUMNS,
     MAX_ROWS,
     MAX_TEXT,
+    MOST_SPILLED,
     too_many_columns,
     too_many_rows,
     too_much_text,
@@ -129,7 +130,8 @@ def _line(number, cells, headings):
     for heading in headings[len(cells) :]:
         known[heading] = ""
     beyond = cells[len(headings) :]
-    for index, cell in enumerate(beyond, start=len(headings) + 1):
+    spilled = [*beyond[:MOST_SPILLED], ";".join(filter(None, beyond[MOST_SPILLED:]))]
+    for index, cell in enumerate(spilled, start=len(headings) + 1):
         if cell:
             known[f"colonne {index}"] = cell
     return FileLine(number, known, sum(1 for cell in beyond if cell))

@@ -3,6 +3,7 @@
 import io
 
 from cms.backoffice.exports import CSV, XLSX, write_csv, write_xlsx
+from cms.backoffice.imports.checking import MOST_SPILLED
 from cms.backoffice.imports.columns import ERASE
 from cms.backoffice.imports.formats import ERROR, QUESTION
 from cms.backoffice.models import ImportRow
@@ -11,6 +12,8 @@ TYPES = {"csv": CSV, "xlsx": XLSX}
 REASON = "motif"
 #: The sheet of a template that says how to fill the first.
 HELP = "Aide"
+#: Of a file of refused rows, written while somebody waits: about three seconds.
+MOST_CELLS = 300_000
 
 
 def written(kind, headings, rows):
@@ -57,13 +60,20 @@ def with_help(content, import_format, columns):
 
 
 def refused_rows(batch, kind):
-    """The refused rows as they came, with a column saying why: to correct and send again."""
+    """The refused rows as they came, with a column saying why: to correct and send again.
+
+    The first ones, where they would have more than MOST_CELLS: a last line says how many are left out.
+    """
     extra, rows = [], []
-    for row in batch.rows.filter(state__in=ImportRow.UNREAD):
+    refused = batch.rows.filter(state__in=ImportRow.UNREAD)
+    most = MOST_CELLS // (len(batch.headings) + MOST_SPILLED)
+    for row in refused[:most]:
         extra += [heading for heading in row.raw if heading not in batch.headings and heading not in extra]
         rows.append(row)
     headings = [*batch.headings, *extra]
     lines = [[*(row.raw.get(heading, "") for heading in headings), reasons(row)] for row in rows]
+    if len(rows) == most and (left := refused.count() - most):
+        lines.append([*[""] * len(headings), f"Et {left} autres\u00a0: corrigez votre propre fichier."])
     return written(kind, [*headings, REASON], lines)
 
 

@@ -132,8 +132,8 @@ def _doubt(payer, fee, known):
     person = fee.registration.person
     if not payer.lines:
         return ""
-    if person.has_unrecognised_account:
-        return "personne n’a reconnu ce compte"
+    if person.has_unrecognised_account or (payer.person and person.is_unrecognised):
+        return "personne n’a vérifié ce nom"
     if payer.person:
         return ""
     if payer.organisation and (person.pk, payer.organisation.pk) not in known:

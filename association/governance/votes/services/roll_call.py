@@ -48,7 +48,7 @@ def note_answer(*, ballot, answer, elector=None, user=None):
 
     Raises Refusal for a vote that is not by name, once it is closed, where it is nobody's, for one cast
     from a telephone, and for a first vote of somebody who left the room. Whoever may not hear the call is
-    written to: all, once a result was taken back, and who left the room.
+    written to: all, once a result was taken back or the vote is held again, and who left the room.
     """
     row = held(ballot)
     if not row.by_name or not row.running:
@@ -62,7 +62,8 @@ def note_answer(*, ballot, answer, elector=None, user=None):
     data = {"ballot": row.pk, "elector": elector, "choice": answer}
     if replaced := lines.filter(voted=True).first():
         data["instead_of"] = answer_of(replaced)
-    unheard = lines if row.corrections else lines.exclude(caster__in=_in_the_room())
+    held_again = row.resolution.ballots.filter(state=Ballot.State.REDONE).exists()
+    unheard = lines if row.corrections or held_again else lines.exclude(caster__in=_in_the_room())
     changed = [one for one in unheard.select_related("participant", "caster") if answer_of(one) != answer]
     noted = lines.update(voted=choice is not None, declines=choice is None, choice=choice, by_call=True)
     if not noted:
