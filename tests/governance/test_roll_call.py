@@ -113,7 +113,7 @@ def test_a_named_vote_counts_no_hands_and_a_secret_one_calls_nobody(secretary):
     assert not secret.electors.filter(voted=True).exists()
 
 
-@pytest.mark.parametrize("how", ["before her", "after she left", "after the result"])
+@pytest.mark.parametrize("how", ["before her", "after she left", "after the result", "held again"])
 def test_she_is_written_to_when_her_answer_is_changed_where_she_may_not_hear_it(site, how):
     meeting = sitting(colleges=["Hôpitaux"])
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
@@ -123,6 +123,9 @@ def test_she_is_written_to_when_her_answer_is_changed_where_she_may_not_hear_it(
         attendance.leave(participant=hers)
     if how == "after the result":
         corrections.count_again(ballot=roll_call.end_roll_call(ballot=ballot), because="Coquille")
+    if how == "held again":
+        closed = roll_call.end_roll_call(ballot=ballot)
+        ballot = corrections.hold_again(ballot=closed, because="Contesté", by_phone=True)
     roll_call.note_answer(ballot=ballot, answer="pour", elector=ballot.electors.get(participant=hers).pk)
     told = [
         one for one in mailed(hers.person.preferred_email) if one.subject.startswith("Un vote est corrigé")

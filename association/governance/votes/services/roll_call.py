@@ -1,10 +1,11 @@
 """A named vote: members are called, and what each answers is written down beside what telephones cast."""
 
 from django.db import transaction
+from django.db.models import Q
 
 from association.governance.meetings.services.meeting_state import log
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Presence
+from association.governance.models import Ballot, Elector, Presence
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services.ballots import close_phones, held
 from association.governance.votes.services.counting import close_as_it_is
@@ -48,7 +49,7 @@ def note_answer(*, ballot, answer, elector=None, user=None):
 
     Raises Refusal for a vote that is not by name, once it is closed, where it is nobody's, for one cast
     from a telephone, and for a first vote of somebody who left the room. Whoever may not hear the call is
-    written to: all, once a result was taken back or the vote is held again, and who left the room.
+    written to: see _to_warn().
     """
     row = held(ballot)
     if not row.by_name or not row.running:
@@ -62,9 +63,7 @@ def note_answer(*, ballot, answer, elector=None, user=None):
     data = {"ballot": row.pk, "elector": elector, "choice": answer}
     if replaced := lines.filter(voted=True).first():
         data["instead_of"] = answer_of(replaced)
-    held_again = row.resolution.ballots.filter(state=Ballot.State.REDONE).exists()
-    unheard = lines if row.corrections or held_again else lines.exclude(caster__in=_in_the_room())
-    changed = [one for one in unheard.select_related("participant", "caster") if answer_of(one) != answer]
+    changed = _to_warn(row, lines, answer)
     noted = lines.update(voted=choice is not None, declines=choice is None, choice=choice, by_call=True)
     if not noted:
         raise Refusal("Il n’y a plus personne à appeler\u00a0: rien ne change.")
@@ -74,6 +73,21 @@ def note_answer(*, ballot, answer, elector=None, user=None):
         for line in {one.participant, one.caster}:
             warn_of_act(line, None, f"called{entry.pk}:{one.pk}", called=called)
     return noted
+
+
+def _to_warn(ballot, electors, answer):
+    """Those of these electors for whom an answer is a change that they may not hear of: who left the room,
+    all once a result was taken back, and who had answered otherwise in a vote that is held again."""
+    former = Elector.objects.filter(
+        ballot__resolution=ballot.resolution_id,
+        ballot__state=Ballot.State.REDONE,
+        ballot__secret=False,
+        voted=True,
+    )
+    otherwise = [one.participant_id for one in former if answer_of(one) != answer]
+    if not ballot.corrections:
+        electors = electors.filter(~Q(caster__in=_in_the_room()) | Q(participant__in=otherwise))
+    return [one for one in electors.select_related("participant", "caster") if answer_of(one) != answer]
 
 
 @transaction.atomic
