@@ -33,6 +33,7 @@ from tests.registration.writing import professional
 from tests.training import making
 from training.billing.models import Fee
 from training.billing.services.issuing import issue
+from training.billing.services.payers import payers_of
 from training.catalogue.models import Course, CourseSession
 from training.registration.models import Registration
 
@@ -99,7 +100,8 @@ def paper(rank):
         session=session, person=person, state="waiting", asked_at=factories.now(), queued_at=factories.now()
     )
     Fee.objects.create(registration=made, price=180, payer="person", billed_to="1 rue X\nAlbi")
-    issue(session=session, payer=f"person {person.pk}", kind="quote")
+    [payer] = [one for one in payers_of(session) if one.person == person]
+    issue(session=session, payer=payer.key, kind="quote")
 
 
 def published_elsewhere(rank):

@@ -232,8 +232,8 @@ def test_too_many_lines_for_a_preview_are_refused_before_any_is_staged(monkeypat
 def test_an_interrupted_analysis_goes_on_where_it_stopped(monkeypatch):
     monkeypatch.setattr(analysis, "BATCH", 2)
 
-    class Killed(Exception):
-        pass
+    class Killed(BaseException):
+        """As for a process that dies, no handler of errors runs."""
 
     def kill():
         raise Killed
@@ -243,8 +243,7 @@ def test_an_interrupted_analysis_goes_on_where_it_stopped(monkeypatch):
     with pytest.raises(Killed):
         structures(pmej(1, *(ege(rank) for rank in range(1, 8))))
     batch = ImportBatch.objects.get()
-    assert (batch.status, batch.rows_done) == ("failed", 2)
-    ImportBatch.objects.update(status="analysing", error="")
+    assert (batch.status, batch.rows_done) == ("analysing", 2)
     whole(batch.pk)
     batch.refresh_from_db()
     assert (batch.status, batch.rows.count()) == ("ready", 7)
