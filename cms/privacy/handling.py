@@ -25,8 +25,8 @@ from django.db.models import Q, TextChoices
 
 from cms.privacy.mentions import Mentions
 
-#: How the paths end by which a row is about an account, and was not only written by it.
-ITS_OWN = ("pk", "user", "account", "accepted_by")
+#: The columns that say whose a row is; the other columns of accounts say who worked on it.
+OWNER_COLUMNS = ("pk", "user", "account", "accepted_by")
 
 
 class Erasure(TextChoices):
@@ -90,9 +90,10 @@ class Handling:
     def is_handled_by(self, subject):
         """Whether the account of a subject only worked on the rows that lead to it.
 
-        That of the staff did, unless the table is about accounts: it would read them once its role ended.
+        True for present and former staff, but in the tables about their own account: « Mes données » would
+        otherwise show them records that their role opens no more.
         """
-        about_accounts = not self.account or any(path.endswith(ITS_OWN) for path in self.account)
+        about_accounts = not self.account or any(path.endswith(OWNER_COLUMNS) for path in self.account)
         return self.handled or (subject.was_staff and not about_accounts)
 
     def rows_of(self, subject):

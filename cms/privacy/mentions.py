@@ -154,7 +154,7 @@ class Mentions:
 
 
 def _glued(first, last):
-    """The patterns of a name that letters or figures touch: « photoEvaDurand2 ». None for a short one."""
+    """The patterns of a name that letters or figures touch: « photoEvaDurand2 ». [] for a short name."""
     if not first or len("".join([*first, *last])) < SHORTEST_GLUED:
         return []
     return [f"(?:{BETWEEN})?".join(order) for order in ([*first, *last], [*last, *first])]

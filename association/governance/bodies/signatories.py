@@ -47,8 +47,8 @@ def signatories(on=None):
 
 
 def taken_for(signatory):
-    """The people whom readers may take a signatory for, they included: who has had a mandate under the same
-    name, and who has the same office, be its body out of use."""
+    """The people whom readers may take a signatory for, the signatory included: namesakes who ever had a
+    mandate, and holders of the same office, even in a body that is out of use."""
     same_office = Mandate.objects.active().filter(
         kind=Mandate.Kind.HOLDER, seat__office=signatory.office, seat__body__kind__in=SIGNING
     )

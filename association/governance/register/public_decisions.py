@@ -4,7 +4,7 @@ from django.http import Http404, HttpResponse
 
 from association.governance.models import Candidate, Resolution
 from association.governance.votes.decision_documents import extract_pdf
-from association.governance.votes.result_wording import last_result, without
+from association.governance.votes.result_wording import blank_names, last_result
 from association.people.models import Person
 
 #: On the page of a body; the others are on theirs.
@@ -23,7 +23,7 @@ def with_results(rows):
     """[(decision, result of its last vote)]."""
     rows = list(rows)
     names = erased_names(rows)
-    return [(row, without(names, last_result(row))) for row in rows]
+    return [(row, blank_names(names, last_result(row))) for row in rows]
 
 
 def erased_names(resolutions):

@@ -7,10 +7,10 @@ from association.governance.models import Ballot
 from association.governance.votes.result_sheet import withheld
 from association.governance.votes.result_wording import (
     ballot_in_words,
+    blank_names,
     count_steps,
     ranking,
     votes_in_words,
-    without,
 )
 from association.governance.votes.rules.decisions import Outcome
 from cms.documents import pdf
@@ -35,7 +35,9 @@ def extract_pdf(resolution, hidden=()):
             "text": resolution.text,
             "state": resolution.get_state_display(),
             "ballots": [
-                without(hidden, ballot_in_words(one, names_counters=False)) for one in ballots if one.sheet
+                blank_names(hidden, ballot_in_words(one, names_counters=False))
+                for one in ballots
+                if one.sheet
             ],
             "quorum": ballots[-1].quorum if ballots else "",
             "register": str(entry) if entry else "",

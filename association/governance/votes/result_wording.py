@@ -120,8 +120,8 @@ def last_result(resolution):
     return result_in_words(closed[-1]) if closed else ""
 
 
-def without(names, text):
-    """A result in words, where these names are not said."""
+def blank_names(names, text):
+    """A result in words, with « [effacé] » in place of each of these names."""
     for name in names:
         text = text.replace(name, BLANK)
     return text

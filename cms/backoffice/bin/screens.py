@@ -39,7 +39,7 @@ def may_bring_back(user, model):
     return policy.user_has_permission(user, "add")
 
 
-def still_keeps(user, model):
+def may_add_or_delete(user, model):
     """Whether somebody may add or delete such things today: their role may have ended since they did."""
     if model is None:
         return False
@@ -136,7 +136,7 @@ class BinViewSet(RecordViewSet):
         user = request.user
         found = ContentType.objects.filter(pk__in=DeletedRecord.objects.order_by().values("kind"))
         kinds = [kind for kind in found if may_bring_back(user, kind.model_class())]
-        own = [kind for kind in found if still_keeps(user, kind.model_class())]
+        own = [kind for kind in found if may_add_or_delete(user, kind.model_class())]
         seen = DeletedRecord.objects.filter(Q(kind__in=kinds) | Q(deleted_by=user, kind__in=own))
         return seen.select_related("kind", "deleted_by")
 

@@ -33,6 +33,11 @@ def day_of(meeting):
     return timezone.localdate(meeting.starts_at)
 
 
+def keys_in_the_room():
+    """The keys of the participants who are in the room of their meeting now, as a subquery."""
+    return Presence.objects.filter(left_at=None).values("participant")
+
+
 def draw_participants(meeting):
     """The participants the meeting would have today, none saved: every member at an assembly, every seat held
     elsewhere.
@@ -95,8 +100,7 @@ def sync_participants(meeting):
             changed.append(line)
             if "person_id" in changes:
                 replaced.append(line)
-    in_the_room = Presence.objects.filter(left_at=None).values("participant")
-    VotingCode.objects.filter(participant__in=replaced).exclude(participant__in=in_the_room).delete()
+    VotingCode.objects.filter(participant__in=replaced).exclude(participant__in=keys_in_the_room()).delete()
     Participant.objects.bulk_update(changed, REDRAWN)
     return Participant.objects.bulk_create(line for key, line in wanted.items() if key not in known)
 

@@ -4,8 +4,9 @@ from django.db import transaction
 from django.db.models import Q
 
 from association.governance.meetings.services.meeting_state import log
+from association.governance.meetings.services.participants import keys_in_the_room
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Elector, Presence
+from association.governance.models import Ballot, Elector
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services.ballots import close_phones, held
 from association.governance.votes.services.counting import close_as_it_is
@@ -29,16 +30,12 @@ def cast_by_phone(ballot):
 
 def to_call(ballot):
     """The electors who did not answer yet, and whose vote somebody in the room casts."""
-    return ballot.electors.filter(voted=False, declines=False, caster__in=_in_the_room())
+    return ballot.electors.filter(voted=False, declines=False, caster__in=keys_in_the_room())
 
 
 def gone(ballot):
     """The electors who did not vote, and whose vote nobody in the room casts."""
-    return ballot.electors.filter(voted=False).exclude(caster__in=_in_the_room())
-
-
-def _in_the_room():
-    return Presence.objects.filter(left_at=None).values("participant")
+    return ballot.electors.filter(voted=False).exclude(caster__in=keys_in_the_room())
 
 
 @transaction.atomic
@@ -86,7 +83,7 @@ def _to_warn(ballot, electors, answer):
     )
     otherwise = [one.participant_id for one in former if answer_of(one) != answer]
     if not ballot.corrections:
-        electors = electors.filter(~Q(caster__in=_in_the_room()) | Q(participant__in=otherwise))
+        electors = electors.filter(~Q(caster__in=keys_in_the_room()) | Q(participant__in=otherwise))
     return [one for one in electors.select_related("participant", "caster") if answer_of(one) != answer]
 
 
