@@ -7,7 +7,7 @@ are left out too (leave_out), and which columns of its rows are emptied, the res
 from dataclasses import dataclass
 
 #: Tables whose rows stay out.
-emptied = ["django_session", "usersessions_usersession"]
+emptied = ["django_session", "usersessions_usersession", "django_cache"]
 
 
 @dataclass(frozen=True)

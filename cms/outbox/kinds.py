@@ -21,7 +21,7 @@ class Kind:
     warning: bool = False
     #: What to do when a forgotten one should leave again: a sentence shown to staff.
     instead: str = "Un nouveau lien doit être demandé."
-    #: On a person's sheet its subject is shown to whoever holds this; "" when it tells nothing reserved.
+    #: A person's sheet lists it, with its subject, for those alone who hold this. "": its label, for all.
     permission: str = ""
 
 
@@ -68,6 +68,12 @@ def instead_of(code):
 def hidden_from(user):
     """The codes of the kinds whose subject alone tells what a user may not read."""
     return [one.code for one in _kinds.values() if one.permission and not user.has_perm(one.permission)]
+
+
+def title_on_a_sheet(message):
+    """What is shown of a message to whoever may not open it: a subject may name anything."""
+    one = _kinds.get(message.kind)
+    return str(message) if one and one.permission else label_of(message.kind)
 
 
 def choices():

@@ -122,6 +122,14 @@ def test_more_people_than_usual_are_told(staff, staff_client, monkeypatch):
     assert len(mailed(administrator.email)) == 2, "as many as the other day is usual"
 
 
+def test_two_thousand_people_a_day_never_become_usual(staff):
+    administrator, exporter = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    for days in (0, 2):
+        with time_machine.travel(timezone.now() + timedelta(days=days)):
+            journal.record(Kind.EXPORTED, user=exporter, people=2000)
+    assert len(mailed(administrator.email)) == 2
+
+
 def test_administrators_read_the_journal(staff_client):
     person = factories.UserFactory(first_name="Odile", last_name="Ysern")
     for kind in (Kind.REFUSED, Kind.SIGNED_IN):

@@ -7,6 +7,7 @@ import time_machine
 from django.urls import reverse
 
 from association.people.models import Person
+from association.privacy.services.erasure import erase_person
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from tests import factories
@@ -203,3 +204,23 @@ def test_no_paper_is_made_in_a_name_that_changed_since_staff_saw_it(session):
     Person.objects.filter(pk=person.pk).update(last_name="CHU de Toulouse")
     with pytest.raises(Refusal):
         issue(session=session, payer=seen.key, kind="quote")
+
+
+def test_neither_a_free_place_nor_a_fund_passes_to_who_comes_instead(session):
+    organisation, _ = employer()
+    (first,) = sent_by(organisation, session)
+    Fee.objects.update(price=0, payer="fund", fund="OPCO Santé", order_number="Dossier 12")
+    fee = replace(registration=first, person=professional(2), organisation=organisation).fee
+    assert (fee.price, fee.payer, fee.fund, fee.order_number) == (180, "", "", "")
+
+
+def test_a_bank_account_cut_in_two_is_refused_in_any_order(client, session):
+    said = {"payer": "fund", "billed_to": "3456 7890 189", "fund": "OPCO FR76 3000 6000 0112"}
+    assert "pas de compte bancaire" in sign_up(client, session, professional(), **said)
+
+
+def test_erasing_the_accountant_leaves_who_pays_for_the_others(session):
+    sent_by(employer()[0], session)
+    Fee.objects.update(billing_email="compta@chu.invalid", order_number="BC 12")
+    erase_person(person=factories.person(email="compta@chu.invalid"))
+    assert list(Fee.objects.values_list("billing_email", "order_number")) == [("", "BC 12")]

@@ -6,6 +6,7 @@ import pytest
 
 from association.governance.meetings.services import answers, attendance, proxies
 from association.governance.meetings.services.participants import sync_participants
+from association.governance.models import VotingCode
 from association.governance.votes.espace.voting import sitting_now
 from association.governance.votes.services import interests, voting_codes
 from association.membership.models import Membership
@@ -342,3 +343,23 @@ def test_the_voting_code_printed_for_her_ends_when_somebody_replaces_her(hers):
     with pytest.raises(Refusal, match="aucun vote"):
         voting_codes.use(codes[hers], "telephone")
     assert voting_codes.use(codes[line(hers.meeting, "Hôpitaux 2")], "telephone").used
+
+
+@pytest.mark.parametrize("she_sits", [True, False])
+def test_her_code_does_not_vote_for_a_successor_who_is_in_the_room(hers, she_sits):
+    its_hour_comes(hers.meeting)
+    voting_codes.issue_all(meeting=hers.meeting)
+    successor = deputy_of(hers.organisation)
+    attendance.arrive(participant=hers, person=hers.person if she_sits else successor)
+    Representative.objects.filter(person=successor).delete()
+    Representative.objects.filter(person=hers.person).update(person=successor)
+    sync_participants(hers.meeting)
+    assert VotingCode.objects.filter(participant=hers).exists() is she_sits
+
+
+def test_erasing_the_secretary_leaves_the_interest_she_wrote_down(hers):
+    item, secretary = hers.meeting.items.first(), factories.UserFactory()
+    said = interests.declare_interest(item=item, participant=hers, reason="Un contrat", user=secretary)
+    erase_person(user=secretary)
+    said.refresh_from_db()
+    assert said.reason == "Un contrat"

@@ -209,3 +209,14 @@ def test_a_merge_leaves_nobody_without_an_address_and_says_which_links_end():
     assert not plan_merge(person, known, named).collisions
     merge(model="people.Person", kept_id=known.pk, absorbed_id=named.pk, user=None)
     assert Person.objects.get(pk=known.pk).preferred_email == "eva@chu.invalid"
+
+
+@pytest.mark.parametrize(
+    ("typed", "hers"), [("Éva Durant", True), ("Éva Martin", True), ("Paul Inventé", False)]
+)
+def test_a_record_that_a_member_made_at_her_address_is_hers_only_under_a_name_like_hers(typed, hers):
+    first_name, last_name = typed.split()
+    made = factories.person(first_name=first_name, last_name=last_name)
+    add_email(person=made, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
+    user = factories.UserFactory(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
+    assert (link_by_verified_address(user=user) == made) is hers

@@ -18,7 +18,8 @@ FALSE, TRUE = "candidat@ailleurs.invalid", "claire@chu.invalid"
 def test_she_and_staff_are_told_of_the_account(staff_client, in_her_form):
     office, director = staff_client(Role.MEMBERSHIP_ADMINISTRATOR), factories.person()
     add_email(person=director, address=FALSE, source=PersonEmail.FROM_APPLICATION)
-    link_by_verified_address(user=factories.UserFactory(email=FALSE))
+    named = {"first_name": director.first_name, "last_name": director.last_name}
+    link_by_verified_address(user=factories.UserFactory(email=FALSE, **named))
     sheet, form = (reverse(f"person:{name}", args=[director.pk]) for name in ("inspect", "edit"))
     assert "donnée par un tiers" not in office.get(sheet).text
     if in_her_form:

@@ -2,6 +2,8 @@
 
 import pytest
 
+from association.membership.joining.services import applications
+from association.membership.models import Application
 from association.people.models import PersonEmail
 from association.privacy.services.erasure import erase_person
 from cms.outbox import services as outbox
@@ -18,3 +20,16 @@ def test_a_colleague_made_up_at_her_address_does_not_keep_her_messages():
     outbox.store(kind="outbox.other", to=address, subject="Bonjour", text="…")
     erase_person(person=hers)
     assert not Message.objects.filter(address=address).exists()
+
+
+def test_the_link_of_an_application_ends_when_its_contact_is_erased():
+    contact = factories.person(email="eva@chu.invalid")
+    application = Application.objects.create(
+        name="Clinique",
+        college=factories.CollegeFactory(),
+        contact_email="eva@chu.invalid",
+    )
+    token = applications.token_of(application)
+    assert applications.find(token) == application
+    erase_person(person=contact)
+    assert applications.find(token) is None

@@ -10,6 +10,7 @@ from association.people.models import Person
 from association.privacy.models import ErasureRequest, ProcessingActivity, Purge, RetentionPeriod
 from association.privacy.services import requests
 from association.records.dated import today
+from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
@@ -172,3 +173,11 @@ def test_a_session_left_open_erases_nobody(staff_client, request_):
     )
     assert answer.url.startswith("/compte/reauthenticate/")
     assert ErasureRequest.objects.get().state == ErasureRequest.State.WAITING
+
+
+def test_an_administrator_does_not_erase_a_former_superuser(staff):
+    by = staff(Role.NETWORK_ADMINISTRATOR)
+    person = factories.person(user=factories.UserFactory(is_superuser=True, is_active=False))
+    asked = requests.receive_request(person=person, received_on=factories.today(), by=by)
+    with pytest.raises(Refusal, match="son rang est plus élevé"):
+        requests.grant_request(request=asked, by=by)

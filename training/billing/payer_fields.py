@@ -1,5 +1,7 @@
 """« Qui paie ? »: the fields that the forms of sign-up ask where a place has a price."""
 
+from itertools import permutations
+
 from django import forms
 
 from association.organisations.identifiers import clean_siret
@@ -66,12 +68,9 @@ class PayerFields(forms.Form):
 
     def clean(self):
         data = super().clean()
-        printed = ""
-        for name in PRINTED:
-            printed += f" {data.get(name, '')}"  # it may be cut in two
-            if holds_iban(printed):
-                printed = ""
-                self.add_error(name, "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
+        for names in (names for size in (1, 2, 3) for names in permutations(PRINTED, size)):  # it may be cut
+            if holds_iban(" ".join(data.get(name, "") for name in names)):
+                self.add_error(names[-1], "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
         payer = data.get("payer")
         if payer and self.complete and data.get("billed_to") == "" and "siret" in data:
             if payer == Payer.PERSON:

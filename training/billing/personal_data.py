@@ -1,6 +1,7 @@
 """What the sales hold of people: who pays for a training, and for whom."""
 
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
+from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from training.billing.models import Fee, Paper
 from training.billing.services.forgetting import forget
@@ -16,6 +17,14 @@ KEPT = {
     "commerce, L123-22).",
 }
 
+
+def erase_from_fees(rows, subject):
+    """Who only receives the invoices of others leaves what was said of their places."""
+    Mentions(subject).blank(rows, "billed_to")
+    rows.filter(registration__person__in=[subject.person_id]).update(**SAID)
+    rows.filter(billing_email__in=subject.emails).update(billing_email="")
+
+
 declare_table(
     "billing.Fee",
     "Prix d’une place en formation, et qui le paie",
@@ -25,7 +34,7 @@ declare_table(
     person=("registration__person",),
     texts=("billed_to",),
     address=("billing_email",),
-    cleared=SAID,
+    erase=erase_from_fees,
 )
 declare_table(
     "billing.Paper",

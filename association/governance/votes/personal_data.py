@@ -32,6 +32,14 @@ def interests_of(subject):
     return Interest.objects.filter(theirs if subject.signed_in else theirs | named)
 
 
+def erase_interests(rows, subject):
+    """A secretary who only wrote down the interest of a member does not take it away with her."""
+    theirs = [subject.person_id]
+    rows.filter(Q(participant__person__in=theirs) | Q(participant__presences__person__in=theirs)).update(
+        reason=""
+    )
+
+
 declare_table(
     "governance.Candidate",
     "Candidatures à une élection, comme titulaire ou suppléant",
@@ -61,7 +69,7 @@ declare_table(
     account=("declared_by",),
     rows=interests_of,
     describe={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
-    cleared={"reason": ""},
+    erase=erase_interests,
 )
 declare_table(
     "governance.Resolution",

@@ -244,7 +244,7 @@ class PersonInspectView(RecordInspectView):
         sent = Message.objects.sent_to(self.object, addresses).exclude(kind__in=kinds.hidden_from(user))
         rows = [
             [
-                link_to_record(message) if readable else str(message),
+                link_to_record(message) if readable else kinds.title_on_a_sheet(message),
                 french_date(message.created_at),
                 message.get_state_display(),
             ]

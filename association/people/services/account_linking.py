@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from association.people.accounts.psc.claims import identity
 from association.people.models import Person, PersonEmail, User
+from association.people.rules.duplicates import names_alike
 from association.people.rules.names import name_key, reads_alike
 from association.people.rules.rpps import clean_rpps
 from association.people.services import account_names
@@ -133,7 +134,13 @@ def _having(addresses, user):
     named = [person for person in _locked(known) if not merged_records.former_keys(person)]
     if len(named) > 1:  # but for the name given at sign-up
         named = [person for person in named if reads_alike(person, user)]
-    return named if len(named) == 1 else []
+    return named if len(named) == 1 and _may_be_called_so(user, named[0]) else []
+
+
+def _may_be_called_so(user, person):
+    """Whether the name given at sign-up, if any, resembles that of a record: a slip, or a part, will do."""
+    given = name_key(user.last_name, user.first_name)
+    return not given or names_alike(given, person.name_key) is not None
 
 
 def _locked(emails):

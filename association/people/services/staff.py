@@ -337,6 +337,11 @@ def _refuse_acting(by, user):
     """Raise Refusal unless one account may act on another: nobody on oneself, nor above one's rank."""
     if by.pk == user.pk:
         raise Refusal("On ne change pas ses propres droits : demandez à un collègue.")
+    refuse_higher_rank(by, user)
+
+
+def refuse_higher_rank(by, user):
+    """Raise Refusal unless one account manages the staff, at a rank that is not below the other's."""
     if not staff_ranks.may_act_on(rank_of(by), standing_rank(user)):
         raise Refusal("Vous ne pouvez pas agir sur ce compte : son rang est plus élevé que le vôtre.")
 

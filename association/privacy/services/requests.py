@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from association.people.models import Person, User
 from association.people.services.gone import last_address
-from association.people.services.staff import refuse_staff
+from association.people.services.staff import refuse_higher_rank, refuse_staff
 from association.privacy.mail_kinds import ERASED
 from association.privacy.models import ErasureRequest
 from association.privacy.services.erasure import erase_person
@@ -46,6 +46,7 @@ def receive_request(*, person, received_on, by):
 
     Raises Refusal for a day to come, and while a request of this person waits.
     """
+    list(User.objects.select_for_update(of=("self",)).filter(pk=person.user_id))  # as ask_erasure does
     person = Person.objects.locked(person)
     if received_on > today():
         raise Refusal("Une demande ne se reçoit pas dans le futur.")
@@ -88,8 +89,8 @@ def grant_request(*, request, by):
 
     It keeps where the person is still named, for staff to settle (leftovers).
 
-    Raises Refusal once answered, for somebody who still works in the back office, and where the record is
-    no longer that of the account which asked.
+    Raises Refusal once answered, for somebody who still works in the back office, for a former superuser
+    unless one is, and where the record is no longer that of the account which asked.
     """
     request = _locked(request)
     if request.user_id and Person.objects.filter(user=request.user_id).first() != request.person:
@@ -97,6 +98,9 @@ def grant_request(*, request, by):
             "Le compte qui a fait cette demande a changé de fiche depuis\u00a0: elle effacerait "
             "quelqu’un d’autre. Refusez-la, et notez-en une sur la bonne fiche."
         )
+    account = request.user or (request.person and request.person.user)
+    if account and account.is_superuser:
+        refuse_higher_rank(by, account)
     # Even to somebody noted as gone: staff may have said so wrongly, and no later warning will reach them.
     address = _address(request) or (request.person and last_address(request.person))
     subject = with_other_names(subject_of(person=request.person, user=request.user))

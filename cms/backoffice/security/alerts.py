@@ -23,6 +23,8 @@ COMPARED = 300
 #: People exported in a day: fewer alert nobody, and neither does up to twice the account's busiest day.
 MANY_PEOPLE, TIMES_USUAL = 200, 2
 USUAL_OVER = timedelta(days=90)
+#: So many are never usual: whoever takes a little more each day would be told of no more.
+NEVER_USUAL = 2000
 
 
 def alert_if_burst(event):
@@ -61,7 +63,7 @@ def alert_if_many_exports(event):
     before = exports.filter(at__lte=event.at - DAY, at__gt=event.at - USUAL_OVER)
     days = before.annotate(day=TruncDate("at")).values("day").annotate(people=Sum("people"))
     busiest = max((day["people"] or 0 for day in days), default=0)
-    if people > TIMES_USUAL * busiest:
+    if people > TIMES_USUAL * busiest or people >= NEVER_USUAL:
         size = (people // MANY_PEOPLE).bit_length()  # told again within the hour each time it doubles
         send_alert("exports", event, f"exports:{event.user_id}:{size}", {"number": people})
 

@@ -23,12 +23,18 @@ def write_fee(*, registration, price, said=None):
 
 
 def fee_of_replaced(registration):
-    """What was agreed for somebody, for the colleague who takes their place: (price, what was said). Who pays
-    for themselves does not pay for another, and what an unknown account said is not passed on."""
+    """What was agreed for somebody, for the colleague who takes their place: (price, what was said).
+
+    Only an employer pays for another, unless an unknown account named it. A free place, like what a fund
+    pays, was granted to one person.
+    """
     fee = Fee.objects.filter(registration=registration).first()
-    if fee is None or fee.payer == Fee.Payer.PERSON or registration.person.has_unrecognised_account:
-        return fee and fee.price, None
-    return fee.price, {name: getattr(fee, name) for name in SAID}
+    if fee is None:
+        return None, None
+    price = fee.price or registration.session.course.price
+    if fee.payer != Fee.Payer.EMPLOYER or registration.person.has_unrecognised_account:
+        return price, None
+    return price, {name: getattr(fee, name) for name in SAID}
 
 
 @transaction.atomic

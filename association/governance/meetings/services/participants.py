@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 
+from django.db.models import F
 from django.utils import timezone
 
 from association.governance.bodies.rules.statutes import weight
@@ -88,7 +89,8 @@ def sync_participants(meeting):
     """Update the participants with the members and mandates of the day of the meeting. Returns those added.
 
     Whoever is not entitled any more stays, without a vote: what they answered is kept. A voting code
-    printed for somebody who is replaced ends. The caller holds the meeting.
+    printed for somebody who is replaced ends, unless somebody else than the successor is in the room for
+    them. The caller holds the meeting.
     """
     wanted = {_key(line): line for line in draw_participants(meeting)}
     known = {_key(line): line for line in meeting.participants.filter(guest=False)}
@@ -100,8 +102,10 @@ def sync_participants(meeting):
             changed.append(line)
             if "person_id" in changes:
                 replaced.append(line)
-    VotingCode.objects.filter(participant__in=replaced).exclude(participant__in=keys_in_the_room()).delete()
     Participant.objects.bulk_update(changed, REDRAWN)
+    successors = Presence.objects.filter(person=F("participant__person"))
+    still_sitting = keys_in_the_room().exclude(pk__in=successors)
+    VotingCode.objects.filter(participant__in=replaced).exclude(participant__in=still_sitting).delete()
     return Participant.objects.bulk_create(line for key, line in wanted.items() if key not in known)
 
 

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from association.membership.joining.personal_data import NOWHERE
 from association.membership.joining.rules.applications import ACTS, Act, fingerprint, possible
 from association.membership.joining.services import newcomers
 from association.membership.models import Application
@@ -80,10 +81,11 @@ def token_of(application):
 
 
 def find(token):
-    """The application of a link, or None for a damaged one."""
+    """The application of a link, or None for a damaged one, or once its contact is erased."""
     return (
         Application.objects.select_related("membership", "type", "college")
         .filter(pk=carried_by(token, SALT))
+        .exclude(contact_email=NOWHERE)
         .first()
     )
 
