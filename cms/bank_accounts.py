@@ -3,6 +3,7 @@ network's.
 """
 
 import re
+from string import ascii_uppercase
 
 from django.core.exceptions import ValidationError
 from stdnum import iban
@@ -14,14 +15,16 @@ IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
 COUNTRY_AND_KEY, FURTHEST = re.compile(r"\b[A-Z]{2} ?\d{2}"), 200
 READ_AS_FIGURES = str.maketrans("OIL", "011")
 #: A French account as a RIB writes it: bank, branch, account, key.
-RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d{11})\D{0,20}(\d{2})(?!\d)")
+RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d[\dA-Z]{9}\d)\D{0,20}(\d{2})(?!\d)")
+#: What the letters of an account count for in its key.
+RIB_LETTERS = str.maketrans(ascii_uppercase, "12345678912345678923456789")
 #: A letter or a figure of another script beside a figure: some are printed like ours.
 FOREIGN_BESIDE_FIGURE = re.compile(r"\d[^\x00-\x7f\W]|[^\x00-\x7f\W]\d")
 FEWEST_FIGURES = 12
 
 
 def holds_iban(text):
-    """Whether a text holds an IBAN, whatever stands between its characters, or a RIB of figures alone.
+    """Whether a text holds an IBAN, whatever stands between its characters, or a RIB.
 
     A long number with characters of another script among its figures is taken for one.
     """
@@ -32,8 +35,7 @@ def holds_iban(text):
 
 
 def _holds_account(plain):
-    # Every RIB of figures whose key is right has an IBAN that begins so.
-    if any(iban.is_valid(f"FR76{''.join(parts)}") for parts in RIB.findall(plain)):
+    if any(int("".join(parts).translate(RIB_LETTERS)) % 97 == 0 for parts in RIB.findall(plain)):
         return True
     figures = re.sub(r"\D", "", plain)  # words may stand between them
     french = (figures[found.start() : found.start() + 25] for found in re.finditer("(?=76)", figures))

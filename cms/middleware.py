@@ -1,10 +1,13 @@
 """The middleware of every request: reference, HEAD, heavy documents, maintenance mode, privacy headers."""
 
 import secrets
+from http import HTTPStatus
 
 from django.conf import settings
 from django.shortcuts import render
+from django.urls import is_valid_path
 from django.utils.deprecation import MiddlewareMixin
+from wagtail.contrib.redirects import middleware as redirects
 
 from cms.documents.typesetter import TooHeavyError
 from cms.logs import reference
@@ -45,6 +48,17 @@ class HeavyDocumentMiddleware(MiddlewareMixin):
         return (
             render(request, "pages/too_heavy.html", status=503) if isinstance(error, TooHeavyError) else None
         )
+
+
+class RedirectMiddleware(redirects.RedirectMiddleware):
+    """Editors redirect former addresses, not those of the product typed without their last slash."""
+
+    def process_response(self, request, response):
+        if response.status_code == HTTPStatus.NOT_FOUND and not request.path.endswith("/"):
+            found = is_valid_path(f"{request.path_info}/")
+            if found and found.url_name != "wagtail_serve":
+                return response
+        return super().process_response(request, response)
 
 
 class MaintenanceMiddleware:

@@ -24,6 +24,6 @@ for name, label in KINDS.items():
 kinds.register("governance.voting_code_used", "Code de vote entré sur un téléphone", warning=True)
 kinds.register("governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", warning=True)
 kinds.register("governance.seat_changed", "Changement des mandats d’un siège", warning=True)
-kinds.register("governance.candidate_withdrawn", "Candidature retirée après un tour", warning=True)
+kinds.register("governance.candidate_withdrawn", "Candidature retirée", warning=True)
 kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
 kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")

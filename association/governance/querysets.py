@@ -163,8 +163,12 @@ class ParticipantQuerySet(models.QuerySet):
 
         On the day of a meeting to come, or that is open, be it after midnight; today for one that is over:
         whoever follows in a mandate reads what was done before, and whoever left does not any more.
+        Nor does whoever is named for a former member.
         """
         speaks, sits = self._speakers()
+        organisation = self.model._meta.get_field("organisation").related_model
+        memberships = organisation._meta.get_field("memberships").related_model.objects
+        speaks = speaks.filter(organisation__in=memberships.open().values("organisation"))
         return (
             self.alias(day=self._day())
             .filter(invited_at__isnull=False)

@@ -26,5 +26,8 @@ audit.register(
         "people.edit_own_profile": "Fiche modifiée par la personne",
     },
     fields={"preferred": "adresse préférée", "emails": "adresses"},
-    known_with={"people.read_interests": "people.read_interestdeclaration"},
+    known_with={
+        "people.read_interests": "people.read_interestdeclaration",
+        "people.declare_interests": "people.view_interestdeclaration",
+    },
 )

@@ -5,6 +5,8 @@ from django.dispatch import receiver
 from wagtail.log_actions import get_active_log_context, log
 from wagtail.models import Collection, CollectionViewRestriction
 
+from cms.backoffice.moved_files import note_opening
+
 
 @receiver(post_save, sender=Collection)
 def log_edit(instance, created, **kwargs):
@@ -12,13 +14,16 @@ def log_edit(instance, created, **kwargs):
 
 
 @receiver(post_save, sender=CollectionViewRestriction)
-def log_restriction(instance, **kwargs):
+def log_restriction(instance, created, **kwargs):
     _log(instance.collection, "wagtail.view_restriction.edit")
+    if not created:
+        note_opening(collection=instance.collection)
 
 
 @receiver(pre_delete, sender=CollectionViewRestriction)
 def log_opening(instance, **kwargs):
     _log(instance.collection, "wagtail.view_restriction.delete")
+    note_opening(collection=instance.collection)
 
 
 def _log(collection, action):

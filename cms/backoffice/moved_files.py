@@ -1,4 +1,9 @@
-"""Logs each image or document that changes collection, by whichever screen: it says who reads them."""
+"""Logs each image or document that changes collection, by whichever screen: it says who reads them.
+
+What may lose a restriction, alone or with its collection, is in the security journal too, as taken away.
+"""
+
+from functools import wraps
 
 from allauth.core import context
 from django.db.models.signals import pre_save
@@ -14,6 +19,18 @@ from cms.backoffice.security import journal
 def watch():
     for model in (get_document_model(), get_image_model()):
         pre_save.connect(_note_if_moved, sender=model)
+    Collection.move = _noting_openings(Collection.move)  # it sends no signal
+
+
+def _noting_openings(move):
+    @wraps(move)
+    def noting(collection, *args, **kwargs):
+        before = set(collection.get_view_restrictions())
+        move(collection, *args, **kwargs)
+        if before - set(Collection.objects.get(pk=collection.pk).get_view_restrictions()):
+            note_opening(collection=collection)
+
+    return noting
 
 
 def _note_if_moved(sender, instance, raw, update_fields, **kwargs):
@@ -25,9 +42,15 @@ def _note_if_moved(sender, instance, raw, update_fields, **kwargs):
 
 
 def note_move(file, former, collection):
-    """Log a move. A file that loses a restriction is in the security journal too, as taken away."""
+    """Log the move of a file from one collection to another."""
     log(file, "wagtail.edit", data={"collection": [former.pk, collection.pk]})
+    if set(former.get_view_restrictions()) - set(collection.get_view_restrictions()):
+        note_opening(fichier=file)
+
+
+def note_opening(**opened):
+    """Write in the security journal that more people may read a file (fichier) or a collection."""
     user = getattr(context.request, "user", None)
-    if user and set(former.get_view_restrictions()) - set(collection.get_view_restrictions()):
-        path = context.request.path
-        journal.record(SecurityEvent.Kind.EXPORTED, user=user, path=path, filters={"fichier": [str(file.pk)]})
+    if user and user.is_authenticated:
+        filters = {name: [str(one.pk)] for name, one in opened.items()}
+        journal.record(SecurityEvent.Kind.EXPORTED, user=user, path=context.request.path, filters=filters)

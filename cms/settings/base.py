@@ -121,9 +121,10 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "association.people.accounts.middleware.StaffDoorMiddleware",
+    "association.people.accounts.group_restrictions.OutsideGroupMiddleware",
     "cms.backoffice.security.middleware.ExportJournalMiddleware",
     "cms.middleware.HeavyDocumentMiddleware",
-    "wagtail.contrib.redirects.middleware.RedirectMiddleware",
+    "cms.middleware.RedirectMiddleware",
 ]
 
 ROOT_URLCONF = "cms.urls"

@@ -3,6 +3,7 @@
 from urllib.parse import urlencode, urlsplit
 
 import pytest
+from wagtail.contrib.redirects.models import Redirect
 
 from tests.accounts.doing import PASSWORD, code, give_application, reauthenticate, sign_in, sign_up
 from tests.factories import UserFactory
@@ -122,3 +123,12 @@ def test_managing_the_account(client, site, path):
 def test_an_account_without_a_role_is_led_from_the_back_office_to_its_own_pages(client, site):
     client.force_login(UserFactory())
     assert client.get("/admin/", follow=True).redirect_chain[-1][0] == "/espace/"
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("typed", "led_to"), [("/compte/login", "/compte/login/"), ("/ancienne", "/nouvelle/")]
+)
+def test_an_editor_redirects_no_address_of_the_product(client, typed, led_to):
+    Redirect.objects.create(old_path=typed, redirect_link="/nouvelle/")
+    assert client.get(typed).url == led_to

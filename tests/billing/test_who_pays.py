@@ -224,3 +224,12 @@ def test_erasing_the_accountant_leaves_who_pays_for_the_others(session):
     Fee.objects.update(billing_email="compta@chu.invalid", order_number="BC 12")
     erase_person(person=factories.person(email="compta@chu.invalid"))
     assert list(Fee.objects.values_list("billing_email", "order_number")) == [("", "BC 12")]
+
+
+def test_a_bank_account_with_a_letter_is_refused_too(client, session):
+    said = {
+        "payer": "employer",
+        "billed_to": "CH",
+        "order_number": "20041 guichet 01005 cpt 0500013M026 clé 06",
+    }
+    assert "pas de compte bancaire" in sign_up(client, session, professional(), **said)

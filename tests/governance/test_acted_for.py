@@ -363,3 +363,12 @@ def test_erasing_the_secretary_leaves_the_interest_she_wrote_down(hers):
     erase_person(user=secretary)
     said.refresh_from_db()
     assert said.reason == "Un contrat"
+
+
+def test_whoever_is_named_for_a_former_member_reads_nothing_of_its_assemblies(hers):
+    user = factories.UserFactory()
+    Person.objects.filter(pk=hers.person_id).update(user=user)
+    assert list(hers.meeting.participants.visible_to(user)) == [hers]
+    dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
+    Representative.objects.filter(person=hers.person).update(end_on=None)
+    assert not hers.meeting.participants.visible_to(user)

@@ -113,7 +113,7 @@ def test_a_named_vote_counts_no_hands_and_a_secret_one_calls_nobody(secretary):
     assert not secret.electors.filter(voted=True).exists()
 
 
-@pytest.mark.parametrize("how", ["before her", "after she left", "after the result", "held again"])
+@pytest.mark.parametrize("how", ["before her", "after she left", "after the result"])
 def test_she_is_written_to_when_her_answer_is_changed_where_she_may_not_hear_it(site, how):
     meeting = sitting(colleges=["Hôpitaux"])
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
@@ -123,11 +123,38 @@ def test_she_is_written_to_when_her_answer_is_changed_where_she_may_not_hear_it(
         attendance.leave(participant=hers)
     if how == "after the result":
         corrections.count_again(ballot=roll_call.end_roll_call(ballot=ballot), because="Coquille")
-    if how == "held again":
-        closed = roll_call.end_roll_call(ballot=ballot)
-        ballot = corrections.hold_again(ballot=closed, because="Contesté", by_phone=True)
     roll_call.note_answer(ballot=ballot, answer="pour", elector=ballot.electors.get(participant=hers).pk)
     told = [
         one for one in mailed(hers.person.preferred_email) if one.subject.startswith("Un vote est corrigé")
     ]
     assert len(told) == (how != "before her")
+
+
+@pytest.mark.parametrize(
+    ("cancelled", "first", "then", "told"),
+    [
+        (False, "contre", "contre", False),
+        (False, "contre", "pour", True),
+        (False, "contre", None, True),
+        (False, "absent", "pour", True),
+        (True, "contre", "pour", True),
+        (True, "contre", None, True),
+    ],
+)
+def test_she_is_written_to_when_a_vote_held_again_says_otherwise_of_her(site, cancelled, first, then, told):
+    meeting = sitting(colleges=["Hôpitaux"])
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    hers = line(meeting, "Hôpitaux 4")
+    roll_call.note_answer(ballot=ballot, answer=first, elector=ballot.electors.get(participant=hers).pk)
+    roll_call.note_answer(ballot=ballot, answer="contre")
+    if cancelled:
+        ballots.take_back(ballot=ballot, because="Erreur technique")
+        ballot = ballots.open_ballot(resolution=ballot.resolution, by_phone=True)
+    else:
+        closed = roll_call.end_roll_call(ballot=ballot)
+        ballot = corrections.hold_again(ballot=closed, because="Contesté", by_phone=True)
+    for one in ballot.electors.all():
+        if answer := (then if one.participant == hers else "pour"):
+            roll_call.note_answer(ballot=ballot, answer=answer, elector=one.pk)
+    roll_call.end_roll_call(ballot=ballot)
+    assert mailed(hers.person.preferred_email)[-1].subject.startswith("Un vote est refait") is told

@@ -12,6 +12,7 @@ from association.governance.models import Ballot, Presence, Resolution
 from association.governance.votes.redo_result import redo
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, corrections, counting, roll_call
+from association.governance.votes.services.named_answers import ANSWERS
 from cms.backoffice.errors import Refusal
 from tests.examples import few_examples
 from tests.factories import UserFactory
@@ -60,7 +61,7 @@ class History(RuleBasedStateMachine):
         if ballot := self.last():
             self.tries(lambda: votes(ballot, self.meeting, name, *choice))
 
-    @rule(answer=st.sampled_from(sorted(roll_call.ANSWERS)), place=st.integers(0, 4))
+    @rule(answer=st.sampled_from(sorted(ANSWERS)), place=st.integers(0, 4))
     def is_called(self, answer, place):
         ballot = self.last()
         electors = list(ballot.electors.all()) if ballot else []

@@ -168,7 +168,7 @@ def test_what_a_reserved_document_was_is_reserved_too(paper, officer):
     )
     restriction.groups.add(kept_for)
     answer = officer.get(reverse("knowledge_version_file", args=[paper.versions.get().pk]))
-    assert answer.status_code == 302
+    assert answer.status_code == 403
 
 
 def etag_of(client, address):

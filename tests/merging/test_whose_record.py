@@ -220,3 +220,12 @@ def test_a_record_that_a_member_made_at_her_address_is_hers_only_under_a_name_li
     add_email(person=made, address="eva@chu.invalid", source=PersonEmail.FROM_TRAINING)
     user = factories.UserFactory(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
     assert (link_by_verified_address(user=user) == made) is hers
+
+
+def test_a_colleague_made_up_in_her_name_does_not_keep_her_from_the_record_of_the_application():
+    name = {"first_name": "Éva", "last_name": "Durand"}
+    made = {source: factories.person(**name, source=source) for source in PersonEmail.HEARSAY}
+    for source, person in made.items():
+        add_email(person=person, address="eva@chu.invalid", source=source)
+    user = factories.UserFactory(**name, email="eva@chu.invalid")
+    assert link_by_verified_address(user=user) == made[PersonEmail.FROM_APPLICATION]

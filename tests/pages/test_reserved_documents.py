@@ -1,10 +1,12 @@
 """A document of a reserved collection is shown by no page, whichever block or item names it."""
 
 import pytest
+from django.contrib.auth.models import Group
 from django.utils import timezone
 from wagtail.models import CollectionViewRestriction
 
 from cms.backoffice.models import SecurityEvent
+from cms.backoffice.roles import Role
 from cms.editorial.models import CrisisItem, CrisisPage
 from cms.pages.models import PressPage, StandardPage
 from tests.factories import UserFactory
@@ -79,3 +81,40 @@ def test_the_journal_says_once_that_one_of_the_staff_took_a_reserved_document(cl
         assert b"".join(client.get(each.url).streaming_content)
     [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
     assert (event.user, event.details["path"]) == (user, f"/documents/{documents[1].pk}/")
+
+
+@pytest.mark.parametrize("how", ["moved out", "lifted", "changed"])
+def test_the_journal_says_that_a_collection_lost_its_restriction(client, site, documents, how):
+    client.force_login(user := UserFactory(is_superuser=True))
+    opened = reserved = documents[1].collection
+    if how == "moved out":
+        opened = reserved.add_child(name="Salaires")
+        client.post(
+            f"/admin/collections/{opened.pk}/", {"name": "Salaires", "parent": reserved.get_root().pk}
+        )
+    else:
+        asked = {"restriction_type": "none" if how == "lifted" else "password", "password": "x" * 12}
+        client.post(f"/admin/collections/{reserved.pk}/privacy/", asked)
+    [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
+    assert (event.user, event.details["filters"]) == (user, {"collection": [str(opened.pk)]})
+
+
+def test_a_role_opens_a_reserved_document_only_with_the_second_factor(
+    staff_client, site, documents, settings
+):
+    client = staff_client(Role.TRAINING_MANAGER)
+    restriction = CollectionViewRestriction.objects.get()
+    restriction.restriction_type = "groups"
+    restriction.save()
+    restriction.groups.add(Group.objects.get(name=Role.TRAINING_MANAGER.label))
+    assert b"".join(client.get(documents[1].url).streaming_content)
+    settings.SECOND_FACTOR_REQUIRED = True
+    assert client.get(documents[1].url).status_code == 403
+
+
+def test_a_wrong_shared_password_is_in_the_journal(client, site, documents):
+    CollectionViewRestriction.objects.update(restriction_type="password", password="x" * 12)
+    address = f"/documents/authenticate_with_password/{CollectionViewRestriction.objects.get().pk}/"
+    for typed in ("y", "x" * 12):
+        client.post(address, {"password": typed, "return_url": "/"})
+    assert SecurityEvent.objects.filter(kind=SecurityEvent.Kind.REFUSED).count() == 1

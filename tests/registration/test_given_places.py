@@ -9,6 +9,7 @@ from django.test import Client
 from django.urls import reverse
 
 from association.membership.representatives.services.representatives import representatives
+from association.people.models import Affiliation
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from tests import factories
@@ -149,4 +150,11 @@ def test_a_place_is_not_given_once_people_come_in(session):
     holder = session.registrations.get(state="confirmed")
     with time_machine.travel(session.starts_at, tick=False), pytest.raises(Refusal, match="commence"):
         replacing.replace(registration=holder, person=professional(5))
+    assert states(session) == [("confirmed", 1), ("waiting", None)]
+
+
+def test_who_does_not_work_there_gives_no_place_in_the_name_of_a_hospital(client, session):
+    Affiliation.objects.all().delete()
+    link = link_in(mailed("pro1@exemple.invalid")[0], "/inscription/")
+    client.post(link, typed("noe@exemple.invalid") | {"act": "replace"})
     assert states(session) == [("confirmed", 1), ("waiting", None)]

@@ -78,11 +78,20 @@ declare_table(
     first=True,
     confidential=True,  # beside the answers, it would tell whose they are
 )
+declare_table(
+    "registration.Opinion",
+    "Avis anonymes sur une session, dont le commentaire cite la personne",
+    why="Faire mieux ensuite",
+    kept="Aussi longtemps que la session, sans le nom après l’effacement",
+    erasure=Erasure.ANONYMISE,
+    texts=("comment", "influence_note"),
+    describe={"Session": "session"},
+    related=("session__course",),
+)
 declare_without_people(
     "registration",
     Question="what is asked, not what is answered",
     AttendanceMark="who is in registration.Registration",
-    Opinion="answers that are tied to nobody",
 )
 declare_retention(
     "registration.needs",

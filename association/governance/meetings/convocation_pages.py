@@ -93,7 +93,7 @@ class ConvocationPage(TemplateView):
         meeting = self.participant.meeting
         if not Convocation(self.participant, self.person).at_the_door:
             raise Refusal("On se note présent le jour de la séance, à partir de trois heures avant.")
-        who = f"{self.participant.pk}:{self.person.pk}"
+        who = f"{self.participant.pk}:{self.person.pk}:{self.via}"  # a link gets forwarded
         if is_over_limit_for(who, "governance.door", limit=TRIES, seconds=10 * MINUTE):
             raise Refusal("Trop de codes essayés. Attendez dix minutes, ou émargez à l’accueil.")
         if not arrival_code.is_arrival_code(meeting, data.get("code", "")):

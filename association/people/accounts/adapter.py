@@ -127,9 +127,9 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def _get_login_attempts_cache_key(self, request, **credentials):
         """Count wrong passwords by account and address together; allauth counts them by account."""
-        account = super()._get_login_attempts_cache_key(
-            request, email=plain_address(credentials.get("email"))
-        )
+        typed = plain_address(credentials.get("email"))
+        user = password_attempts.account_of(typed)  # it may have several addresses
+        account = super()._get_login_attempts_cache_key(request, email=user.email if user else typed)
         return f"{account}:{network_of(self.get_client_ip(request))}"
 
     def pre_authenticate(self, request, **credentials):
@@ -221,6 +221,10 @@ class AccountAdapter(DefaultAccountAdapter):
             EmailAddress.objects.filter(user=user).exclude(email__iexact=user.email).delete()
             SocialAccount.objects.filter(user=user).delete()
         staff.end_sessions(user=user, but=self.request.session.session_key)
+        if staff.revoke_sent_invitations(user=user):
+            messages.warning(
+                self.request, "Par prudence, vos invitations en attente sont annulées\u00a0: refaites-les."
+            )
 
     def get_login_redirect_url(self, request):
         """Staff land in the back office, everybody else in Mon espace."""

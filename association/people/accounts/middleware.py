@@ -26,6 +26,7 @@ from django.db.models.signals import post_save
 from django.dispatch import receiver
 from django.shortcuts import redirect
 from django.urls import reverse
+from wagtail.admin import auth as admin_auth
 
 from association.people.accounts import known_browsers, second_factors
 from association.people.services import staff
@@ -45,7 +46,7 @@ BACK_OFFICE = "/admin/"
 #: Where a role opens something: documents may be kept for a group.
 BY_ROLE = (BACK_OFFICE, "/documents/")
 #: Wagtail's own screens of accounts and groups.
-ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/")
+ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/user/")
 PREFERENCES = "/admin/account/"
 
 #: Where a session gives the password or a code again, and how often it may before one is right.
@@ -308,6 +309,12 @@ class StaffDoorMiddleware:
         if not user.is_superuser and staff.lapsed_groups(user):
             # The periodic job takes the group away within a minute; the right is gone at once.
             raise PermissionDenied("Un rôle de ce compte a pris fin.")
+        if (
+            request.path.startswith(ACCOUNTS)
+            and not user.is_superuser
+            and user.has_perm("wagtailadmin.access_admin")
+        ):
+            return admin_auth.permission_denied(request)  # who changes accounts can make a superuser
         if not request.path.startswith(BACK_OFFICE) or not second_factors.must_have_one(user):
             return None
         if second_factors.proved_in(request):

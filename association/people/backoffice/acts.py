@@ -1,11 +1,12 @@
 """Actions of staff on a person: posts and consents."""
 
 from django import forms
+from django.db.models import Q
 from django.utils import timezone
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from association.organisations.models import Organisation
-from association.people.models import Affiliation, Consent, ConsentPurpose, Person
+from association.people.models import Affiliation, Consent, ConsentPurpose, Person, PersonEmail
 from association.people.services import affiliations, consents, duplicates, public_profiles
 from association.records.dated import ends_after, today
 from cms.backoffice.days import DayField
@@ -98,7 +99,9 @@ class RecogniseView(OnPerson):
 
     def consequences(self):
         person = self.object
-        work = (person.professions, person.specialties, person.affiliations.filter(ends_after(today())))
+        # One that they ended may have served to sign up in the name of its organisation.
+        unchecked = ends_after(today()) | Q(source=PersonEmail.FROM_SPACE)
+        work = (person.professions, person.specialties, person.affiliations.filter(unchecked))
         said = [person.formal_name, *(str(one) for rows in work for one in rows.all())]
         namesakes = Person.objects.filter(pk__in=duplicates.namesakes_of(person)[:3])
         return [

@@ -151,6 +151,7 @@ class PersonInspectView(RecordInspectView):
 
     def get_sections(self):
         person = self.object
+        reads_declarations = self.request.user.has_perm("people.view_interestdeclaration")
         return [
             self.facts(
                 "Identité",
@@ -166,7 +167,7 @@ class PersonInspectView(RecordInspectView):
             ),
             self.emails_section(),
             self.affiliations_section(),
-            self.declarations_section(),
+            *([self.declarations_section()] if reads_declarations else []),
             self.consents_section(),
             *sections_for(person, self.request.user),
             *filter(None, [register_section(person, self.request.user)]),

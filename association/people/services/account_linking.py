@@ -134,6 +134,8 @@ def _having(addresses, user):
     named = [person for person in _locked(known) if not merged_records.former_keys(person)]
     if len(named) > 1:  # but for the name given at sign-up
         named = [person for person in named if reads_alike(person, user)]
+        # Staff read an application; any representative signs a colleague up.
+        named = [person for person in named if person.source != PersonEmail.FROM_TRAINING] or named
     return named if len(named) == 1 and _may_be_called_so(user, named[0]) else []
 
 

@@ -218,9 +218,14 @@ def end_sessions(*, user, but=None):
 def revoke_access(*, user):
     """End what an intruder would come back by: the account's sessions, its card, the invitations it sent."""
     user.socialaccount_set.all().delete()
-    sent = Invitation.objects.filter(invited_by=user, accepted_at=None, revoked_at=None)
-    sent.update(revoked_at=timezone.now())
+    revoke_sent_invitations(user=user)
     end_sessions(user=user)
+
+
+def revoke_sent_invitations(*, user):
+    """Cancel the invitations that an account sent and nobody accepted. Returns how many."""
+    sent = Invitation.objects.filter(invited_by=user, accepted_at=None, revoked_at=None)
+    return sent.update(revoked_at=timezone.now())
 
 
 def end_session(*, user, pk):

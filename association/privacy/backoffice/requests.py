@@ -3,7 +3,7 @@
 from django import forms
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.html import format_html, format_html_join
+from django.utils.html import format_html_join
 from django.utils.text import capfirst
 from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.ui.tables import Column, StatusTagColumn
@@ -17,9 +17,10 @@ from association.privacy.services import remaining_mentions, requests
 from association.privacy.services.erasure import plan_of
 from association.privacy.services.subjects import subject_of
 from association.records.dated import today
+from cms.backoffice.allowed_links import may_read
 from cms.backoffice.columns import DayColumn
 from cms.backoffice.days import DayField
-from cms.backoffice.display import link_to_record, sheets
+from cms.backoffice.display import link, link_to_record, sheets
 from cms.backoffice.transitions import ActView, TransitionView
 from cms.backoffice.views.inspection import Listing, Notice, RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
@@ -36,11 +37,11 @@ def whose(request):
 
 
 def place(record, finder):
-    """A record by its name, with the address where it is corrected if there is one."""
-    if type(record) in sheets:
+    """A link to a record that the reader may open; of any other, its number alone."""
+    if type(record) in sheets and may_read(type(record)):
         return link_to_record(record)
     url = finder.get_edit_url(record)
-    return format_html('<a href="{}">{}</a>', url, record) if url else str(record)
+    return link(record, url) if url else f"n°\u00a0{record.pk}"
 
 
 def time_left(request):

@@ -8,11 +8,12 @@ import re
 from dataclasses import dataclass
 
 from django.apps import apps
-from django.db.models import CharField, FileField, JSONField, TextField
+from django.db.models import CharField, FileField, IntegerField, JSONField, TextField
 from django.db.models.functions import Cast
 from wagtail.fields import StreamField
 
 from association.people.models import Person
+from cms.backup.excluded_data import emptied
 from cms.privacy.handling import Erasure, handlings
 from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
 
@@ -53,7 +54,7 @@ def leftovers_of(subject, numbers=()):
         fields = [
             one for one in model._meta.local_concrete_fields if isinstance(one, TEXTS) and not one.choices
         ]
-        if not fields or model._meta.proxy or not model._meta.managed:
+        if not fields or model._meta.proxy or not model._meta.managed or _holds_secrets(model):
             continue
         keys, named = [], set()
         for key, *texts in _suspected(model, fields, mentions):
@@ -65,8 +66,24 @@ def leftovers_of(subject, numbers=()):
                 }
         if keys:
             names = [one.name for one in fields if one.name in named]
-            found[model._meta.label] = {"fields": names, "number": len(keys), "keys": keys[:SHOWN]}
+            shown = keys[:SHOWN] if _may_point_at_rows(model) else []
+            found[model._meta.label] = {"fields": names, "number": len(keys), "keys": shown}
     return found
+
+
+def _holds_secrets(model):
+    """Sessions and second factors: nobody writes there, and staff choose the words that are looked for."""
+    return model._meta.db_table in (*emptied, "mfa_authenticator")
+
+
+def _may_point_at_rows(model):
+    """Whether more than a number of rows may be told. Not of a confidential table, nor where a key is more
+    than a serial number: it may open something."""
+    key = model._meta.pk
+    while key.is_relation:
+        key = key.target_field
+    is_confidential = any(one.confidential for one in handlings() if one.model_class is model)
+    return isinstance(key, IntegerField) and not is_confidential
 
 
 def _suspected(model, fields, mentions):
@@ -97,6 +114,7 @@ def told(found):
     for label, one in found.items():
         model = apps.get_model(label)
         fields = [str(model._meta.get_field(name).verbose_name) for name in one["fields"]]
-        rows = list(model._base_manager.filter(pk__in=one["keys"]).order_by("pk"))
+        keys = one["keys"] if _may_point_at_rows(model) else []
+        rows = list(model._base_manager.filter(pk__in=keys).order_by("pk"))
         lines.append(Leftover(model, fields, one["number"], rows, kept.get(model, "")))
     return sorted(lines, key=lambda line: bool(line.reason))

@@ -178,6 +178,10 @@ def restore_sessions(*, session, until=None, user=None):
     end = moment((until or session.day) + timedelta(days=1))
     following = board.sessions.filter(by_hand=True, starts_at__gt=session.starts_at, starts_at__lt=end)
     sessions = [session, *(following if until else ())]
+    for other in {one.taken_by for one in sessions} - {None}:
+        said = {"board": board, "sessions": [one for one in sessions if one.taken_by == other]}
+        key = f"{said['sessions'][0].pk}:{said['sessions'][-1].pk}:{today()}"
+        write_to_keepers([other], "taken_back", lambda entries, said=said: said, key=key)
     for one in sessions:
         _restore(board, one, sessions, user)
     plan_sessions([board])
@@ -197,13 +201,6 @@ def _restore(board, session, together, user):
     if any(other.is_held or other.by_hand for other in in_its_place):
         raise Refusal(f"Une autre séance a pris sa place le {french_date(day)}.")
     audit.record(board, "care.restore_session", user=user, changes={"session": [str(session), day]})
-    if session.taken_by:
-        write_to_keepers(
-            [session.taken_by],
-            "taken_back",
-            lambda entries: {"board": board, "session": session},
-            key=f"{session.pk}:{today()}",
-        )
     session.by_hand, session.taken_by, session.updated_at = False, None, timezone.now()
     session.save()
 

@@ -32,7 +32,11 @@ declare_table(
     kept="Douze mois",
     erasure=Erasure.ANONYMISE,
     account=("user", "by"),
-    hidden=("by", "details"),
+    describe={
+        "Date": "at",
+        "Événement": "kind",
+        "Adresse IP": lambda event: None if event.by_id else event.ip,
+    },
     erase=forget_who,
 )
 declare_retention(

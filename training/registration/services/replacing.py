@@ -4,6 +4,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.organisations.models import Organisation
+from association.people.models import Person
 from cms.backoffice.errors import Refusal
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import Act, State, possible
@@ -37,8 +38,11 @@ def employer_may_give(registration, user):
 
 
 def may_give_own_place(registration):
-    """Not before the network knows who they are: a stranger would fill a session with invented colleagues."""
-    return needs_no_approval(registration) and not registration.person.awaits_recognition
+    """Not before the network knows who they are, and that they work there: a stranger would fill a session
+    with invented colleagues, at the expense of any hospital."""
+    if not needs_no_approval(registration) or registration.person.awaits_recognition:
+        return False
+    return Person.objects.working_at(registration.organisation_id).contains(registration.person)
 
 
 @transaction.atomic

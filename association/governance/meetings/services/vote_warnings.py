@@ -66,8 +66,8 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
     `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
     vote has changed: its own, or that of who holds its proxy; the name of a holder who was `renamed`;
-    the answer noted as if it was `called`: {resolution, member, answer}; or the tie that its vote `settles`:
-    {resolution, in_favour}.
+    the answer noted as if it was `called`: {resolution, member, answer, again}; or the tie that its vote
+    `settles`: {resolution, in_favour}.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None

@@ -7,6 +7,7 @@ from association.governance.meetings.convocation_document import member_in_words
 from association.governance.votes.console.count_forms import OnBallot
 from association.governance.votes.result_wording import result_in_words
 from association.governance.votes.services import roll_call
+from association.governance.votes.services.named_answers import answer_of
 from cms.backoffice.errors import Refusal
 from cms.backoffice.record_numbers import record_number
 
@@ -59,7 +60,7 @@ class RollCallView(OnBallot):
                 "name": member_in_words(row.participant),
                 "college": str(row.participant.college or ""),
                 "cast_by": member_in_words(row.caster) if row.caster_id != row.participant_id else "",
-                "answer": roll_call.answer_of(row),
+                "answer": answer_of(row),
                 "by_phone": row.pk in by_phone,
                 "gone": row.pk in gone,
             }

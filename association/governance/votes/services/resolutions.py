@@ -150,13 +150,13 @@ def add_candidate(*, resolution, person, organisation=None, deputy=None, list_na
 @transaction.atomic
 def withdraw_candidate(*, candidate, user=None):
     """Take a candidate away, or somebody elected who declines. Returns the Resolution. Raises Refusal once
-    the election is proclaimed, and while people vote. After a round, the candidate is written to."""
+    the election is proclaimed, and while people vote. Once people are convened, the candidate is told."""
     row = _open_to_candidates(candidate.resolution)
     held = row.candidates.get(pk=candidate.pk)
     held.withdrawn, held.elected = True, False
     held.save(update_fields=["withdrawn", "elected"])
     _log(row, "governance.stand_down", user, row.item.meeting, candidate=[str(held), None])
-    if held.person.preferred_email and row.ballots.exists():
+    if held.person.preferred_email and row.item.meeting.participants.exclude(invited_at=None).exists():
         write(
             kind="governance.candidate_withdrawn",
             to=held.person.preferred_email,

@@ -1,26 +1,14 @@
 """A named vote: members are called, and what each answers is written down beside what telephones cast."""
 
 from django.db import transaction
-from django.db.models import Q
 
 from association.governance.meetings.services.meeting_state import log
 from association.governance.meetings.services.participants import keys_in_the_room
-from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Elector
-from association.governance.votes.rules.tallies import AGAINST, FOR
+from association.governance.models import Ballot
 from association.governance.votes.services.ballots import close_phones, held
 from association.governance.votes.services.counting import close_as_it_is
+from association.governance.votes.services.named_answers import ANSWERS, answer_of, tell_answer
 from cms.backoffice.errors import Refusal
-
-#: What one answers when called → the choice that is kept; None: they take no part in the vote.
-ANSWERS = {"pour": [FOR], "contre": [AGAINST], "abstention": [], "absent": None}
-
-
-def answer_of(elector):
-    """What an elector answered, or cast from a telephone: a key of ANSWERS, or None."""
-    if elector.voted:
-        return next(answer for answer, choice in ANSWERS.items() if choice == elector.choice)
-    return "absent" if elector.declines else None
 
 
 def cast_by_phone(ballot):
@@ -66,24 +54,15 @@ def note_answer(*, ballot, answer, elector=None, user=None):
         raise Refusal("Il n’y a plus personne à appeler\u00a0: rien ne change.")
     entry = log(row.resolution.item.meeting, "governance.call_name", user, data=data)
     for one in changed:
-        called = {"resolution": row.resolution, "member": one.participant, "answer": answer}
-        for line in {one.participant, one.caster}:
-            warn_of_act(line, None, f"called{entry.pk}:{one.pk}", called=called)
+        tell_answer(row, one, answer, f"called{entry.pk}")
     return noted
 
 
 def _to_warn(ballot, electors, answer):
     """Those of these electors for whom an answer is a change that they may not hear of: who left the room,
-    all once a result was taken back, and who had answered otherwise in a vote that is held again."""
-    former = Elector.objects.filter(
-        ballot__resolution=ballot.resolution_id,
-        ballot__state=Ballot.State.REDONE,
-        ballot__secret=False,
-        voted=True,
-    )
-    otherwise = [one.participant_id for one in former if answer_of(one) != answer]
+    and all once a result was taken back."""
     if not ballot.corrections:
-        electors = electors.filter(~Q(caster__in=keys_in_the_room()) | Q(participant__in=otherwise))
+        electors = electors.exclude(caster__in=keys_in_the_room())
     return [one for one in electors.select_related("participant", "caster") if answer_of(one) != answer]
 
 

@@ -1,0 +1,69 @@
+"""Staff choose the name that an erasure looks for: its sheet shows them nothing they may not read."""
+
+import json
+
+import pytest
+from django.apps import apps
+from django.contrib.sessions.models import Session
+from django.urls import reverse
+from django.utils import timezone
+
+from association.privacy.services import remaining_mentions, requests
+from cms.backoffice.models import AuditEntry
+from cms.backoffice.roles import Role
+from cms.privacy.handling import handlings
+from cms.privacy.subjects import Subject
+from tests import factories
+from tests.registration.conftest import course as course
+from tests.training import making
+from tests.training.conftest import site as site
+from training.registration.models import Opinion
+
+pytestmark = pytest.mark.django_db
+
+KEY = "b1m33ks2b1m33ks2b1m33ks2b1m33ks2"
+
+
+def erased(**name):
+    asked = requests.receive_request(person=factories.person(**name), received_on=factories.today(), by=None)
+    return requests.grant_request(request=asked, by=None)
+
+
+def sheet(client, request):
+    return client.get(reverse("erasurerequest:inspect", args=[request.pk])).text
+
+
+def test_somebody_named_like_a_part_of_a_session_does_not_give_its_key(staff_client):
+    Session.objects.create(session_key=KEY, session_data="abc:Wxitpm:def", expire_date=timezone.now())
+    request = erased(first_name="", last_name="Wxitpm")
+    assert "sessions.Session" not in request.leftovers
+    request.leftovers = {"sessions.Session": {"fields": ["session_data"], "number": 1, "keys": [KEY]}}
+    request.save()
+    assert KEY not in sheet(staff_client(Role.NETWORK_ADMINISTRATOR), request), "nor does a former erasure"
+
+
+def test_no_key_is_kept_of_a_confidential_table_nor_any_that_is_not_a_number(monkeypatch):
+    monkeypatch.setattr(
+        remaining_mentions,
+        "_suspected",
+        lambda model, fields, mentions: [(model().pk or 1, *["Zoé Quillévéré"] * len(fields))],
+    )
+    found = remaining_mentions.leftovers_of(Subject(names=(("Zoé", "Quillévéré"),)))
+    kept = json.loads(json.dumps(found))
+    assert {type(key) for one in kept.values() for key in one["keys"]} == {int}
+    confidential = {one.model for one in handlings() if one.confidential} & kept.keys()
+    assert confidential and not any(kept[label]["keys"] for label in confidential)
+    assert {line.model for line in remaining_mentions.told(kept)} == set(map(apps.get_model, kept))
+
+
+def test_a_row_that_the_reader_may_not_open_is_only_a_number(staff_client):
+    request, entry = erased(), AuditEntry.objects.latest("pk")
+    request.leftovers = {AuditEntry._meta.label: {"fields": ["label"], "number": 1, "keys": [entry.pk]}}
+    request.save()
+    assert f"n°\u00a0{entry.pk}" in sheet(staff_client(Role.NETWORK_ADMINISTRATOR), request)
+
+
+def test_her_name_goes_from_the_opinion_of_a_trainee(course):
+    Opinion.objects.create(session=making.session(course), moment="hot", comment="Merci à Zoé Quillévéré.")
+    erased(first_name="Zoé", last_name="Quillévéré")
+    assert "Quillévéré" not in Opinion.objects.get().comment
