@@ -3,14 +3,17 @@ network's.
 """
 
 import re
+from functools import cache
 from string import ascii_uppercase
 
 from django.core.exceptions import ValidationError
-from stdnum import iban
+from stdnum import iban, numdb
 
 from cms.cleaners import LOOK_ALIKES, normalized
 
-IBAN_BEGINS, IBAN_LENGTHS = re.compile(r"[A-Z]{2}\d{2}"), range(15, 35)
+IBAN_BEGINS = re.compile(r"[A-Z]{2}\d{2}")
+#: A French IBAN of figures, without its « FR ».
+WITHOUT_COUNTRY = re.compile(r"(?<!\d)76(?:[ .-]?\d){23}")
 #: How a foreign account begins, and how many characters further its figures are looked for.
 COUNTRY_AND_KEY, FURTHEST = re.compile(r"\b[A-Z]{2} ?\d{2}"), 200
 READ_AS_FIGURES = str.maketrans("OIL", "011")
@@ -37,21 +40,30 @@ def holds_iban(text):
 def _holds_account(plain):
     if any(int("".join(parts).translate(RIB_LETTERS)) % 97 == 0 for parts in RIB.findall(plain)):
         return True
+    if any(iban.is_valid(f"FR{found}") for found in WITHOUT_COUNTRY.findall(plain)):
+        return True
     figures = re.sub(r"\D", "", plain)  # words may stand between them
     french = (figures[found.start() : found.start() + 25] for found in re.finditer("(?=76)", figures))
     if "FR" in plain and any(len(one) == 25 and iban.is_valid(f"FR{one}") for one in french):
         return True
     for found in COUNTRY_AND_KEY.finditer(plain):
         after = re.sub(r"\D", "", plain[found.end() : found.end() + FURTHEST])
-        if any(iban.is_valid(found[0] + after[: size - 4], check_country=False) for size in IBAN_LENGTHS):
+        if _begins_with_iban(found[0].replace(" ", "") + after):
             return True
     compact = re.sub("[^A-Z0-9]", "", plain)
-    begins = [found.start() for found in IBAN_BEGINS.finditer(compact)]
-    return any(
-        iban.is_valid(compact[at : at + length], check_country=False)
-        for at in begins
-        for length in IBAN_LENGTHS
-    )
+    return any(_begins_with_iban(compact[found.start() :]) for found in IBAN_BEGINS.finditer(compact))
+
+
+def _begins_with_iban(text):
+    length = _length_in(text[:2])
+    return bool(length) and len(text) >= length and iban.is_valid(text[:length], check_country=False)
+
+
+@cache
+def _length_in(country):
+    """How many characters an IBAN has in a country; None where there are none."""
+    parts = numdb.get("iban").info(country)[0][1].get("bban")
+    return parts and 4 + sum(map(int, re.findall(r"\d+", parts)))
 
 
 def refuse_iban(text):

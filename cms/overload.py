@@ -8,9 +8,11 @@ import time
 from collections import deque
 from functools import partial
 
+from django.conf import settings
 from django.http import HttpResponse
 
 from cms import cookie_names
+from cms.thread_shares import ThreadShares
 from cms.visitor_networks import WIDEST_PREFIX, network_of
 
 #: Seconds in the queue beyond which the site is busy; and beyond which nobody waits any more.
@@ -32,17 +34,25 @@ class OverloadMiddleware:
     def __init__(self, get_response):
         self.get_response = get_response
         self.work = deque(maxlen=REMEMBERED)  # (visitor, when it ended, seconds it took)
+        self.shares = ThreadShares(settings.WEB_THREADS)
 
     def __call__(self, request):
         since = request.headers.get("X-Request-Start", "").replace(".", "", 1)  # by nginx, to the millisecond
-        if not (since.isascii() and since.isdecimal() and len(since) < 20) or is_always_served(request):
+        if not (since.isascii() and since.isdecimal() and len(since) < 20) or is_asked_by_nginx(request):
             return self.get_response(request)
-        visitor = voter_of(request) or visitor_of(request)
-        begun = time.time()
-        waited = begun - int(since) / 1000
+        # Staff work from one address, at times that of a whole assembly: their forms count apart.
+        by_staff = request.method == "POST" and "X-Sent-By-Staff" in request.headers  # nginx has asked
+        visitor = f"staff {visitor_of(request)}" if by_staff else voter_of(request) or visitor_of(request)
+        waited = 0 if by_staff else time.time() - int(since) / 1000
         if waited > GIVEN_UP_AFTER or (waited > BUSY_AFTER and self.seconds_taken(visitor) > SHARE):
             return busy_response()
-        response = self.get_response(request)
+        if not (taken := self.shares.take(visitor)):
+            return busy_response()
+        begun = time.time()
+        try:
+            response = self.get_response(request)
+        finally:
+            self.shares.give_back(taken)
         self.count(visitor, begun)
         if response.streaming:  # sending a file takes a thread too
             response._resource_closers.append(partial(self.count, visitor, time.time()))
@@ -65,10 +75,8 @@ def busy_response():
     return HttpResponse(BUSY, "text/plain; charset=utf-8", status=503, headers={"Retry-After": "5"})
 
 
-def is_always_served(request):
-    if request.method != "POST":
-        return request.path == ASKED_BY_NGINX
-    return "X-Sent-By-Staff" in request.headers  # nginx has asked; they work from one address too
+def is_asked_by_nginx(request):
+    return request.method != "POST" and request.path == ASKED_BY_NGINX
 
 
 def voter_of(request):

@@ -94,6 +94,7 @@ def _sign_up(session, posts, doctor, offered):
     ]
     if offered and rows:
         rows[0].state, rows[0].offered_until = State.OFFERED, timezone.now() + timedelta(days=2)
+        rows[0].seat = 1
     Registration.objects.bulk_create(rows)
     CourseSession.objects.filter(pk=session.pk).update(taken_elsewhere=0)
     session.taken_elsewhere = 0

@@ -8,6 +8,7 @@ from association.people.models import Affiliation, Person
 from association.people.services import staff
 from association.people.services.affiliations import end_affiliation
 from association.records.dated import ends_after, today
+from cms.backoffice.models import AuditEntry
 from cms.french import counted
 from cms.outbox import kinds
 from cms.outbox.models import Message, State
@@ -53,10 +54,16 @@ class Account(Ending):
         return None
 
     def give_back(self, person, kept, user):
-        # One that was given a role since is opened by those who manage the staff.
-        if person.user_id == kept and not staff.standing_rank(person.user):
+        # One that was given a role since, or closed again, is opened by those who manage the staff.
+        if person.user_id == kept and not staff.standing_rank(person.user) and not self.was_reopened(person):
             staff.open_again(person.user, user)
         return []
+
+    @staticmethod
+    def was_reopened(person):
+        noted = AuditEntry.objects.for_instance(person).filter(action="people.gone").order_by("pk").last()
+        since = AuditEntry.objects.for_instance(person.user).filter(pk__gt=noted.pk if noted else 0)
+        return since.filter(action="people.reopen_account").exists()
 
 
 class WaitingMessages(Ending):

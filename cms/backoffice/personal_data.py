@@ -40,6 +40,9 @@ def entries_of(subject):
             if kind.model == "person" and subject.person_id and not subject.signed_in:
                 absorbed = merged_records.former_keys(one.model_class(pk=subject.person_id))
                 about |= Q(content_type=kind, object_id__in=[str(pk) for pk in absorbed])
+    if subject.person_id and subject.quoted and not subject.signed_in:
+        # The label of an office has their name, even one that nobody checked.
+        about |= Q(data__person=subject.person_id)
     named = Mentions(subject).rows(AuditEntry.objects.all(), "values", "label")
     still_worded = AuditEntry.objects.exclude(label=NAMELESS, values__isnull=True)
     return still_worded.filter(about | Q(pk__in=named.values("pk")))

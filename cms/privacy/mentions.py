@@ -32,6 +32,8 @@ ACCENTED, MOST_SPELT = [chr(code) for code in (*range(0xC0, 0x250), *range(0x1E0
 #: Between the words of a name; in rich text, one of them may be bold, or a link.
 TAG = r"</?(?:a|b|i|em|strong|br)(?: [^<>]{0,200})?/?>"
 BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
+#: What stays where a name is blanked: it may begin inside a tag, and end outside.
+MARKUP = rf'{TAG}|["<>]'
 #: Letters of a name below which ordinary words hold it: « Li An » is in « reliant ».
 SHORTEST_GLUED = 8
 SURROGATE = re.compile("[\ud800-\udfff]")
@@ -109,7 +111,7 @@ class Mentions:
             return text
         kept, rest = [], 0
         for start, end in self.places_in(text):
-            kept += [text[rest:start], BLANK, *re.findall(TAG, text[start:end])]
+            kept += [text[rest:start], BLANK, *re.findall(MARKUP, text[start:end])]
             rest = end
         return "".join([*kept, text[rest:]])
 

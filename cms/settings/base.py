@@ -127,6 +127,9 @@ MIDDLEWARE = [
     "cms.middleware.RedirectMiddleware",
 ]
 
+# Of each process, as gunicorn.conf.py reads it: no visitor has them all.
+WEB_THREADS = env.int("WEB_THREADS", default=4)
+
 ROOT_URLCONF = "cms.urls"
 # The site is at the root of its host. gunicorn would believe a header that says otherwise, and some proxies
 # pass it on from visitors: « /admin/ » would then be « /x/admin/ », which nothing that guards it knows.

@@ -18,7 +18,10 @@ from django.utils.decorators import method_decorator
 from django.views.decorators.csrf import csrf_exempt
 from django.views.generic import View
 
+from cms.backoffice.models import SecurityEvent
 from cms.backoffice.record_numbers import record_number
+from cms.backoffice.security import journal
+from cms.pages.rate_limits import MINUTE, is_over_limit
 from newsletter.sending.mime import LETTER
 from newsletter.sending.rules.returns import Kind, kind_of
 from newsletter.sending.services.returned_letters import note
@@ -68,6 +71,8 @@ class NoticeView(View):
             if settings.LETTERS_RELAY == "mailgun":
                 refuse_replay(request)
         except UNREADABLE:
+            if not is_over_limit(request, "refused_notice", limit=1, seconds=10 * MINUTE):
+                journal.record(SecurityEvent.Kind.REFUSED, request=request, path=request.path)
             return HttpResponseBadRequest("Avis refusé.", content_type="text/plain; charset=utf-8")
         for event in events:
             if (kind := kind_of_event(event)) and (letter := letter_of(event)):

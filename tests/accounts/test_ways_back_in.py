@@ -3,7 +3,9 @@
 import pytest
 from django.contrib.auth.models import Group, Permission
 
-from association.people.services import invitations
+from association.people.models import Person, User
+from association.people.services import gone, invitations
+from association.people.services.staff import close_account, reopen_account
 from cms.backoffice.roles import Role
 from tests import factories
 
@@ -32,3 +34,11 @@ def test_no_group_opens_the_screens_that_make_a_superuser(client, staff):
     user.groups.add(group)
     client.force_login(user)
     assert client.get(f"/admin/users/edit/{factories.UserFactory().pk}/").url == "/admin/"
+
+
+def test_undoing_a_death_does_not_open_an_account_that_an_administrator_closed_since(staff):
+    by, person = staff(Role.NETWORK_ADMINISTRATOR), factories.person(user=factories.UserFactory())
+    gone.note_gone(person=person, because=Person.Gone.DIED, on=factories.today())
+    close_account(user=reopen_account(user=person.user, by=by), by=by)
+    gone.take_back(person=person)
+    assert not User.objects.get(pk=person.user_id).is_active

@@ -1,5 +1,6 @@
 """Who pays is asked wherever somebody is signed up for a course with a price."""
 
+import time
 from datetime import timedelta
 
 import pytest
@@ -10,12 +11,14 @@ from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
+from cms.bank_accounts import holds_iban
 from tests import factories
 from tests.billing.selling import SIRET, employer, sent_by
 from tests.outbox.reading import mailed
 from tests.registration.writing import professional
 from tests.training import making
 from training.billing.models import Fee
+from training.billing.payer_fields import PayerFields
 from training.billing.services.issuing import issue
 from training.billing.services.payers import payers_of
 from training.registration.models import Registration
@@ -233,3 +236,23 @@ def test_a_bank_account_with_a_letter_is_refused_too(client, session):
         "order_number": "20041 guichet 01005 cpt 0500013M026 clé 06",
     }
     assert "pas de compte bancaire" in sign_up(client, session, professional(), **said)
+
+
+def test_so_is_one_without_its_country():
+    assert holds_iban("Virer sur 76 3000 6000 0112 3456 7890 189")
+
+
+@pytest.mark.parametrize("piece", ["™⒒", "FR11", "FR76 ", "№⒒"])
+def test_a_payer_made_of_beginnings_of_accounts_is_read_at_once(piece):
+    text, begun = f"O {piece * 400}"[:400], time.process_time()
+    PayerFields(
+        {"payer": "fund", "billed_to": text, "fund": text, "order_number": text[:60]}, price=9
+    ).is_valid()
+    assert time.process_time() - begun < 1
+
+
+def test_a_price_agreed_with_somebody_who_pays_alone_is_not_that_of_who_comes_instead(session):
+    organisation, _ = employer()
+    (first,) = sent_by(organisation, session)
+    Fee.objects.update(price=1, payer="person")
+    assert replace(registration=first, person=professional(2), organisation=organisation).fee.price == 180

@@ -3,11 +3,13 @@
 import re
 
 import pytest
+from django_tasks_db.models import DBTaskResult
 
 from association.governance.meetings.services import attendance, minutes
 from association.governance.votes.redo_result import redo
-from association.governance.votes.rules.tallies import AGAINST
+from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, corrections, counting, roll_call
+from association.governance.votes.services.named_answers import tell_noted_answers
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from tests.documents.reading import read as read_pdf
@@ -130,22 +132,30 @@ def test_she_is_written_to_when_her_answer_is_changed_where_she_may_not_hear_it(
     assert len(told) == (how != "before her")
 
 
-@pytest.mark.parametrize(
-    ("cancelled", "first", "then", "told"),
-    [
-        (False, "contre", "contre", False),
-        (False, "contre", "pour", True),
-        (False, "contre", None, True),
-        (False, "absent", "pour", True),
-        (True, "contre", "pour", True),
-        (True, "contre", None, True),
-    ],
-)
-def test_she_is_written_to_when_a_vote_held_again_says_otherwise_of_her(site, cancelled, first, then, told):
+def noted_for(participant, ballot):
+    """The messages that tell a member their vote, once the worker has written them."""
+    assert DBTaskResult.objects.filter(task_path__endswith="tell_noted_answers").exists()
+    for _ in range(2):
+        tell_noted_answers.call(ballot.pk)
+    sent = mailed(participant.person.preferred_email)
+    return [" ".join(one.text.split()) for one in sent if one.subject.startswith("Un vote est noté")]
+
+
+def test_she_is_told_the_vote_noted_for_her_but_not_that_of_her_telephone(site):
     meeting = sitting(colleges=["Hôpitaux"])
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
-    hers = line(meeting, "Hôpitaux 4")
-    roll_call.note_answer(ballot=ballot, answer=first, elector=ballot.electors.get(participant=hers).pk)
+    votes(ballot, meeting, "Hôpitaux 1", FOR)
+    roll_call.note_answer(ballot=ballot, answer="contre")
+    roll_call.end_roll_call(ballot=ballot)
+    (told,) = noted_for(line(meeting, "Hôpitaux 4"), ballot)
+    assert "il note « contre »" in told
+    assert not noted_for(line(meeting, "Hôpitaux 1"), ballot)
+
+
+@pytest.mark.parametrize("cancelled", [True, False])
+def test_she_is_told_when_a_vote_is_held_again_without_her(site, cancelled):
+    meeting = sitting(colleges=["Hôpitaux"])
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     roll_call.note_answer(ballot=ballot, answer="contre")
     if cancelled:
         ballots.take_back(ballot=ballot, because="Erreur technique")
@@ -153,8 +163,9 @@ def test_she_is_written_to_when_a_vote_held_again_says_otherwise_of_her(site, ca
     else:
         closed = roll_call.end_roll_call(ballot=ballot)
         ballot = corrections.hold_again(ballot=closed, because="Contesté", by_phone=True)
-    for one in ballot.electors.all():
-        if answer := (then if one.participant == hers else "pour"):
-            roll_call.note_answer(ballot=ballot, answer=answer, elector=one.pk)
+    hers = line(meeting, "Hôpitaux 4")
+    for one in ballot.electors.exclude(participant=hers):
+        roll_call.note_answer(ballot=ballot, answer="pour", elector=one.pk)
     roll_call.end_roll_call(ballot=ballot)
-    assert mailed(hers.person.preferred_email)[-1].subject.startswith("Un vote est refait") is told
+    (told,) = noted_for(hers, ballot)
+    assert "ne prend pas part au vote" in told

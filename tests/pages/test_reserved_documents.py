@@ -117,4 +117,6 @@ def test_a_wrong_shared_password_is_in_the_journal(client, site, documents):
     address = f"/documents/authenticate_with_password/{CollectionViewRestriction.objects.get().pk}/"
     for typed in ("y", "x" * 12):
         client.post(address, {"password": typed, "return_url": "/"})
-    assert SecurityEvent.objects.filter(kind=SecurityEvent.Kind.REFUSED).count() == 1
+    [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.REFUSED)
+    client.force_login(UserFactory(is_superuser=True))
+    assert address in client.get(f"/admin/securityevent/inspect/{event.pk}/").text

@@ -9,9 +9,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.privacy.services import remaining_mentions, requests
-from cms.backoffice.models import AuditEntry
+from association.privacy.services.erasure import erase_person
+from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
+from cms.backoffice.security import journal
 from cms.privacy.handling import handlings
+from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from tests import factories
 from tests.registration.conftest import course as course
@@ -67,3 +70,33 @@ def test_her_name_goes_from_the_opinion_of_a_trainee(course):
     Opinion.objects.create(session=making.session(course), moment="hot", comment="Merci à Zoé Quillévéré.")
     erased(first_name="Zoé", last_name="Quillévéré")
     assert "Quillévéré" not in Opinion.objects.get().comment
+
+
+def test_erasing_a_former_colleague_does_not_blur_what_their_account_did():
+    former = factories.UserFactory(was_staff=True)
+    number, event = former.pk, journal.record(SecurityEvent.Kind.ROLE_GIVEN, user=former, role="Lettres")
+    SecurityEvent.objects.update(ip="192.0.2.1")
+    erase_person(user=former)
+    event.refresh_from_db()
+    assert (event.user, event.ip, event.details) == (
+        None,
+        "192.0.2.1",
+        {"role": "Lettres", "account": number},
+    )
+
+
+@pytest.mark.parametrize(
+    "written",
+    [
+        "https://x.invalid/in/zo%C3%A9-quill%C3%A9v%C3%A9r%C3%A9/",
+        "Zo&eacute; Quill&eacute;v&eacute;r&eacute;",
+    ],
+)
+def test_her_name_is_found_where_it_is_written_in_code(written):
+    factories.CollegeFactory(description=written)
+    assert "membership.College" in erased(first_name="Zoé", last_name="Quillévéré").leftovers
+
+
+def test_blanking_a_name_leaves_a_link_closed():
+    blanked = Mentions(Subject(names=(("Jean", "Dupont"),))).blanked('<a href="/Jean">Dupont</a> x')
+    assert blanked == '<a href="/[effacé]"></a> x'

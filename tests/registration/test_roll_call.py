@@ -186,3 +186,9 @@ def test_who_was_in_the_room_is_not_absent_for_want_of_a_connection(manager, ses
     file = SimpleUploadedFile("releve.csv", b"Nom;Minutes\r\nInconnu;200\r\n")
     said = manager.post(address(session), {"read": "1", "log": file}).context["form"].initial
     assert [said[f"came_{row.pk}"] for row in rows] == ["oui", "", ""]
+
+
+def test_a_record_of_thousands_of_strangers_is_refused(manager, session):
+    record = "Nom;Minutes\r\n" + "".join(f"Inconnu {number};5\r\n" for number in range(5001))
+    file = SimpleUploadedFile("releve.csv", record.encode())
+    assert "trop long pour le relevé" in manager.post(address(session), {"read": "1", "log": file}).text

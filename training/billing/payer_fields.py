@@ -32,6 +32,14 @@ def field_of(name, required=False, **options):
     return Fee._meta.get_field(name).formfield(required=required, **options)
 
 
+def _with_bank_account(texts):
+    """The names of these texts that hold one; all of them, where it is cut between several."""
+    found = [name for name, text in texts.items() if holds_iban(text)]
+    if found or len(texts) < 2:
+        return found
+    return list(texts) if any(holds_iban(" ".join(one)) for one in permutations(texts.values())) else []
+
+
 class PayerFields(forms.Form):
     """Made for a price, in euros: at 0 nothing is asked.
 
@@ -68,9 +76,8 @@ class PayerFields(forms.Form):
 
     def clean(self):
         data = super().clean()
-        for names in (names for size in (1, 2, 3) for names in permutations(PRINTED, size)):  # it may be cut
-            if holds_iban(" ".join(data.get(name, "") for name in names)):
-                self.add_error(names[-1], "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
+        for name in _with_bank_account({name: data[name] for name in PRINTED if data.get(name)}):
+            self.add_error(name, "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
         payer = data.get("payer")
         if payer and self.complete and data.get("billed_to") == "" and "siret" in data:
             if payer == Payer.PERSON:

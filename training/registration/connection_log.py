@@ -15,6 +15,8 @@ ADDRESS = ("mail", "courriel", "messagerie")
 NAME = ("nom", "name", "participant")
 LENGTH = ("minutes", "duree", "duration")
 ARRIVAL = ("join", "premiere", "arrivee", "entree", "heure de connexion", "debut", "start")
+#: Five hundred people, each connected ten times.
+MOST_LINES = 5_000
 
 
 @dataclass(frozen=True)
@@ -31,13 +33,15 @@ def read_log(file, registrations):
     """Read an uploaded record for some registrations. Returns a ConnectionLog.
 
     Somebody is known by their address, else by their name. Of two devices at once, the time counts once.
-    Raises Refusal for a file that cannot be read, or without a column of durations.
+    Raises Refusal for a file that cannot be read, is too long, or is without a column of durations.
     """
     content = file.read(MAX_BYTES + 1)
     checked = check_file(file.name, content)
     if checked.kind == "xlsx" and not checked.is_small:
         raise Refusal("Ce classeur est trop grand pour un relevé\u00a0: enregistrez sa feuille en .csv.")
     table = read_table(checked.kind, content)
+    if len(table.lines) > MOST_LINES:
+        raise Refusal("Ce fichier est trop long pour le relevé d’une demi-journée.")
     length = _heading(table, LENGTH)
     if length is None:
         raise Refusal(
@@ -55,14 +59,14 @@ def read_log(file, registrations):
         found = by_address.get(line.cells.get(address, "").lower()) or by_name.get(_words(whom))
         if found:
             connections[found].append((moment_in(line.cells.get(arrival, "")), lasted))
-        elif whom and whom not in strangers:
+        elif whom:
             strangers.append(whom)
     unsure = [one for one, made in connections.items() if len(made) > 1 and not all(at for at, _ in made)]
     minutes = {
         one: minutes_connected(made) if all(at for at, _ in made) else max(lasted for _, lasted in made)
         for one, made in connections.items()
     }
-    return ConnectionLog(minutes, strangers, unsure)
+    return ConnectionLog(minutes, list(dict.fromkeys(strangers)), unsure)
 
 
 def _heading(table, words):

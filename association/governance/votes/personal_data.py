@@ -13,7 +13,8 @@ ARCHIVE = {"why": WHY, "kept": MINUTES["kept"], "erasure": Erasure.ANONYMISE}
 
 def erase_candidacies(rows, subject):
     """The candidate keeps their name where it is their deputy who is erased."""
-    Mentions(subject).blank(rows, "list_name")
+    # Two lists that read alike could not be counted: until the meeting is over, the name is only reported.
+    Mentions(subject).blank(rows.exclude(resolution__item__meeting__state="open"), "list_name")
     rows.filter(person=subject.person_id).update(entered_name="")
 
 

@@ -75,6 +75,11 @@ class PersonFilterSet(OnDateFilterSet):
         model = Person
         fields = []
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if self.request and not self.request.user.has_perm("people.view_interestdeclaration"):
+            del self.filters["declaration"]
+
     # Each condition asks whether such a row exists: a join would make duplicates to be sorted out.
 
     def filter_professions(self, queryset, name, value):

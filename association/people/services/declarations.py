@@ -48,16 +48,22 @@ def declare_interests(*, person, nothing_to_declare, links=(), source, on=None, 
     )
     InterestLink.objects.bulk_create(_link(declaration, link) for link in links)
     audit.record(person, "people.declare_interests", user=user, data={"declaration": declaration.pk})
-    if user and user.pk != person.user_id and (contact := person.preferred_contact):
+    if user and user.pk != person.user_id:
+        tell_of_declaration(person=person, on=on, by=user)
+    return declaration
+
+
+def tell_of_declaration(*, person, on, by=None):
+    """Write to somebody that a declaration is recorded for them: by an account, or else by their link."""
+    if contact := person.preferred_contact:
         write(
             kind="people.declared_for_you",
             to=contact.address,
-            unproven=contact.is_hearsay,
+            unproven=contact.is_hearsay or not by,
             template="people/declared_for_you",
-            context={"person": person, "by": str(user), "declared_on": on},
+            context={"person": person, "by": str(by or ""), "declared_on": on},
             recipient=person,
         )
-    return declaration
 
 
 def _link(declaration, values):

@@ -54,8 +54,9 @@ def standing_rank(user):
 
 
 def is_staff(user):
-    """Whether an account works in the back office today."""
-    return rank_of(user) > staff_ranks.NOBODY
+    """Whether an account works in the back office today: by a role, or by a group that a superuser made."""
+    others = user.groups.exclude(name__in=ROLE_BY_GROUP).filter(permissions__codename="access_admin")
+    return rank_of(user) > staff_ranks.NOBODY or others.exists()
 
 
 def refuse_staff(user):

@@ -6,6 +6,8 @@ not. It is shown to staff, who settle it.
 
 import re
 from dataclasses import dataclass
+from html import unescape
+from urllib.parse import unquote
 
 from django.apps import apps
 from django.db.models import CharField, FileField, IntegerField, JSONField, TextField
@@ -101,10 +103,11 @@ def _hinted(text, mentions):
 
 
 def _read(text):
-    """A text as it reads: what is kept as JSON has its accents written in code."""
+    """A text as it reads: JSON, the address of a page and HTML have their accents written in code."""
     # Between brackets, a column of JSON that holds one text is read too.
     inside = json_in(f"[{text}]") if text and text[0] in '[{"' else None
-    return text if inside is None else inside
+    read = text if inside is None else inside
+    return [read, unescape(unquote(text))] if text and ("%" in text or "&" in text) else read
 
 
 def told(found):

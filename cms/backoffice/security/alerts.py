@@ -62,7 +62,8 @@ def alert_if_many_exports(event):
         return
     before = exports.filter(at__lte=event.at - DAY, at__gt=event.at - USUAL_OVER)
     days = before.annotate(day=TruncDate("at")).values("day").annotate(people=Sum("people"))
-    busiest = max((day["people"] or 0 for day in days), default=0)
+    # Only a day that was told of makes others usual.
+    busiest = max((day["people"] for day in days.filter(people__gte=MANY_PEOPLE)), default=0)
     if people > TIMES_USUAL * busiest or people >= NEVER_USUAL:
         size = (people // MANY_PEOPLE).bit_length()  # told again within the hour each time it doubles
         send_alert("exports", event, f"exports:{event.user_id}:{size}", {"number": people})

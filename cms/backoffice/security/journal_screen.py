@@ -81,7 +81,7 @@ def details_in_words(event):
 
 def same_list(event):
     """A link to the exported list with its filters, without the words that were searched."""
-    if "path" not in event.details:
+    if "filters" not in event.details:
         return ""
     filters = {
         name: values for name, values in event.details["filters"].items() if name not in ("export", *TYPED)
@@ -103,7 +103,7 @@ class SecurityEventInspectView(RecordInspectView):
             "rows",
             "people",
             ("Fichier", lambda event: event.details.get("file", "")),
-            ("Précisions", lambda event: "" if "path" in event.details else details_in_words(event)),
+            ("Précisions", lambda event: "" if "filters" in event.details else details_in_words(event)),
         ]
         return [self.facts("Événement", facts)]
 

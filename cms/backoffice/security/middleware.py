@@ -11,7 +11,9 @@ from cms.backoffice.security import export_counts, journal
 #: In Mon espace, one's own data and lists. A document of one's group is read there, not exported.
 LISTS = ("text/csv", "application/json", "application/vnd.openxmlformats")
 #: What somebody typed in a search may be a name: that they searched is kept, not the words.
-TYPED = ("q", "label")
+TYPED = ("q", "label", "next")
+#: Characters of the filters that are kept.
+LONGEST_QUERY = 1000
 
 
 class ExportJournalMiddleware:
@@ -46,7 +48,7 @@ def is_taken_away(request, response):
 
 
 def note(request, written):
-    asked = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL keeps no NUL
+    asked = QueryDict(request.GET.urlencode().replace("%00", "")[:LONGEST_QUERY])  # PostgreSQL keeps no NUL
     journal.record(
         SecurityEvent.Kind.EXPORTED,
         user=request.user,

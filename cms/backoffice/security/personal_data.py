@@ -1,5 +1,7 @@
 """What the security journal holds of people, and how long."""
 
+from django.contrib.auth import get_user_model
+
 from cms.backoffice.models import SecurityEvent
 from cms.privacy.handling import Erasure, declare_table
 from cms.privacy.retention import declare_retention
@@ -12,9 +14,14 @@ def forget_who(rows, subject):
     """Forget whose events they were and from where; that they happened stays.
 
     Of a list taken away all stays but the name: one may have to answer for it (GDPR 17.3 e). The number of
-    the account is that of the log.
+    the account is that of the log. So it is with all the events of a former member of the staff.
     """
     account = subject.user_id or 0
+    if get_user_model().objects.filter(pk=account, was_staff=True).exists():
+        for event in (theirs := list(rows)):
+            event.details |= {"account": account} if event.user_id == account else {"by": account}
+        SecurityEvent.objects.bulk_update(theirs, ["details"])
+        return
     taken = rows.filter(kind=SecurityEvent.Kind.EXPORTED, user=account)
     taken = [event for event in taken if not event.details.get("path", "").startswith(OWN_DATA)]
     for event in taken:
@@ -38,6 +45,7 @@ declare_table(
         "Adresse IP": lambda event: None if event.by_id else event.ip,
     },
     erase=forget_who,
+    first=True,  # while the account is there
 )
 declare_retention(
     "backoffice.security_events",

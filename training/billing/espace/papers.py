@@ -79,8 +79,14 @@ class AgreeView(MinePaper):
     def post(self, request, pk):
         unchecked = f" {UNCHECKED}" if self.person.is_unrecognised else ""
         name = self.person.formal_name[:140] + unchecked
+        paper = self.find()
+        of_session = list(Paper.objects.visible_to(request.user).filter(session=paper.session_id))
         try:
-            paper = agree(paper=self.find(), by=name, user=request.user)
+            if paper.awaits_agreement(today()) and paper not in awaiting(of_session):
+                raise Refusal(
+                    "Une convention a pris la place de ce devis\u00a0: donnez votre accord sur elle."
+                )
+            paper = agree(paper=paper, by=name, user=request.user)
         except Refusal as refusal:
             messages.error(request, str(refusal))
         else:

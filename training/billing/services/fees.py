@@ -25,16 +25,16 @@ def write_fee(*, registration, price, said=None):
 def fee_of_replaced(registration):
     """What was agreed for somebody, for the colleague who takes their place: (price, what was said).
 
-    Only an employer pays for another, unless an unknown account named it. A free place, like what a fund
-    pays, was granted to one person.
+    Only an employer pays for another, at its price, unless an unknown account named it. A free place, like
+    what a fund pays, was granted to one person.
     """
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
         return None, None
-    price = fee.price or registration.session.course.price
+    usual = registration.session.course.price
     if fee.payer != Fee.Payer.EMPLOYER or registration.person.has_unrecognised_account:
-        return price, None
-    return price, {name: getattr(fee, name) for name in SAID}
+        return usual, None
+    return fee.price or usual, {name: getattr(fee, name) for name in SAID}
 
 
 @transaction.atomic

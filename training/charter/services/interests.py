@@ -9,7 +9,12 @@ from django.utils import timezone
 
 from association.people.models import InterestDeclaration
 from association.people.models.interests import address_print
-from association.people.services.declarations import current_declaration, declare_interests, read_declaration
+from association.people.services.declarations import (
+    current_declaration,
+    declare_interests,
+    read_declaration,
+    tell_of_declaration,
+)
 from association.people.services.hearsay_links import hearsay_prints, opens_still
 from association.records.dated import today
 from cms.backoffice import audit, merged_records
@@ -116,6 +121,8 @@ def answer_by_link(*, interest, nothing_to_declare, links=()):
     Raises Refusal as declare_interests() does, and once the charter is signed.
     """
     charter = lock_prepared(interest.charter)
+    if interest.answered_at:  # a link gets forwarded
+        tell_of_declaration(person=interest.person, on=today())
     declaration = declare_interests(
         person=interest.person,
         nothing_to_declare=nothing_to_declare,

@@ -143,7 +143,8 @@ class RollView(OfSession):
         return super().get_form_kwargs() | self.roll()
 
     def post(self, request, *args, **kwargs):
-        return self.prefill() if "read" in request.POST else super().post(request, *args, **kwargs)
+        reads = "read" in request.POST and self.remote
+        return self.prefill() if reads else super().post(request, *args, **kwargs)
 
     def prefill(self):
         """The list again, filled from the record that was sent: for somebody to look at."""

@@ -31,7 +31,8 @@ def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via
     _check(meeting, participant, kind, deputy)
     standing = participant.given.filter(ended_at=None).first()
     takes_back = standing and kind != Kind.PROXY
-    if via != Answer.Via.STAFF and not takes_back and participant.answers.count() >= MOST_ANSWERS:
+    made = participant.answers.filter(via=via)  # a link gets forwarded: Mon espace counts apart
+    if via != Answer.Via.STAFF and not takes_back and made.count() >= MOST_ANSWERS:
         raise Refusal("Votre réponse a changé trop souvent\u00a0: demandez au réseau de la noter.")
     last = participant.answers.standing().order_by("pk").last()
     proxy = None

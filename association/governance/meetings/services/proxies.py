@@ -18,7 +18,7 @@ from association.governance.models import Answer, Participant, Proxy
 from cms.backoffice.errors import Refusal
 from cms.french import counted
 
-#: Proxies of one member at one meeting, beyond which staff alone note another: each is in the minutes.
+#: Proxies of a member by one way, beyond which staff alone note another: each is in the minutes.
 MOST_PROXIES = 30
 
 
@@ -55,12 +55,13 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
             if instruction not in (None, standing.instruction):
                 standing.instruction = instruction
                 standing.save(update_fields=["instruction"])
-                log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
-                hour = f"{timezone.now():%Y%m%d%H}"  # one warning says it, however often it changes
-                warn_of_act(giver, by, f"reworded{standing.pk}:{hour}:{via}", via=via, reworded=standing)
+                entry = log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
+                # Each change by staff is told; those of members once an hour, however many they make.
+                when = entry.pk if via == Answer.Via.STAFF else f"{timezone.now():%Y%m%d%H}"
+                warn_of_act(giver, by, f"reworded{standing.pk}:{when}:{via}", via=via, reworded=standing)
             return standing
         _end([standing], Proxy.End.REPLACED)
-    if via != Answer.Via.STAFF and giver.given.count() >= MOST_PROXIES:
+    if via != Answer.Via.STAFF and giver.given.filter(via=via).count() >= MOST_PROXIES:
         raise Refusal("Votre pouvoir a changé trop souvent\u00a0: demandez au réseau de le noter.")
     made = Proxy.objects.create(
         giver=giver,

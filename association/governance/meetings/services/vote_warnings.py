@@ -66,7 +66,7 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     one that `ends`, the one it `declines`, that a voting `code` is used, that it `leaves`, that it is
     `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
     vote has changed: its own, or that of who holds its proxy; the name of a holder who was `renamed`;
-    the answer noted as if it was `called`: {resolution, member, answer, again}; or the tie that its vote
+    the answer noted as if it was `called`: {resolution, member, answer, corrected}; or the tie that its vote
     `settles`: {resolution, in_favour}.
     """
     by_link = via == Answer.Via.LINK

@@ -17,7 +17,7 @@ from association.governance.votes.rules.lists import Method, share_out
 from association.governance.votes.rules.secrecy import LEAST
 from association.governance.votes.rules.tallies import FOR, Tally, objection, tally, together
 from association.governance.votes.services.ballots import held
-from association.governance.votes.services.named_answers import tell_who_had_answered
+from association.governance.votes.services.named_answers import tell_noted_answers
 from association.governance.votes.services.results import apply_result
 from cms.backoffice.errors import Refusal
 
@@ -175,7 +175,7 @@ def _close(row, others, user, assessors=(), dissenters=()):
         row.secret_votes.all().delete()
         row.counts.all().delete()
     if row.by_name:
-        tell_who_had_answered(row)
+        tell_noted_answers.enqueue(row.pk)
     apply_result(row)
     # Of a secret ballot the journal keeps how many voted and what came out, as of the others.
     data = {"ballot": row.pk, "ballots": ballots.ballots, "outcome": row.outcome}

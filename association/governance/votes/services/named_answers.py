@@ -1,12 +1,12 @@
-"""What each member answered in a vote by name, and the messages to those whose answer changes."""
-
-from collections import defaultdict
+"""What each member answered in a vote by name, and the messages that tell them what was noted."""
 
 from django.db.models import Q
+from django_tasks import task
 
 from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Ballot, Elector
 from association.governance.votes.rules.tallies import AGAINST, FOR
+from cms.jobs.recovery import resumable
 
 #: What one answers when called → the choice that is kept; None: they take no part in the vote.
 ANSWERS = {"pour": [FOR], "contre": [AGAINST], "abstention": [], "absent": None}
@@ -19,34 +19,29 @@ def answer_of(elector):
     return "absent" if elector.declines else None
 
 
-def tell_answer(ballot, elector, answer, occasion, *, again=False):
-    """Write to an elector, and to who casts their vote, what is noted. again: in a vote held again."""
-    called = {
-        "resolution": ballot.resolution,
-        "member": elector.participant,
-        "answer": answer,
-        "again": again,
-    }
+def tell_answer(ballot, elector, answer, occasion, *, corrected=False):
+    """Write to an elector, and to who casts their vote, what is noted."""
+    called = {"resolution": ballot.resolution, "member": elector.participant, "answer": answer}
     for line in {elector.participant, elector.caster}:
-        warn_of_act(line, None, f"{occasion}:{elector.pk}", called=called)
+        warn_of_act(line, None, f"{occasion}:{elector.pk}", called=called | {"corrected": corrected})
 
 
-def tell_who_had_answered(ballot):
-    """As a vote by name closes, write to who had answered otherwise in one that it takes the place of.
+@resumable
+@task(backend="background")
+def tell_noted_answers(key):
+    """Once a vote by name (its key) is closed, tell each member the vote that staff wrote down for them.
 
-    A cancelled vote keeps no answer: all who gave one are written to. Who votes from a telephone is not.
+    So is told who takes no part in it, after voting in another on the same item that was cancelled or redone.
     """
-    former = Elector.objects.filter(
-        Q(voted=True) | Q(declines=True),
-        ballot__resolution=ballot.resolution_id,
+    ballot = Ballot.objects.filter(pk=key).select_related("resolution").first()
+    if ballot is None:
+        return
+    before = Elector.objects.filter(
+        voted=True,
+        ballot__resolution__item=ballot.resolution.item_id,
         ballot__state__in=(Ballot.State.REDONE, Ballot.State.VOID),
-        ballot__secret=False,
     )
-    said = defaultdict(set)
-    for one in former:
-        is_forgotten = one.voted and one.choice is None
-        said[one.participant_id].add(None if is_forgotten else answer_of(one))
-    for one in ballot.electors.exclude(voted=True, by_call=False).select_related("participant", "caster"):
+    told = Q(voted=True, by_call=True) | Q(voted=False, participant__in=before.values("participant"))
+    for one in ballot.electors.filter(told).select_related("participant", "caster"):
         answer = answer_of(one) or "absent"
-        if said[one.participant_id] - {answer}:
-            tell_answer(ballot, one, answer, f"again:{answer}", again=True)
+        tell_answer(ballot, one, answer, f"noted:{answer}")

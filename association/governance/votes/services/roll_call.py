@@ -54,7 +54,7 @@ def note_answer(*, ballot, answer, elector=None, user=None):
         raise Refusal("Il n’y a plus personne à appeler\u00a0: rien ne change.")
     entry = log(row.resolution.item.meeting, "governance.call_name", user, data=data)
     for one in changed:
-        tell_answer(row, one, answer, f"called{entry.pk}")
+        tell_answer(row, one, answer, f"called{entry.pk}", corrected=True)
     return noted
 
 
