@@ -47,8 +47,12 @@ def post_worker_init(worker):
     worker.memory = MemoryWatch()
 
 
+def pre_request(worker, request):
+    worker.memory.begin(request)
+
+
 def post_request(worker, request):
     """A process that holds too much ends its requests, and is replaced."""
-    if worker.memory.is_too_full():
+    if worker.memory.must_stop_after(request):
         worker.log.warning("a process that holds too much memory is replaced")
         worker.alive = False

@@ -2,11 +2,14 @@
 
 import gc
 import resource
+import time
 from contextlib import suppress
 from pathlib import Path
 
 #: Bytes: a process holds some 150 MB, and 100 more while it checks a password.
 GROWTH, MOST = 50_000_000, 450_000_000
+#: Seconds after which a request is a long one.
+LONG_AFTER = 2
 
 
 class MemoryWatch:
@@ -14,6 +17,22 @@ class MemoryWatch:
 
     def __init__(self):
         self.lowest = resident_bytes()
+        self.running = {}  # id of a request: when it began
+        self.is_due = False
+
+    def begin(self, request):
+        self.running[id(request)] = time.monotonic()
+
+    def must_stop_after(self, request):
+        """Whether the process is to be replaced now that this request has ended.
+
+        It takes no request from then on, and is replaced once its last one ends: so it waits while a long one
+        runs, unless it holds twice too much.
+        """
+        self.running.pop(id(request), None)
+        self.is_due = self.is_too_full() or self.is_due
+        is_busy = any(time.monotonic() - begun > LONG_AFTER for begun in self.running.copy().values())
+        return self.is_due and (not is_busy or resident_bytes() > 2 * MOST)
 
     def is_too_full(self):
         """Free what can be, if the process has grown since the last time; whether it still holds too much."""

@@ -13,6 +13,7 @@ from association.people.services.account_detaching import hand_back
 from association.people.services.account_linking import tell_of_account
 from association.people.services.address_proofs import proved_addresses
 from association.people.services.emails import tell_former_address, warn_about_account
+from association.people.services.gone import last_address
 from association.records.dated import ends_after, today
 from cms.backoffice import merged_records
 from cms.backoffice.models import SecurityEvent
@@ -84,7 +85,9 @@ def tell_of_merge(kept, before):
     many.
     """
     written, signing_in, _ = before
-    if (address := kept.preferred_email) in written and _messages_to(kept).exists():
+    # Even somebody noted as gone: staff may take that back, and the links would work again.
+    address = kept.preferred_email if kept.preferred_email in written else last_address(kept)
+    if address and _messages_to(kept).exists():
         warn_about_account(kept, address, "people/links_joined")
     if kept.user_id:
         tell_of_account(kept)
@@ -125,7 +128,7 @@ def after_separation(kept, absorbed, before, merged_at):
     if signing_in - {kept.user_id and kept.user.email}:  # an account went back to the other record
         unprove_added_addresses(kept)
         kept = Person.objects.get(pk=kept.pk)
-    _note_reopened([kept.user_id, absorbed.user_id])
+    _note_reopened([kept.user_id, absorbed.user_id], merged_at)
     links = _messages_to(kept).filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))
     for one in (kept, absorbed):
@@ -139,17 +142,21 @@ def after_separation(kept, absorbed, before, merged_at):
         warn_about_account(kept, address, "people/records_separated")
 
 
-def _note_reopened(keys):
+def _note_reopened(keys, merged_at):
     """Write in the security journal which of these accounts is open, though it last said it was closed.
 
-    One that was given a role since the merge stays closed: those who manage the staff open it.
+    One that was given a role since the merge, or opened and closed again, stays closed: those who manage
+    the staff open it.
     """
     kinds = (SecurityEvent.Kind.ACCOUNT_CLOSED, SecurityEvent.Kind.ACCOUNT_REOPENED)
     for account in User.objects.filter(pk__in=keys, is_active=True):
         last = SecurityEvent.objects.filter(user=account, kind__in=kinds).order_by("pk").last()
         if not last or last.kind != SecurityEvent.Kind.ACCOUNT_CLOSED:
             continue
-        if staff.standing_rank(account):
+        reopened = SecurityEvent.objects.filter(
+            user=account, kind=SecurityEvent.Kind.ACCOUNT_REOPENED, at__gt=merged_at
+        )
+        if staff.standing_rank(account) or reopened.exists():
             User.objects.filter(pk=account.pk).update(is_active=False)
         else:
             journal.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=account)

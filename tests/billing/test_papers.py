@@ -245,3 +245,18 @@ def test_who_types_the_words_and_the_number_of_a_hospital_is_not_counted_with_it
     assert {who: len(payer.fees) for who, payer in found.items()} == {hospital: 2, None: 1}
     said = issue_all(session=session, payers=[found[None].key], kind="quote")
     assert f"faute d’adresse e-mail\u00a0: {Paper.objects.get().full_number}." in said
+
+
+def test_an_agreement_noted_by_staff_says_so_and_the_payer_is_told(staff_client, session):
+    organisation, representative = employer()
+    sent_by(organisation, session)
+    paper, office = make(session, "agreement"), staff_client(Role.TRAINING_MANAGER)
+    address = f"/admin/paper/accord/{paper.pk}/"
+    assert (
+        "L’accord se date entre"
+        in office.post(address, {"by": "M. Petit", "on": "01/01/2020"}, follow=True).text
+    )
+    office.post(address, {"by": "M. Petit", "on": f"{paper.issued_on:%d/%m/%Y}"})
+    paper.refresh_from_db()
+    assert paper.agreed_by == "M. Petit (noté par le réseau)"
+    assert mailed(representative.preferred_email)[-1].subject.startswith("Votre accord est noté")

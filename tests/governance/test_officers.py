@@ -5,7 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from association.governance.meetings.services import attendance, convocation, minutes
+from association.governance.meetings.services.officers import chairs_in_words
 from association.governance.models import Body, Officer, Resolution, Seat
+from association.governance.votes.result_wording import result_in_words
 from tests import factories
 from tests.documents.reading import read as read_pdf
 from tests.governance.making import (
@@ -20,6 +22,7 @@ from tests.governance.making import (
 from tests.governance.screens import act
 from tests.governance.sitting import HTMX, at, door, read
 from tests.governance.voting import by_hand, hands
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 ELECTED = date(2024, 4, 1)
@@ -36,7 +39,9 @@ def meeting():
         ("Jean", "Roux", Seat.Office.SECRETARY),
     ]
     for first_name, last_name, office in people:
-        person = factories.person(first_name=first_name, last_name=last_name, title="dr")
+        person = factories.person(
+            first_name=first_name, last_name=last_name, title="dr", email=f"{last_name.lower()}@chu.invalid"
+        )
         mandate(seat(board, f"Siège de {last_name}", office=office), person, start_on=ELECTED)
     made = meeting_of(board)
     convocation.convene(meeting=made)
@@ -115,3 +120,24 @@ def test_when_who_presides_leaves_it_is_asked_again_and_the_minutes_say_when(sec
     closed(again(meeting))
     sheet = read(secretary.get(act(meeting, "inspect")))
     assert "Dr Anne Martin, puis Dr Paul Petit (vice-présidence) à partir de" in sheet
+
+
+def test_a_chair_named_for_the_time_of_a_tie_stays_in_the_minutes_and_the_real_one_is_told(
+    secretary, meeting
+):
+    def presides(name):
+        secretary.post(at(meeting, "officers"), {"preside": number(meeting, name)}, headers=HTMX)
+
+    for name in ("Adam", "Petit", "Roux"):
+        door(secretary, meeting, name)
+    secretary.post(at(meeting, "act"), {"ouvrir": "1"}, headers=HTMX)
+    presides("Petit")
+    secretary.post(at(meeting, "act"), {"point": meeting.items.filter(kind="decision").first().pk})
+    ballot = by_hand(again(meeting), hands(1, 1, 1))
+    presides("Roux")
+    secretary.post(at(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
+    presides("Petit")
+    assert "puis Dr Jean Roux" in chairs_in_words(again(meeting))
+    assert result_in_words(Resolution.objects.get().ballots.get()).endswith("la présidence (Dr Jean Roux)")
+    real = meeting.officers.filter(role="chair").first().presence.person
+    assert "Jean Roux, qui préside, tranche pour" in " ".join(mailed(real.preferred_email)[-1].text.split())

@@ -12,6 +12,7 @@ from association.governance.votes.services import ballots, corrections, counting
 from association.governance.votes.services.named_answers import tell_noted_answers
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
+from tests import factories
 from tests.documents.reading import read as read_pdf
 from tests.governance.making import again, closed, line
 from tests.governance.screens import act
@@ -169,3 +170,39 @@ def test_she_is_told_when_a_vote_is_held_again_without_her(site, cancelled):
     roll_call.end_roll_call(ballot=ballot)
     (told,) = noted_for(hers, ballot)
     assert "ne prend pas part au vote" in told
+
+
+def test_she_is_told_when_her_answer_is_struck_out(site):
+    meeting = sitting(colleges=["Hôpitaux"])
+    ballot, hers = (
+        ballots.open_ballot(resolution=resolution(meeting), by_phone=True),
+        line(meeting, "Hôpitaux 4"),
+    )
+    roll_call.note_answer(ballot=ballot, answer="contre")
+    roll_call.note_answer(ballot=ballot, answer="absent", elector=ballot.electors.get(participant=hers).pk)
+    roll_call.end_roll_call(ballot=ballot)
+    (told,) = noted_for(hers, ballot)
+    assert "ne prend pas part au vote" in told
+
+
+def test_no_message_quotes_a_confidential_text(site):
+    meeting = sitting(colleges=["Hôpitaux"])
+    meeting.items.update(audience="confidential")
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    roll_call.note_answer(ballot=ballot, answer="contre")
+    roll_call.end_roll_call(ballot=ballot)
+    (told,) = noted_for(line(meeting, "Hôpitaux 4"), ballot)
+    assert ("un texte confidentiel" in told, str(ballot.resolution) in told) == (True, False)
+
+
+def test_who_represents_the_member_no_more_learns_neither_the_text_nor_the_vote(site):
+    meeting = sitting(colleges=["Hôpitaux"])
+    hers, successor = line(meeting, "Hôpitaux 4"), factories.person(email="suite@chu.invalid")
+    hers.organisation.representatives.update(person=successor)
+    hers.presences.update(person=successor)
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    roll_call.note_answer(ballot=ballot, answer="contre")
+    roll_call.end_roll_call(ballot=ballot)
+    assert not noted_for(hers, ballot)
+    assert mailed(hers.person.preferred_email)[-1].subject.startswith("Quelqu’un a agi")
+    assert mailed("suite@chu.invalid")[-1].subject.startswith("Un vote est noté")

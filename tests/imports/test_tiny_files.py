@@ -145,3 +145,10 @@ class TestRedirections:
         chosen = shown.context["form"].initial | {"from_index": "0", "to_index": "1"}
         editor.post(reverse("wagtailredirects:process_import"), chosen)
         assert Redirect.objects.get().redirect_link == "https://exemple.invalid/"
+
+
+def test_a_light_file_of_many_headings_and_many_lines_is_not_read_while_one_waits_nor_at_all():
+    content = (";".join(map(str, range(200))) + "\n" + "a\n" * 32_000).encode()
+    assert not check_file("liste.csv", content).is_small
+    with pytest.raises(Refusal):
+        read_table("csv", content)

@@ -11,8 +11,10 @@ from association.merging.services.undoing import undo
 from association.people.models import Person, PersonEmail
 from association.people.services.account_linking import link_by_verified_address
 from association.people.services.emails import add_email
+from association.people.services.gone import note_gone
 from cms.backoffice.errors import Refusal
 from cms.outbox.models import Message
+from cms.outbox.services import store
 from newsletter.audiences.services import links as letter_links
 from newsletter.letters.models import Letter
 from tests import factories
@@ -229,3 +231,12 @@ def test_a_colleague_made_up_in_her_name_does_not_keep_her_from_the_record_of_th
         add_email(person=person, address="eva@chu.invalid", source=source)
     user = factories.UserFactory(**name, email="eva@chu.invalid")
     assert link_by_verified_address(user=user) == made[PersonEmail.FROM_APPLICATION]
+
+
+def test_somebody_noted_as_gone_for_the_time_of_a_merge_is_told_of_it():
+    hers, made_up = factories.person(email="eva@chu.invalid"), factories.person()
+    store(kind="outbox.other", to="moi@exemple.invalid", subject="Un lien", text="…", recipient=made_up)
+    for person in (hers, made_up):
+        note_gone(person=person, because=Person.Gone.LEFT, on=factories.today())
+    merge(model="people.Person", kept_id=hers.pk, absorbed_id=made_up.pk, user=None)
+    assert Message.objects.filter(address="eva@chu.invalid", kind="people.account_notice").count() == 1

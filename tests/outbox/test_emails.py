@@ -52,6 +52,7 @@ CONTEXT = {
     "invitation": SimpleNamespace(first_name="Éva", last_name="Durand", invited_by="Hugo Petit"),
     "roles": ["Communication", "Formations"],
     "by": "Hugo Petit",
+    "purpose": "Droit à l’image",
     "account": "autre@chu.invalid",
     "name": "Éva Durand",
     "other_ways": "une clé d’accès",

@@ -120,3 +120,10 @@ def test_a_wrong_shared_password_is_in_the_journal(client, site, documents):
     [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.REFUSED)
     client.force_login(UserFactory(is_superuser=True))
     assert address in client.get(f"/admin/securityevent/inspect/{event.pk}/").text
+
+
+def test_nobody_previews_a_page_that_could_not_be_made_there(client, site):
+    client.force_login(UserFactory(is_superuser=True))
+    kinds = ("pages/eventpage", "pages/standardpage")
+    answers = [client.get(f"/admin/pages/add/{kind}/{site.about.pk}/preview/") for kind in kinds]
+    assert [answer.status_code for answer in answers] == [302, 200]

@@ -16,6 +16,7 @@ from cms.backoffice.roles import Role
 from cms.outbox.kinds import label_of
 from cms.outbox.services import store
 from tests import factories
+from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
@@ -186,3 +187,10 @@ def test_a_sheet_says_the_kind_of_a_message_and_not_its_subject_to_who_may_not_o
     store(kind="outbox.other", to="eva@chu.invalid", subject="Litige avec X", text="…", recipient=person)
     page = staff_client(Role.TRAINING_MANAGER).get(reverse("person:inspect", args=[person.pk])).text
     assert (label_of("outbox.other") in page, "Litige avec X" in page) == (True, False)
+
+
+@pytest.mark.parametrize("given", [True, False])
+def test_she_is_told_of_a_yes_that_staff_note_for_her(staff, given):
+    person, by = factories.person(email="eva@chu.invalid"), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    record_consent(person=person, purpose="image", given=given, source="paper", user=by)
+    assert [one.subject for one in mailed("eva@chu.invalid")] == ["Un accord est noté à votre nom"] * given

@@ -7,6 +7,8 @@ from django.apps import apps
 from django.contrib.sessions.models import Session
 from django.urls import reverse
 from django.utils import timezone
+from hypothesis import example, given
+from hypothesis import strategies as st
 
 from association.privacy.services import remaining_mentions, requests
 from association.privacy.services.erasure import erase_person
@@ -100,3 +102,29 @@ def test_her_name_is_found_where_it_is_written_in_code(written):
 def test_blanking_a_name_leaves_a_link_closed():
     blanked = Mentions(Subject(names=(("Jean", "Dupont"),))).blanked('<a href="/Jean">Dupont</a> x')
     assert blanked == '<a href="/[effacé]"></a> x'
+
+
+CODES = [
+    "&#",
+    "&#x",
+    "%26%23",
+    "%",
+    "&",
+    "9" * 4400,
+    "f" * 4400,
+    "d800;",
+    "%ed%a0%80",
+    "[",
+    "{",
+    '"',
+    "\\u",
+    "1e",
+]
+
+
+@given(st.lists(st.sampled_from(CODES) | st.text(max_size=3), max_size=6).map("".join))
+@example("&#" + "9" * 4400)
+@example("[" + "9" * 4400 + "]")
+def test_no_text_stops_the_search(text):
+    mentions = Mentions(Subject(names=(("Zoé", "Quillévéré"),)), only_searched=True)
+    assert not mentions.found_in(remaining_mentions._read(text), apart=True)

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.http import HttpResponse
 
-from cms import thread_shares
+from cms import memory_watch, thread_shares
 from cms.overload import OverloadMiddleware
 
 
@@ -40,3 +40,13 @@ def test_the_quick_requests_of_a_whole_hospital_all_pass(rf):
     with ThreadPoolExecutor(4) as process:
         answers = process.map(site, [sent(rf, "/", "192.0.2.1") for _ in range(40)])
         assert {answer.status_code for answer in answers} == {200}
+
+
+def test_a_process_that_holds_too_much_serves_on_until_its_long_request_ends(monkeypatch):
+    held = [100]
+    monkeypatch.setattr(memory_watch, "resident_bytes", lambda: held[0])
+    monkeypatch.setattr(memory_watch, "LONG_AFTER", 0)
+    watch, long, short = memory_watch.MemoryWatch(), object(), object()
+    watch.begin(long)
+    held[0] = memory_watch.MOST + 1
+    assert [watch.must_stop_after(short), watch.must_stop_after(long)] == [False, True]

@@ -8,3 +8,9 @@ kinds.register(
     permission="billing.view_paper",
     instead="Renvoyez-le depuis sa fiche.",
 )
+kinds.register(
+    "billing.agreement_noted",
+    "Accord noté sur un devis ou une convention",
+    permission="billing.view_paper",
+    warning=True,
+)

@@ -32,7 +32,9 @@ def to_read(meeting, audiences, address):
 
     def of(item):
         readable = item.audience in audiences
-        papers = [(paper.title, address(paper.pk) if readable else "") for paper in item.documents.all()]
+        papers = [
+            (one.title, address(one.pk)) if readable else ("Un document", "") for one in item.documents.all()
+        ]
         return ToRead(item, papers, item.texts if readable else [])
 
     return [(heading, [of(item) for item in some]) for heading, some in parts]

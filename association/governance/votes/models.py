@@ -71,6 +71,12 @@ class Resolution(models.Model):
         return Truncator(self.text).chars(120)
 
     @property
+    def name_in_messages(self):
+        """Its first words between quotes; what is confidential is not written to any mailbox."""
+        is_confidential = self.item.audience == self.item.Audience.CONFIDENTIAL
+        return "un texte confidentiel" if is_confidential else f"«\u00a0{self}\u00a0»"
+
+    @property
     def elects(self):
         return self.kind == self.Kind.ELECTION
 

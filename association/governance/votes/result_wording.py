@@ -104,9 +104,10 @@ def _figures(ballot):
         return WITHHELD
     said = votes_in_words(ballot.sheet)
     if casting := ballot.sheet.get("casting_vote"):
-        return f"{said}, " + (
-            "sans voix prépondérante" if casting == "nobody" else "par la voix de la présidence"
-        )
+        if casting == "nobody":
+            return f"{said}, sans voix prépondérante"
+        chair = ballot.sheet.get("chair")
+        return f"{said}, par la voix de la présidence" + (f" ({chair})" if chair else "")
     if ballot.outcome == Outcome.TIED:
         return said
     rule = _majority(ballot.sheet)

@@ -140,7 +140,7 @@ class MeetingInspectView(RecordInspectView):
                     "group",
                     ("Date", when_in_words),
                     ("Lieu", where_in_words),
-                    ("Visioconférence", "link"),
+                    *([("Visioconférence", "link")] if self.reads_all else []),
                     ("Ordre du jour", lambda one: "\n".join(points(one.agenda))),
                     "convened_at",
                     "reminded_on",

@@ -38,5 +38,4 @@ kinds.register(
     secret=True,
     instead="Renvoyez l’invitation depuis l’écran de l’équipe.",
 )
-kinds.register("people.declaration_reminder", "Déclaration d’intérêts à renouveler")
 kinds.register("people.account_notice", "Changement d’un compte", warning=True)

@@ -9,6 +9,7 @@ from association.people.models import Consent, ConsentPurpose, ConsentText, Pers
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.outbox.services import write
 
 
 @dataclass(frozen=True)
@@ -37,7 +38,8 @@ def text_in_force(purpose, on=None):
 def record_consent(*, person, purpose, given, source, user=None, at=None):
     """Record an answer to the text in force. Returns the Consent; the same answer twice is written once.
 
-    at: when it was given (aware datetime, now by default). Raises Refusal for a time to come.
+    at: when it was given (aware datetime, now by default). Somebody for whom another account notes a « yes »
+    is written to. Raises Refusal for a time to come.
     """
     at = at or timezone.now()
     if at > timezone.now():
@@ -51,6 +53,15 @@ def record_consent(*, person, purpose, given, source, user=None, at=None):
         person=person, purpose=purpose, text=text, given=given, at=at, source=source, recorded_by=user
     )
     audit.record(person, "people.consent", user=user, data={"consent": consent.pk, "purpose": purpose})
+    if given and user and user.pk != person.user_id and (contact := person.preferred_contact):
+        write(
+            kind="people.consent_noted",
+            to=contact.address,
+            unproven=contact.is_hearsay,
+            template="people/consent_noted",
+            context={"person": person, "by": str(user), "purpose": ConsentPurpose(purpose).label},
+            recipient=person,
+        )
     return consent
 
 

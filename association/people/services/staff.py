@@ -178,6 +178,7 @@ def shut(user, by):
     user.save(update_fields=["is_active"])
     user.groups.clear()
     end_sessions(user=user)
+    revoke_sent_invitations(user=user)
     audit.record(user, "people.close_account", user=by)
     journal.record(SecurityEvent.Kind.ACCOUNT_CLOSED, user=user)
     return user

@@ -20,8 +20,10 @@ from cms.privacy.handling import Erasure, handlings
 from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
 
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
-#: Rows told of each table: the first ones show what kind of text it is.
-SHOWN = 20
+#: Rows told of each table: once the name is gone, nobody can look for the others.
+SHOWN = 200
+#: No character has such a number, and Python refuses to read one of thousands of figures.
+NO_CHARACTER = re.compile(r"&#\d{9,}")
 
 
 @dataclass(frozen=True)
@@ -107,7 +109,11 @@ def _read(text):
     # Between brackets, a column of JSON that holds one text is read too.
     inside = json_in(f"[{text}]") if text and text[0] in '[{"' else None
     read = text if inside is None else inside
-    return [read, unescape(unquote(text))] if text and ("%" in text or "&" in text) else read
+    return (
+        [read, unescape(NO_CHARACTER.sub("", unquote(text)))]
+        if text and ("%" in text or "&" in text)
+        else read
+    )
 
 
 def told(found):

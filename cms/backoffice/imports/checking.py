@@ -4,6 +4,7 @@ import re
 import zipfile
 from dataclasses import dataclass
 from io import BytesIO
+from math import inf
 from pathlib import PurePath
 
 from cms.backoffice.errors import Refusal
@@ -21,6 +22,8 @@ MAX_CELL = 32_767  # characters: Excel's own limit
 SMALL_BYTES = {"csv": 64 * 1024, "xlsx": 1024 * 1024}
 #: And a light one may still be long: cells merged downwards and repeated texts are written once.
 SMALL_ROWS = 10_000
+#: Each line is given a cell under every heading, were it empty.
+SMALL_GRID = 400_000
 SMALL_SPREAD_TEXT = 20_000_000
 #: A reader opens the whole rectangle that the cells span.
 MAX_GRID = 4_000_000
@@ -79,7 +82,8 @@ def check_file(file_name, content, room=FOR_AN_IMPORT):
     if kind == "csv":
         if content.startswith((ZIP, EMPTY_ZIP)):
             raise Refusal("Ce fichier se nomme .csv mais n’en est pas un : est-ce un classeur .xlsx ?")
-        return Checked("csv", len(content) <= SMALL_BYTES["csv"])
+        lines = len(content.splitlines()) if len(content) <= SMALL_BYTES["csv"] else inf
+        return Checked("csv", lines * MAX_COLUMNS <= SMALL_GRID)
     return Checked("xlsx", read_within(room, lambda: _check_workbook(content, room)))
 
 
@@ -121,6 +125,7 @@ def _check_archive(archive, room):
     return (
         weight <= SMALL_BYTES["xlsx"]
         and extent.rows <= SMALL_ROWS
+        and extent.rows * extent.columns <= SMALL_GRID
         and extent.longest * extent.cells <= SMALL_SPREAD_TEXT
     )
 

@@ -9,6 +9,7 @@ from cms.backoffice.imports.cell_texts import text_of, with_repeated
 from cms.backoffice.imports.checking import (
     MAX_CELL,
     MAX_COLUMNS,
+    MAX_GRID,
     MAX_ROWS,
     MAX_TEXT,
     MOST_SPILLED,
@@ -72,7 +73,8 @@ def _table(kind, content, names, most_lines, most_text):
         )
     titles = lines[first][1]
     headings = _headings(titles)
-    if len(lines) * sum(map(len, headings)) > MAX_TEXT:  # each line is stored with them
+    # Each line is stored with them.
+    if len(lines) * sum(map(len, headings)) > MAX_TEXT or len(lines) * len(headings) > MAX_GRID:
         raise too_much_text()
     below = [_line(*line, headings) for line in of_first_table(lines[first + 1 :], titles, names, notes)]
     if not below:

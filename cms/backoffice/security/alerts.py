@@ -5,7 +5,6 @@ from datetime import timedelta
 from django.contrib.auth import get_user_model
 from django.core.cache import cache
 from django.db.models import Q, Sum
-from django.db.models.functions import TruncDate
 
 from cms.backoffice.models import SecurityEvent
 from cms.outbox import services as outbox
@@ -20,10 +19,10 @@ REFUSALS = (Kind.REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
 OF_ONE_ACCOUNT, FROM_ONE_ADDRESS = 10, 30
 #: Refusals whose addresses of IPv6 are compared with that of the last one.
 COMPARED = 300
-#: People exported in a day: fewer alert nobody, and neither does up to twice the account's busiest day.
+#: People exported in a day: fewer alert nobody, and neither does up to twice what was told of before.
 MANY_PEOPLE, TIMES_USUAL = 200, 2
 USUAL_OVER = timedelta(days=90)
-#: So many are never usual: whoever takes a little more each day would be told of no more.
+#: So many are never usual.
 NEVER_USUAL = 2000
 
 
@@ -61,10 +60,10 @@ def alert_if_many_exports(event):
     if people < MANY_PEOPLE:
         return
     before = exports.filter(at__lte=event.at - DAY, at__gt=event.at - USUAL_OVER)
-    days = before.annotate(day=TruncDate("at")).values("day").annotate(people=Sum("people"))
-    # Only a day that was told of makes others usual.
-    busiest = max((day["people"] for day in days.filter(people__gte=MANY_PEOPLE)), default=0)
-    if people > TIMES_USUAL * busiest or people >= NEVER_USUAL:
+    # Only what administrators were told of becomes usual: else one would take a little more each day.
+    told = before.filter(details__has_key="told").values_list("details__told", flat=True)
+    if people > TIMES_USUAL * max(told, default=0) or people >= NEVER_USUAL:
+        exports.filter(pk=event.pk).update(details=event.details | {"told": people})
         size = (people // MANY_PEOPLE).bit_length()  # told again within the hour each time it doubles
         send_alert("exports", event, f"exports:{event.user_id}:{size}", {"number": people})
 

@@ -12,8 +12,8 @@ from cms.backoffice.security import export_counts, journal
 LISTS = ("text/csv", "application/json", "application/vnd.openxmlformats")
 #: What somebody typed in a search may be a name: that they searched is kept, not the words.
 TYPED = ("q", "label", "next")
-#: Characters of the filters that are kept.
-LONGEST_QUERY = 1000
+#: Characters that are kept of the value of a filter.
+LONGEST_VALUE = 60
 
 
 class ExportJournalMiddleware:
@@ -48,7 +48,7 @@ def is_taken_away(request, response):
 
 
 def note(request, written):
-    asked = QueryDict(request.GET.urlencode().replace("%00", "")[:LONGEST_QUERY])  # PostgreSQL keeps no NUL
+    asked = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL keeps no NUL
     journal.record(
         SecurityEvent.Kind.EXPORTED,
         user=request.user,
@@ -56,5 +56,9 @@ def note(request, written):
         rows=written.rows or None,
         people=written.people or None,
         path=request.path,
-        filters={name: ["…"] if name in TYPED else values for name, values in asked.lists() if any(values)},
+        filters={
+            name: ["…"] if name in TYPED else [one[:LONGEST_VALUE] for one in values]
+            for name, values in asked.lists()
+            if any(values)
+        },
     )

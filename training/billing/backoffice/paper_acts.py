@@ -12,6 +12,7 @@ from association.records.dated import today
 from cms.backoffice.days import DayField
 from cms.backoffice.record_files import DocumentField, FileView
 from cms.backoffice.transitions import ActView, TransitionView
+from cms.bank_accounts import refuse_iban
 from cms.french import euros, french_date
 from training.billing.documents import paper_pdf
 from training.billing.models import Paper, PaperLine, PaperPayment
@@ -43,7 +44,7 @@ class PayView(OnPaper):
 
 
 class AgreeForm(forms.Form):
-    by = forms.CharField(label="Par", max_length=160, help_text="«\u00a0Claude Petit, directrice\u00a0».")
+    by = forms.CharField(label="Par", max_length=135, help_text="«\u00a0Claude Petit, directrice\u00a0».")
     on = DayField("Reçu le", initial=today)
     signed = DocumentField(
         label="Le document signé",
@@ -54,10 +55,13 @@ class AgreeForm(forms.Form):
 
 class AgreeView(OnPaper):
     slug, label, icon = "accord", "Noter l’accord reçu", "check"
-    service = staticmethod(issuing.agree)
+    service = staticmethod(issuing.note_agreement)
     form_class = AgreeForm
     main = True
     done_message = "l’accord est noté."
+    outcome = [
+        "Le document dit que le réseau a noté cet accord. Le payeur en est prévenu, s’il a une adresse."
+    ]
 
     @classmethod
     def possible(cls, paper):
@@ -102,7 +106,9 @@ class CreditForm(forms.Form):
     lines = forms.ModelMultipleChoiceField(
         label="Qui n’est plus facturé", queryset=None, widget=forms.CheckboxSelectMultiple
     )
-    reason = forms.CharField(label="Motif", max_length=300, help_text="Écrit sur l’avoir.")
+    reason = forms.CharField(
+        label="Motif", max_length=300, help_text="Écrit sur l’avoir.", validators=[refuse_iban]
+    )
 
     def __init__(self, *args, lines, **kwargs):
         super().__init__(*args, **kwargs)

@@ -47,7 +47,7 @@ class BillingSettings(TellsOfBankDetails, BaseGenericSetting):
 
     def clean(self):
         super().clean()
-        refuse_iban(self.signatory)
+        refuse_iban(f"{self.signatory} {self.vat_number}")
         if self.vat == Vat.FULL and not self.vat_number.strip():
             raise ValidationError({"vat_number": "Une facture avec TVA porte le numéro de TVA du réseau."})
 

@@ -15,7 +15,7 @@ from training.billing.models import BillingSettings, Paper, PaperBook, PaperLine
 from training.billing.rules.amounts import Amount, added, amount_of
 from training.billing.rules.kinds import PaperKind
 from training.billing.services.payers import payers_of
-from training.billing.services.sending import recipient_for, send
+from training.billing.services.sending import recipient_for, send, tell_of_agreement
 from training.registration.services.places import lock_session
 
 NO_SIREN = (
@@ -159,6 +159,19 @@ def agree(*, paper, by, on=None, signed=None, user=None):
     changes = {"agreed_on": [None, paper.agreed_on], "agreed_by": ["", paper.agreed_by]}
     audit.record(paper, "billing.agree", user=user, changes=changes)
     return join_signed(paper=paper, signed=signed, user=user) if signed else paper
+
+
+@transaction.atomic
+def note_agreement(*, paper, by, on, signed=None, user):
+    """The same, noted by staff: the paper says so, and the payer is written to. Returns the Paper.
+
+    Raises Refusal too for a day before the paper was made, or to come.
+    """
+    if not paper.issued_on <= on <= today():
+        raise Refusal(f"L’accord se date entre le {paper.issued_on:%d/%m/%Y} et aujourd’hui.")
+    paper = agree(paper=paper, by=f"{by.strip()} (noté par le réseau)", on=on, signed=signed, user=user)
+    tell_of_agreement(paper=paper, by=by)
+    return paper
 
 
 @transaction.atomic

@@ -11,6 +11,10 @@ def recipient_for(paper):
     """To whom a paper leaves: the address given with the payer, else that the network knows; or None."""
     if paper.email:
         return Recipient(paper.email, "", paper.organisation or paper.person)
+    return _known_recipient(paper)
+
+
+def _known_recipient(paper):
     if paper.person:
         address = paper.person.preferred_email
         return Recipient(address, paper.person.formal_name, paper.person) if address else None
@@ -42,3 +46,22 @@ def send_again(*, paper, user=None):
     """Send a paper once more, as a reminder. Raises Refusal where nobody can be written to."""
     if send(paper=paper) is None:
         raise Refusal("Le réseau ne connaît aucune adresse où l’écrire\u00a0: imprimez-le et postez-le.")
+
+
+def tell_of_agreement(*, paper, by):
+    """Write that staff noted an agreement: where the paper went, and where the network knows its payer."""
+    found = filter(None, (recipient_for(paper), _known_recipient(paper)))
+    for recipient in {one.address: one for one in found}.values():
+        write(
+            kind="billing.agreement_noted",
+            to=recipient.address,
+            template="billing/agreement_noted",
+            context={
+                "paper": paper,
+                "by": by,
+                "title": paper.content["course"]["title"],
+                "total": euros(paper.total),
+            },
+            recipient=recipient.record,
+            reply_to=paper.session.course.contact_email,
+        )

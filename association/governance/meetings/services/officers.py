@@ -123,9 +123,11 @@ def end(rows, meeting, at):
     meeting.
     """
     last = meeting.stamps.order_by("-stamped_at").values_list("stamped_at", flat=True).first()
+    settled = Ballot.objects.filter(resolution__item__meeting=meeting, sheet__has_key="casting_vote")
     for row in rows:
         could_count = row.role == Role.ASSESSOR and secret_ballots_since(meeting, row.since).exists()
-        if at - row.since < SLIP and (last is None or last < row.since) and not could_count:
+        could_settle = row.role == Role.CHAIR and settled.exists()
+        if at - row.since < SLIP and (last is None or last < row.since) and not (could_count or could_settle):
             row.delete()
         else:
             row.until = at

@@ -38,6 +38,8 @@ NO_ACT = dict.fromkeys(
         "settles",
     )
 )
+#: The acts that tell what is debated: who represents the member no more only learns that there was one.
+OF_THE_DEBATES = {"withdraws_from", "called", "settles"}
 #: The messages that give somebody a link to answer by.
 CONVENING = ("convocation", "reminder", "meeting_changed", "new_link", "deputy_expected")
 
@@ -67,18 +69,21 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
     `absent` after all, the name of who `sits`, the item it `withdraws_from`, or that the `right_of` a line to
     vote has changed: its own, or that of who holds its proxy; the name of a holder who was `renamed`;
     the answer noted as if it was `called`: {resolution, member, answer, corrected}; or the tie that its vote
-    `settles`: {resolution, in_favour}.
+    `settles`: {resolution, in_favour, chair: the name of who does, or nothing}.
     """
     by_link = via == Answer.Via.LINK
     spared = by.pk if by and not by_link and not merged_records.former_keys(by) else None
+    inside = _inside(line) if what.keys() & OF_THE_DEBATES else None
     for address, person in _entrusted(line, but=spared).items():
         reader = address_print(address)[:16]
         # Once a record was taken back from somebody, a former address may be theirs: it learns no name.
-        is_doubtful = person.handed_back_at and address != _address_today(person)
+        is_former = address != _address_today(person)
+        is_doubtful = person.handed_back_at and is_former
+        is_outside = inside is not None and (is_former or person.pk not in inside)
         write(
             kind="governance.acted_for_you",
             to=address,
-            template="governance/vote_used" if is_doubtful else "governance/acted_for_you",
+            template="governance/vote_used" if is_doubtful or is_outside else "governance/acted_for_you",
             context=facts_of(line.meeting)
             | NO_ACT
             | what
@@ -86,6 +91,15 @@ def warn_of_act(line, by, occasion, *, via=None, **what):
             recipient=person,
             key=f"{key_prefix(line.meeting)}acted_for_you:{line.pk}:{reader}:{occasion}",
         )
+
+
+def _inside(line):
+    """The keys of the people who may speak for a line at its meeting, or are in the room for it."""
+    speakers = speaking_for(line.meeting, [line])[0].everybody
+    return {
+        *(one.pk for one in speakers),
+        *line.presences.filter(left_at=None).values_list("person", flat=True),
+    }
 
 
 def _entrusted(line, but):

@@ -8,7 +8,7 @@ from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import log
 from association.governance.meetings.services.officers import chair_of, counter_name
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Candidate, Count
+from association.governance.models import Ballot, Candidate, Count, Officer
 from association.governance.votes.choices import still_standing
 from association.governance.votes.result_sheet import all_votes, sheet_of, withheld
 from association.governance.votes.rules.decisions import Outcome, decided
@@ -108,10 +108,10 @@ def discrepancies(ballot):
 
 @transaction.atomic
 def cast_deciding_vote(*, ballot, in_favour, user=None):
-    """Settle a tie by the vote of who presides, who is written to. Returns the Ballot.
+    """Settle a tie by the vote of who presides. Returns the Ballot.
 
-    Where nobody has a casting vote, the text is rejected. Raises Refusal where there is no tie, and for a
-    vote in favour that is nobody's.
+    All who presided since the vote opened are written to. Where nobody has a casting vote, the text is
+    rejected. Raises Refusal where there is no tie, and for a vote in favour that is nobody's.
     """
     row = held(ballot)
     if (row.state, row.outcome) != (Ballot.State.CLOSED, Outcome.TIED):
@@ -120,15 +120,16 @@ def cast_deciding_vote(*, ballot, in_favour, user=None):
     if in_favour and chair is None:
         raise Refusal("Personne n’a de voix prépondérante\u00a0: dites d’abord qui préside.")
     row.outcome = Outcome.ADOPTED if in_favour else Outcome.REJECTED
-    cast = "for" if in_favour else "against"
-    row.sheet |= {"outcome": row.outcome, "casting_vote": cast if chair else "nobody"}
+    cast, name = "for" if in_favour else "against", chair.name if chair else ""
+    row.sheet |= {"outcome": row.outcome, "casting_vote": cast if chair else "nobody", "chair": name}
     row.save(update_fields=["outcome", "sheet"])
     apply_result(row)
     meeting = row.resolution.item.meeting
     entry = log(meeting, "governance.casting_vote", user, data={"ballot": row.pk, "outcome": row.outcome})
-    if chair:
-        settled = {"resolution": row.resolution, "in_favour": in_favour}
-        warn_of_act(chair.presence.participant, None, f"settles{entry.pk}", settles=settled)
+    chairs = meeting.officers.filter(role=Officer.Role.CHAIR).exclude(until__lt=row.opened_at)
+    settled = {"resolution": row.resolution, "in_favour": in_favour, "chair": name}
+    for line in {one.presence.participant for one in chairs.select_related("presence__participant")}:
+        warn_of_act(line, None, f"settles{entry.pk}", settles=settled)
     return row
 
 

@@ -1,10 +1,9 @@
 """What each member answered in a vote by name, and the messages that tell them what was noted."""
 
-from django.db.models import Q
 from django_tasks import task
 
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Elector
+from association.governance.models import Elector
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from cms.jobs.recovery import resumable
 
@@ -29,19 +28,8 @@ def tell_answer(ballot, elector, answer, occasion, *, corrected=False):
 @resumable
 @task(backend="background")
 def tell_noted_answers(key):
-    """Once a vote by name (its key) is closed, tell each member the vote that staff wrote down for them.
-
-    So is told who takes no part in it, after voting in another on the same item that was cancelled or redone.
-    """
-    ballot = Ballot.objects.filter(pk=key).select_related("resolution").first()
-    if ballot is None:
-        return
-    before = Elector.objects.filter(
-        voted=True,
-        ballot__resolution__item=ballot.resolution.item_id,
-        ballot__state__in=(Ballot.State.REDONE, Ballot.State.VOID),
-    )
-    told = Q(voted=True, by_call=True) | Q(voted=False, participant__in=before.values("participant"))
-    for one in ballot.electors.filter(told).select_related("participant", "caster"):
+    """Once a vote by name (its key) is closed, tell what it says of them to all who used no telephone."""
+    electors = Elector.objects.filter(ballot=key).exclude(voted=True, by_call=False)
+    for one in electors.select_related("participant", "caster", "ballot__resolution__item"):
         answer = answer_of(one) or "absent"
-        tell_answer(ballot, one, answer, f"noted:{answer}")
+        tell_answer(one.ballot, one, answer, f"noted:{answer}")
