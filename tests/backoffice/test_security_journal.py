@@ -216,3 +216,11 @@ def line():
     record = journal.logger.makeRecord("maillage.security", 20, "", 0, "security event", (), None)
     record.fields = {"event": "refused"}
     return record
+
+
+def test_taking_a_little_more_each_day_is_told_each_time_it_doubles(staff):
+    administrator, exporter = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    for day, people in enumerate((199, 221, 442, 790)):
+        with time_machine.travel(timezone.now() + timedelta(days=2 * day)):
+            journal.record(Kind.EXPORTED, user=exporter, people=people)
+    assert [one.subject.split()[-2] for one in mailed(administrator.email)] == ["221", "790"]

@@ -80,6 +80,8 @@ def test_august_is_handed_over_the_other_secretary_is_told_and_it_can_be_undone(
     sessions.restore_sessions(session=session(board, 2027, 8, 12))
     assert days_held(board, 2027, 8) == [12, 26]
     assert Message.objects.filter(kind="care.taken_back").count() == 1
+    sessions.restore_sessions(session=session(board, 2027, 8, 5), until=date(2027, 8, 19))
+    assert Message.objects.filter(kind="care.taken_back").count() == 2, "one message for two sessions"
 
 
 def test_a_summer_of_sessions_is_restored_with_one_planning(board, monkeypatch):

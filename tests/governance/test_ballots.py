@@ -85,7 +85,7 @@ def test_a_tie_is_for_who_presides_to_settle():
         counting.cast_deciding_vote(ballot=ballot, in_favour=True)
     presides(meeting, "Libéraux 1")
     ballot = counting.cast_deciding_vote(ballot=ballot, in_favour=True)
-    assert "Adoptée\u00a0: 4 voix pour, 4 contre, par la voix de la présidence (" in result_in_words(ballot)
+    assert result_in_words(ballot) == "Adoptée\u00a0: 4 voix pour, 4 contre, par la voix de la présidence"
     assert redo(ballot.sheet)[1] == []
     told = mailed(line(meeting, "Libéraux 1").person.preferred_email)[-1]
     assert told.subject.startswith("La voix prépondérante est notée pour Libéraux 1")

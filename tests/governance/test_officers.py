@@ -7,7 +7,7 @@ import pytest
 from association.governance.meetings.services import attendance, convocation, minutes
 from association.governance.meetings.services.officers import chairs_in_words
 from association.governance.models import Body, Officer, Resolution, Seat
-from association.governance.votes.result_wording import result_in_words
+from association.governance.votes.result_wording import ballot_in_words
 from tests import factories
 from tests.documents.reading import read as read_pdf
 from tests.governance.making import (
@@ -138,6 +138,8 @@ def test_a_chair_named_for_the_time_of_a_tie_stays_in_the_minutes_and_the_real_o
     secretary.post(at(meeting, "votes"), {"pour": ballot.pk}, headers=HTMX)
     presides("Petit")
     assert "puis Dr Jean Roux" in chairs_in_words(again(meeting))
-    assert result_in_words(Resolution.objects.get().ballots.get()).endswith("la présidence (Dr Jean Roux)")
+    ballot = Resolution.objects.get().ballots.get()
+    assert "Voix prépondérante\u00a0: Dr Jean Roux." in ballot_in_words(ballot)
+    assert "Roux" not in ballot_in_words(ballot, names_counters=False), "the public reads an extract"
     real = meeting.officers.filter(role="chair").first().presence.person
     assert "Jean Roux, qui préside, tranche pour" in " ".join(mailed(real.preferred_email)[-1].text.split())

@@ -16,7 +16,7 @@ from association.merging.services.suspicions import dismiss
 from association.merging.services.undoing import Blocked, preview, undo
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail, PublicProfile, User
-from association.people.services.staff import grant_role
+from association.people.services.staff import close_account, grant_role, reopen_account
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
@@ -350,3 +350,11 @@ def test_two_colleagues_merging_at_once_merge_once(crossed):
     assert together(*clicks) == ["done", "refused"]
     assert Merge.objects.count() == 1
     assert Person.objects.get().emails.count() == 2
+
+
+def test_undoing_does_not_open_an_account_that_an_administrator_closed_since(twice, staff):
+    by, (_, closed) = staff(Role.NETWORK_ADMINISTRATOR), [with_account(person) for person in twice]
+    made = absorb(*twice, user="kept")
+    close_account(user=reopen_account(user=closed, by=by), by=by)
+    undo(merge=made, user=None)
+    assert not User.objects.get(pk=closed.pk).is_active

@@ -27,7 +27,7 @@ def voting_method(ballot):
 def ballot_in_words(ballot, *, names_counters=True):
     """A ballot as minutes and extracts tell it, under what was decided: how people voted, and the count.
 
-    names_counters: False for an extract, which the public may read.
+    names_counters: whether it names who counted, and who settled a tie; not in an extract, which is public.
     """
     way = voting_method(ballot)
     way = f"Tour {ballot.round}, {way}" if ballot.resolution.elects else capfirst(way)
@@ -40,6 +40,8 @@ def ballot_in_words(ballot, *, names_counters=True):
     said = [f"{way}\u00a0: {_figures(ballot)}." if decides else f"{way}. {result_in_words(ballot)}."]
     if names_counters and (papers := papers_in_words(ballot)):
         said.append(papers)
+    if names_counters and (chair := ballot.sheet.get("chair")):
+        said.append(f"Voix prépondérante\u00a0: {chair}.")
     if dissenters := ballot.sheet.get("dissenters"):
         said.append(
             f"Compte retenu\u00a0: celui de {enumeration(ballot.sheet['assessors'])}\u00a0; celui de "
@@ -104,10 +106,9 @@ def _figures(ballot):
         return WITHHELD
     said = votes_in_words(ballot.sheet)
     if casting := ballot.sheet.get("casting_vote"):
-        if casting == "nobody":
-            return f"{said}, sans voix prépondérante"
-        chair = ballot.sheet.get("chair")
-        return f"{said}, par la voix de la présidence" + (f" ({chair})" if chair else "")
+        return f"{said}, " + (
+            "sans voix prépondérante" if casting == "nobody" else "par la voix de la présidence"
+        )
     if ballot.outcome == Outcome.TIED:
         return said
     rule = _majority(ballot.sheet)
