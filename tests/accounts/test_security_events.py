@@ -229,7 +229,7 @@ def test_an_account_that_is_erased_still_answers_for_the_lists_it_took_away(db):
     erase_person(user=user)
     event = SecurityEvent.objects.get(kind=Kind.EXPORTED)
     assert (event.people, event.user) == (500, None)
-    assert event.details == {"path": "/admin/person/", "account": number}
+    assert event.details == {"path": "/admin/person/", "account": number, "told": 500}
 
 
 def test_refusals_from_one_network_of_ipv6_are_counted_together(site, staff, rf):

@@ -203,7 +203,7 @@ def test_who_applies_for_a_hospital_reads_nothing_of_it_and_once_refused_speaks_
     hospital = factories.OrganisationFactory()
     application, _ = confirmed(visitor, organisation=hospital.pk, holder_email="moi@boite.invalid")
     membership = accepted(application, hospital).membership
-    stranger = factories.UserFactory(email="moi@boite.invalid")
+    stranger = factories.UserFactory(email="moi@boite.invalid", first_name="Paul", last_name="Titulaire")
     assert link_by_verified_address(user=stranger) == hospital.representatives.get().person
     visitor.force_login(stranger)
     people = reverse("espace_organisation_people", args=[hospital.pk])
