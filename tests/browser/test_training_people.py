@@ -41,7 +41,8 @@ def test_who_came_without_signing_up_is_recorded_and_certified(course, enter, so
 def test_who_cannot_come_gives_their_place_to_a_colleague(course, open_page, sound):
     session = making.session(course, capacity=1)
     holder, _ = signed_up(session, professional(1), professional(2))
-    Registration.objects.filter(pk=holder.pk).update(organisation=factories.OrganisationFactory())
+    post = factories.affiliation(holder.person, factories.OrganisationFactory())
+    Registration.objects.filter(pk=holder.pk).update(organisation=post.organisation)
     telephone = open_page(viewport=NARROW)
     telephone.goto(link_in(mailed("pro1@exemple.invalid")[0], "/inscription/"))
     telephone.get_by_text("Donner ma place à un collègue").click()

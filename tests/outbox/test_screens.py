@@ -6,6 +6,7 @@ import pytest
 from django.utils import timezone
 
 from cms.backoffice.roles import Role
+from cms.outbox.kinds import label_of
 from cms.outbox.models import Message, State
 from cms.outbox.rules import KEPT_HERE
 from cms.outbox.services import File
@@ -115,7 +116,7 @@ class TestSheet:
         person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
         letter(recipient=person, subject="Convocation")
         page = client.get(f"/admin/person/inspect/{person.pk}/").text
-        assert "Convocation" in page
+        assert (label_of(Message.objects.get().kind) in page, "Convocation" in page) == (True, False)
         assert "/admin/message/" not in page
 
     def test_a_forgotten_text_cannot_leave_and_the_sheet_says_what_to_do(self, administrator, letter):

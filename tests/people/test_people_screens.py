@@ -13,8 +13,6 @@ from association.people.services.declarations import declare_interests
 from association.records.dated import today
 from association.reference.loading import load_all
 from cms.backoffice.roles import Role
-from cms.outbox.kinds import label_of
-from cms.outbox.services import store
 from tests import factories
 from tests.outbox.reading import mailed
 
@@ -180,13 +178,6 @@ def test_whoever_chooses_a_person_sees_which_of_two_it_is(staffer):
         page = staffer.get(reverse(f"person_chooser:{view}")).text
         assert "anne@chu.invalid" in page
         assert "voleuse@exemple.invalid" in page
-
-
-def test_a_sheet_says_the_kind_of_a_message_and_not_its_subject_to_who_may_not_open_it(staff_client):
-    person = factories.person(email="eva@chu.invalid")
-    store(kind="outbox.other", to="eva@chu.invalid", subject="Litige avec X", text="…", recipient=person)
-    page = staff_client(Role.TRAINING_MANAGER).get(reverse("person:inspect", args=[person.pk])).text
-    assert (label_of("outbox.other") in page, "Litige avec X" in page) == (True, False)
 
 
 @pytest.mark.parametrize("given", [True, False])

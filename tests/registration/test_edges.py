@@ -87,6 +87,7 @@ def test_a_member_names_so_many_strangers_a_day(session, monkeypatch):
 def test_so_does_whoever_gives_their_place_by_the_link_of_a_message(session, monkeypatch):
     monkeypatch.setattr(colleagues, "NEWCOMERS_A_DAY", 2)
     person, organisation = professional(), factories.OrganisationFactory()
+    factories.affiliation(person, organisation)
     type(session).objects.update(capacity=5)
 
     def give_to(number, session):
