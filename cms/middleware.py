@@ -51,9 +51,11 @@ class HeavyDocumentMiddleware(MiddlewareMixin):
 
 
 class RedirectMiddleware(redirects.RedirectMiddleware):
-    """Editors redirect former addresses, not those of the product typed without their last slash."""
+    """Editors redirect former addresses, not those of the product, even mistyped."""
 
     def process_response(self, request, response):
+        if request.path.startswith(("/.well-known/", "/compte/", "/espace/")):
+            return response
         if response.status_code == HTTPStatus.NOT_FOUND and not request.path.endswith("/"):
             found = is_valid_path(f"{request.path_info}/")
             if found and found.url_name != "wagtail_serve":

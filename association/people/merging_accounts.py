@@ -128,7 +128,11 @@ def after_separation(kept, absorbed, before, merged_at):
     if signing_in - {kept.user_id and kept.user.email}:  # an account went back to the other record
         unprove_added_addresses(kept)
         kept = Person.objects.get(pk=kept.pk)
-    _note_reopened([kept.user_id, absorbed.user_id], merged_at)
+    # The account that had the merged record was never closed by the merge.
+    _note_reopened(
+        [one.user_id for one in (kept, absorbed) if one.user_id and one.user.email not in signing_in],
+        merged_at,
+    )
     links = _messages_to(kept).filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))
     for one in (kept, absorbed):

@@ -8,7 +8,7 @@ class BackofficeConfig(AppConfig):
     verbose_name = "Back-office"
 
     def ready(self):
-        from django.forms import CharField
+        from django.forms import CharField, DateTimeField
         from wagtail.admin import auth
         from wagtail.admin.views.account import AvatarSettingsPanel
         from wagtail.admin.views.bulk_action import BulkAction
@@ -18,7 +18,7 @@ class BackofficeConfig(AppConfig):
         from wagtail.contrib.redirects.forms import ImportForm
 
         from cms import discovery
-        from cms.backoffice import bulk_actions, csp, exports, moved_files, typed_dates
+        from cms.backoffice import bulk_actions, csp, days, exports, moved_files, typed_dates
         from cms.backoffice.imports import redirections
         from cms.backoffice.security import denials, export_counts
         from cms.typed_texts import read_in_one_form
@@ -31,6 +31,7 @@ class BackofficeConfig(AppConfig):
         denials.note_wagtail_denials(auth)
         bulk_actions.limit_to_filtered_list(BulkAction)
         read_in_one_form(CharField)
+        days.refuse_unbelievable_moments(DateTimeField)
         moved_files.watch()
         # No address serves a portrait, and Wagtail would decode any file of any size to make one.
         AvatarSettingsPanel.is_active = lambda panel: False

@@ -4,6 +4,7 @@ Beyond these bounds, the day before or a year later may not exist for Python at 
 """
 
 from datetime import date
+from functools import wraps
 
 from django import forms
 from django.core.exceptions import ValidationError
@@ -22,6 +23,21 @@ def believable(day):
 def believable_moment(moment):
     """The same for fields with a time."""
     believable(moment.date())
+
+
+def refuse_unbelievable_moments(form_field):
+    """Have every field with a time refuse such years, Wagtail's too, even in a draft: PostgreSQL keeps some
+    that Python cannot read back. form_field: Django's DateTimeField.
+    """
+    to_python = form_field.to_python
+
+    @wraps(to_python)
+    def read(self, value):
+        if moment := to_python(self, value):
+            believable_moment(moment)
+        return moment
+
+    form_field.to_python = read
 
 
 class DateField(forms.DateField):

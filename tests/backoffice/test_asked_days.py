@@ -1,9 +1,11 @@
 """What somebody may type in an address, or in a form, that is no day of a network's life."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse, reverse_lazy
 from hypothesis import given
 from hypothesis import strategies as st
+from wagtail.models import Page
 
 from association.groups.backoffice.meeting_forms import MeetingForm as StaffMeetingForm
 from association.groups.espace.meeting_forms import MeetingForm
@@ -12,6 +14,7 @@ from association.membership.dues.backoffice import dues_forms
 from association.membership.representatives.backoffice.representative_forms import EndForm
 from association.people.interest_link_forms import LinkForm
 from cms.backoffice.days import FIRST_DAY, LAST_DAY, OUT_OF_REASON, DateField, believable_day
+from cms.pages.models import AlertBanner
 from tests import factories
 
 BAD = [
@@ -113,3 +116,11 @@ def test_every_day_of_three_centuries_is_believed(day):
 def test_no_other_is(text):
     found = believable_day(text)
     assert found is None or FIRST_DAY <= found <= LAST_DAY
+
+
+@pytest.mark.parametrize("typed", ["01/01/0001 00:00", "9999-12-31T23:59:59-12:00"])
+def test_no_form_takes_a_moment_that_could_not_be_read_back(typed):
+    """The banner is read with every page: the whole site answered 500."""
+    for model, name in ((AlertBanner, "starts_at"), (Page, "go_live_at")):
+        with pytest.raises(ValidationError, match="entre 1901 et 2200"):
+            model._meta.get_field(name).formfield().clean(typed)

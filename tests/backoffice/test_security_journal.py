@@ -224,3 +224,13 @@ def test_taking_a_little_more_each_day_is_told_each_time_it_doubles(staff):
         with time_machine.travel(timezone.now() + timedelta(days=2 * day)):
             journal.record(Kind.EXPORTED, user=exporter, people=people)
     assert [one.subject.split()[-2] for one in mailed(administrator.email)] == ["221", "790"]
+
+
+@pytest.mark.parametrize(
+    "path", ["/admin/documents/edit/1/", "/admin/images/1/", "/admin/collections/2/privacy/", "/lettre/avis/"]
+)
+def test_the_journal_opens_whichever_screen_an_event_came_from(staff_client, path):
+    event = journal.record(Kind.EXPORTED, user=factories.UserFactory(), path=path, filters={"fichier": ["1"]})
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    for address in ("/admin/securityevent/", f"/admin/securityevent/inspect/{event.pk}/"):
+        assert client.get(address).status_code == 200

@@ -230,6 +230,8 @@ def test_papers_and_appointment_are_behind_the_link_and_what_is_confidential_is_
     path = link_of(meeting, "Hôpitaux 1")
     page = shown(client.get(path))
     assert f"{path}documents/{open_paper.pk}/" in page and "remis en séance" in page
+    printed = read(convocation_pdf(again(meeting))).words
+    assert "Rapport moral" in printed and "Litige en cours" not in printed + page
     assert f"{path}documents/{secret.pk}/" not in page
     paper = client.get(f"{path}documents/{open_paper.pk}/")
     assert paper.getvalue() == b"%PDF-1.4" and "rapport-moral.pdf" in paper["Content-Disposition"]

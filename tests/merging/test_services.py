@@ -358,3 +358,12 @@ def test_undoing_does_not_open_an_account_that_an_administrator_closed_since(twi
     close_account(user=reopen_account(user=closed, by=by), by=by)
     undo(merge=made, user=None)
     assert not User.objects.get(pk=closed.pk).is_active
+
+
+def test_undoing_closes_no_account_that_the_merge_left_open(twice):
+    """Whatever the journal last said of it: Wagtail's screen opens an account without saying so."""
+    account = with_account(twice[0])
+    grant_role(user=account, role=Role.NETWORK_ADMINISTRATOR, by=None)
+    SecurityEvent.objects.create(kind=SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
+    undo(merge=absorb(*twice), user=None)
+    assert User.objects.get(pk=account.pk).is_active

@@ -22,8 +22,10 @@ from association.people.services.public_profiles import published_profiles, set_
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
+from cms.keys import carried_by, token_for
 from cms.outbox.models import Message
 from cms.outbox.services import store
+from cms.pages.personal_link_pages import was_taken_back
 from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.outbox.reading import mailed
@@ -226,3 +228,14 @@ def test_a_merge_says_that_it_ends_her_links_where_the_other_record_was_handed_b
     assert "ne serviront plus" in deeds(hers, twin, {})[0].sentence
     merge(model="people.Person", kept_id=hers.pk, absorbed_id=twin.pk, user=None)
     assert any("ne servent plus" in " ".join(one.text.split()) for one in mailed(HERS))
+
+
+def test_a_link_made_by_a_page_under_way_ends_too_and_the_next_ones_work():
+    as_the_page_read_her = factories.person()
+    hand_back(as_the_page_read_her)
+    now = Person.objects.get(pk=as_the_page_read_her.pk)
+    tokens = [token_for(one, [7], "essai") for one in (as_the_page_read_her, now)]
+    assert [(carried_by(one, "essai"), was_taken_back(one, now)) for one in tokens] == [
+        ([7], True),
+        ([7], False),
+    ]

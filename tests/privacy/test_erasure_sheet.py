@@ -124,6 +124,7 @@ CODES = [
 
 @given(st.lists(st.sampled_from(CODES) | st.text(max_size=3), max_size=6).map("".join))
 @example("&#" + "9" * 4400)
+@example("&&#123456789#" + "9" * 4400)
 @example("[" + "9" * 4400 + "]")
 def test_no_text_stops_the_search(text):
     mentions = Mentions(Subject(names=(("Zoé", "Quillévéré"),)), only_searched=True)

@@ -5,6 +5,7 @@ not. It is shown to staff, who settle it.
 """
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass
 from html import unescape
 from urllib.parse import unquote
@@ -22,8 +23,6 @@ from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
 #: Rows told of each table: once the name is gone, nobody can look for the others.
 SHOWN = 200
-#: No character has such a number, and Python refuses to read one of thousands of figures.
-NO_CHARACTER = re.compile(r"&#\d{9,}")
 
 
 @dataclass(frozen=True)
@@ -109,11 +108,12 @@ def _read(text):
     # Between brackets, a column of JSON that holds one text is read too.
     inside = json_in(f"[{text}]") if text and text[0] in '[{"' else None
     read = text if inside is None else inside
-    return (
-        [read, unescape(NO_CHARACTER.sub("", unquote(text)))]
-        if text and ("%" in text or "&" in text)
-        else read
-    )
+    if not text or not ("%" in text or "&" in text):
+        return read
+    decoded = unquote(text)
+    with suppress(ValueError):  # a character whose number has thousands of figures
+        decoded = unescape(decoded)
+    return [read, decoded]
 
 
 def told(found):

@@ -5,7 +5,9 @@ from ipaddress import ip_address
 import django_filters
 from django.contrib.auth import get_user_model
 from django.db.models import Q
+from django.db.models.base import ModelBase
 from django.urls import Resolver404, resolve
+from django.utils.functional import Promise
 from django.utils.html import format_html
 from django.utils.http import urlencode
 from django.utils.text import capfirst
@@ -65,9 +67,10 @@ def exported_screen(event):
     given = getattr(view, "view_initkwargs", {})
     screen = getattr(view, "view_class", None)
     model = given.get("model") or getattr(screen, "model", None)
-    if model:
+    if isinstance(model, ModelBase):  # some of Wagtail's screens have a property there
         return capfirst(str(model._meta.verbose_name_plural))
-    return str(getattr(screen, "page_title", "") or path)
+    title = getattr(screen, "page_title", "")
+    return str(title) if title and isinstance(title, str | Promise) else path
 
 
 def details_in_words(event):

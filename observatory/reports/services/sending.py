@@ -1,6 +1,5 @@
 """Sending an edition to the members, to the authorities, to whoever asks; keeping the proof."""
 
-from django.core import signing
 from django.db import transaction
 from django.db.models import Q
 from django.urls import reverse
@@ -18,7 +17,7 @@ from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.jobs.recovery import resumable
-from cms.keys import carried_by
+from cms.keys import carried_by, token_for
 from cms.outbox.models import State
 from cms.outbox.services import File, write
 from observatory.models import Edition, ObservatoryPage, Sending
@@ -34,7 +33,7 @@ MOST_ATTACHED = 5 * 1024 * 1024
 def path_of(sending, reader):
     """reader: the Person the link is for, or the address of a desk."""
     carried = [sending.pk, sending.link_key, *reader_mark(SALT, sending.pk, reader)]
-    return reverse("own_page", args=[signing.dumps(carried, salt=SALT)])
+    return reverse("own_page", args=[token_for(reader, carried, SALT)])
 
 
 def sending_of(token):

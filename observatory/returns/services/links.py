@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 
-from django.core import signing
 from django.urls import reverse
 
 from association.membership.representatives.services.link_readers import (
@@ -14,7 +13,7 @@ from association.membership.representatives.services.recipients import Recipient
 from association.people.models import Person
 from care.models import Keeper
 from cms.backoffice import merged_records
-from cms.keys import carried_by
+from cms.keys import carried_by, token_for
 from cms.outbox.services import write
 from observatory.models import Return
 
@@ -26,7 +25,7 @@ LASTS = 400 * 86400
 def path_of(one, reader):
     """reader: the Person the link is for, or an address."""
     carried = [one.pk, one.link_key, *reader_mark(SALT, one.pk, reader)]
-    return reverse("return_page", args=[signing.dumps(carried, salt=SALT)])
+    return reverse("return_page", args=[token_for(reader, carried, SALT)])
 
 
 def opened_by(token):

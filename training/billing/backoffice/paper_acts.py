@@ -44,7 +44,12 @@ class PayView(OnPaper):
 
 
 class AgreeForm(forms.Form):
-    by = forms.CharField(label="Par", max_length=135, help_text="«\u00a0Claude Petit, directrice\u00a0».")
+    by = forms.CharField(
+        label="Par",
+        max_length=135,
+        validators=[refuse_iban],
+        help_text="«\u00a0Claude Petit, directrice\u00a0».",
+    )
     on = DayField("Reçu le", initial=today)
     signed = DocumentField(
         label="Le document signé",

@@ -1,7 +1,6 @@
 """The yearly confirmation: opened by staff, answered by one link, reviewed by staff."""
 
 from django.contrib.contenttypes.models import ContentType
-from django.core import signing
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
@@ -20,7 +19,7 @@ from association.people.models import Person
 from cms.backoffice import audit, merged_records
 from cms.backoffice.errors import Refusal
 from cms.french import counted
-from cms.keys import carried_by
+from cms.keys import carried_by, token_for
 from cms.outbox.services import write
 
 SALT = "membership.confirmation.reader"
@@ -33,7 +32,7 @@ def token_of(confirmation, reader):
 
     reader: the Person it is for, or the address of a desk.
     """
-    return signing.dumps([confirmation.pk, *reader_mark(SALT, confirmation.pk, reader)], salt=SALT)
+    return token_for(reader, [confirmation.pk, *reader_mark(SALT, confirmation.pk, reader)], SALT)
 
 
 def confirmation_of(token):
