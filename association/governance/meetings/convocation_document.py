@@ -77,12 +77,12 @@ def _convocation(meeting):
 
 def _item(item):
     """Guests get the same document: the title of a confidential paper is not in it."""
-    is_confidential = item.audience == item.Audience.CONFIDENTIAL
     return {
         "title": item.title,
         "about": ", ".join(filter(None, [kind_in_words(item), f"{item.minutes} min"])),
         "papers": [
-            "un document remis en séance" if is_confidential else one.title for one in item.documents.all()
+            "un document remis en séance" if item.is_confidential else one.title
+            for one in item.documents.all()
         ],
     }
 

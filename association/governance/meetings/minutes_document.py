@@ -13,7 +13,6 @@ from association.governance.meetings.rules.proxies import Given, Member
 from association.governance.meetings.services.officers import assessors_of, chairs_in_words, signers
 from association.governance.models import (
     EX_OFFICIO,
-    AgendaItem,
     Answer,
     Ballot,
     Interest,
@@ -232,8 +231,8 @@ def _item(item, quorums, voted, withdrawn):
         "kind": kind_in_words(item),
         "hour": _hour(item.opened_at),
         "quorum": quorums.of_item(item) if to_decide and not held else "",
-        "confidential": item.audience == AgendaItem.Audience.CONFIDENTIAL,
-        "said": "" if item.audience == AgendaItem.Audience.CONFIDENTIAL else item.said,
+        "confidential": item.is_confidential,
+        "said": "" if item.is_confidential else item.said,
         "votes": [_vote(item, row, quorums) for row in rows],
         "withdrawn": withdrawn.get(item.pk, []),
     }

@@ -73,8 +73,7 @@ class Resolution(models.Model):
     @property
     def name_in_messages(self):
         """Its first words between quotes; what is confidential is not written to any mailbox."""
-        is_confidential = self.item.audience == self.item.Audience.CONFIDENTIAL
-        return "un texte confidentiel" if is_confidential else f"«\u00a0{self}\u00a0»"
+        return "un texte confidentiel" if self.item.is_confidential else f"«\u00a0{self}\u00a0»"
 
     @property
     def elects(self):

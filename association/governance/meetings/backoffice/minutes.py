@@ -51,7 +51,7 @@ class NotesForm(forms.Form):
 
     @staticmethod
     def help_for(item):
-        if item.audience == AgendaItem.Audience.CONFIDENTIAL:
+        if item.is_confidential:
             return CONFIDENTIAL
         return PATIENTS if item.kind == ItemKind.PATIENTS else ""
 

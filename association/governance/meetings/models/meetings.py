@@ -194,6 +194,10 @@ class AgendaItem(AgendaLine, Removable):
         verbose_name_plural = "points de l’ordre du jour"
         ordering = ["meeting", *IN_ORDER]
 
+    @property
+    def is_confidential(self):
+        return self.audience == self.Audience.CONFIDENTIAL
+
 
 class AgendaDocument(Removable):
     """A paper of an item, read behind the link of the convocation and in Mon espace."""

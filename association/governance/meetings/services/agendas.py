@@ -154,7 +154,7 @@ def check_hours(meeting):
 def _check_item(meeting, item, *, decides_anew):
     """Raise Refusal for a patients' slot nobody would read of, and for a new decision at a second meeting:
     it decides, with less quorum or none, what the first one announced."""
-    if item.kind == ItemKind.PATIENTS and item.audience == AgendaItem.Audience.CONFIDENTIAL:
+    if item.kind == ItemKind.PATIENTS and item.is_confidential:
         raise Refusal(
             "Le procès-verbal dit qui a parlé pour les patients\u00a0: ce point n’est pas confidentiel."
         )
