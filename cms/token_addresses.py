@@ -45,7 +45,9 @@ SLASH = "(?:/|%2F)"
 PATTERN = f"{SLASH}(?:{'|'.join(BEFORE_TOKENS).replace('/', SLASH)}){SLASH}"
 
 _HOLDER = re.compile(f"{PATTERN}.", re.IGNORECASE)
-_HELD = re.compile(rf"({PATTERN})[^\s\"'<>]+", re.IGNORECASE)
+_END = r"\s\"'<>"
+#: A mail program that cuts a link may put a space, or a quote, before its key or in it.
+_HELD = re.compile(rf"({PATTERN})(?:[^{_END}]|[{_END}]{{1,3}}(?=[\w:-]{{20}}))+", re.IGNORECASE)
 
 
 def holds_token(path):

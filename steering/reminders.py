@@ -13,5 +13,5 @@ def remind(to, subject, sentence, *, key, path="", act="Ouvrir la fiche", **opti
 
 def remind_owner(record, subject, sentence, *, key):
     """Write to whoever follows a record; if they have left, to the administrators of the network."""
-    for address in addresses_of_staff(pk=record.owner_id):
+    for address in addresses_of_staff(pk=record.owner_id, reading=record):
         remind(address, subject, sentence, key=key, path=record.get_backoffice_url())

@@ -117,7 +117,8 @@ def _followed(sides, pairs):
 one_candidacy = drop_duplicates(
     lambda row: row.resolution_id,
     lambda row: (
-        f"«\u00a0{row.resolution}\u00a0»\u00a0: les deux fiches sont candidates, une seule candidature reste."
+        f"Les deux fiches sont candidates pour {row.resolution.name_in_messages}\u00a0: "
+        "une seule candidature reste."
     ),
 )
 

@@ -133,7 +133,8 @@ def after_separation(kept, absorbed, before, merged_at):
         [one.user_id for one in (kept, absorbed) if one.user_id and one.user.email not in signing_in],
         merged_at,
     )
-    links = _messages_to(kept).filter(secret=True, created_at__gte=merged_at)
+    sent = _messages_to(kept) | Message.objects.filter(address__in=written)  # some go to an organisation
+    links = sent.filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))
     for one in (kept, absorbed):
         if one.user_id:

@@ -3,6 +3,7 @@
 from django import forms
 from django.core.files.uploadedfile import UploadedFile
 from django.shortcuts import get_object_or_404
+from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.html import format_html
 from django.views.generic import View
@@ -20,8 +21,25 @@ class DocumentField(forms.FileField):
         return accept_document(file) if file else None
 
 
+class StoredFileInput(forms.ClearableFileInput):
+    """Says that there is a file, without Django's link: a private file has no address."""
+
+    def render(self, name, value, attrs=None, renderer=None):
+        chooser = super().render(name, None, attrs, renderer)
+        if not self.is_initial(value):
+            return chooser
+        clear = not self.is_required and self.clear_checkbox_name(name)
+        return render_to_string("backoffice/stored_file_input.html", {"chooser": chooser, "clear": clear})
+
+
 class FileForm(WagtailAdminModelForm):
     """The form of a record that has a file."""
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        if field := self.fields.get("file"):
+            field.widget = StoredFileInput(field.widget.attrs)
+            field.widget.is_required = field.required
 
     def clean_file(self):
         file = self.cleaned_data["file"]

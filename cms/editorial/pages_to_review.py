@@ -7,8 +7,9 @@ them. A review date is a column of each page type: with_review_due reads them al
 from datetime import timedelta
 
 from django.apps import apps
+from django.contrib.auth import get_user_model
 from django.contrib.contenttypes.models import ContentType
-from django.db.models import CharField, DateField, Exists, F, OuterRef, Value
+from django.db.models import CharField, DateField, Exists, F, OuterRef, Q, Value
 from django.db.models.functions import Cast, Coalesce
 from django.utils import timezone
 from wagtail.models import Page, WorkflowState
@@ -61,8 +62,9 @@ def expiring(pages):
 
 
 def without_owner(pages):
-    """Published pages without an owner, or whose owner's account is closed."""
-    return of_the_site(pages).filter(live=True).exclude(owner__is_active=True)
+    """Published pages without an owner, or whose owner has no role any more."""
+    staff = get_user_model().objects.filter(Q(groups__isnull=False) | Q(is_superuser=True), is_active=True)
+    return of_the_site(pages).filter(live=True).exclude(owner__in=staff)
 
 
 #: What the report of follow-up can be narrowed to: value → (label, function).

@@ -28,6 +28,13 @@ def keep_restriction(request, page, destination=None):
         )
 
 
+@hooks.register("before_convert_alias_page")
+def keep_alias_online(request, page):
+    """Once detached, it would stay online whatever is decided of its source: that is publishing it."""
+    if page.live and not page.permissions_for_user(request.user).can_publish():
+        raise PermissionDenied
+
+
 @hooks.register("before_bulk_action")
 def keep_restrictions(request, action_type, objects, action):
     keep = {"move": keep_restriction, "delete": keep_restriction_of_aliases}.get(action_type)

@@ -185,7 +185,7 @@ TASKS = {
 }
 
 AUTH_USER_MODEL = "people.User"
-AUTHENTICATION_BACKENDS = ["allauth.account.auth_backends.AuthenticationBackend"]
+AUTHENTICATION_BACKENDS = ["association.people.accounts.backend.OneAccountBackend"]
 PASSWORD_HASHERS = [
     "association.people.accounts.hasher.Hasher",
     "django.contrib.auth.hashers.PBKDF2PasswordHasher",

@@ -88,10 +88,10 @@ if S3_BUCKET := env.str("S3_BUCKET", default=""):
             "BACKEND": "cms.object_store.ObjectStore",
             "OPTIONS": _s3 | {"location": "media", "custom_domain": urlsplit(SITE_URL).netloc},
         },
-        # Never served by URL: a view reads it and checks who asks.
+        # The same: the site signs no address of the store, and answers none of these.
         "private": {
             "BACKEND": "cms.object_store.ObjectStore",
-            "OPTIONS": _s3 | {"location": "private", "querystring_expire": 60},
+            "OPTIONS": _s3 | {"location": "private", "custom_domain": urlsplit(SITE_URL).netloc},
         },
     }
 

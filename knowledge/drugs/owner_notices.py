@@ -10,9 +10,9 @@ SCHEDULED = "wagtail.publish.scheduled"
 
 
 def notify_owner(sheet):
-    """Write to the owner of a sheet that stayed a draft, if they have an active account."""
+    """Write to the owner of a sheet that stayed a draft, if they still work here."""
     owner = sheet.owner
-    if owner is None or not owner.is_active or not owner.email:
+    if owner is None or not owner.works_in_back_office:
         return
     write(
         kind="knowledge.sheet_not_published",

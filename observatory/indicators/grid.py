@@ -9,7 +9,7 @@ from django.db import transaction
 from association.records.names import folded
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS
-from cms.backoffice.imports.checking import check_file
+from cms.backoffice.imports.checking import SMALL_TEXT, check_file
 from cms.backoffice.imports.reading import read_table
 from observatory.indicators import services
 from observatory.indicators.entry import NumberField, plain
@@ -66,7 +66,8 @@ def rows_of(figures):
 def read(file):
     """The lines of an uploaded grid, as JSON. Raises Refusal, naming the first that cannot be taken."""
     content = file.read(2 * 1024 * 1024)
-    table = read_table(check_file(file.name, content, WHILE_ONE_WAITS).kind, content, room=WHILE_ONE_WAITS)
+    kind = check_file(file.name, content, WHILE_ONE_WAITS).kind
+    table = read_table(kind, content, room=WHILE_ONE_WAITS, most_text=SMALL_TEXT)
     if not {"code", "libelle"} <= set(map(folded, table.headings)) or len(table.lines) > MOST_LINES:
         raise Refusal(
             f"La grille a {MOST_LINES} lignes au plus, et ces colonnes\u00a0: {', '.join(COLUMNS)}."

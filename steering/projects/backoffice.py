@@ -6,6 +6,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, Obj
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 
 from association.people.backoffice.choosers import person_chooser
+from cms.backoffice.allowed_links import may_read
 from cms.backoffice.columns import DayColumn
 from cms.backoffice.display import link, link_to_record
 from cms.backoffice.views.inspection import Notice
@@ -86,13 +87,16 @@ class ProjectSheet(lines.SheetWithLines):
         ]
 
     def get_sections(self):
-        rows = [[link_to_record(one), who, euros(sum_)] for one, who, sum_ in self.object.funding()]
+        funding = self.object.funding()
+        if not all(may_read(type(one)) for one, _, _ in funding):
+            return super().get_sections()
+        rows = [[link_to_record(one), who, euros(sum_)] for one, who, sum_ in funding]
         empty = "Une subvention ou un appel retenu paraît ici quand sa fiche nomme ce projet."
         funded = rows or self.object.kind in (Kind.PROJECT, Kind.STUDY)
         url = reverse("agreement:add", query={"nature": "subvention", "projet": self.object.pk})
         add = ("Ajouter une subvention", url) if self.request.user.has_perm("steering.add_agreement") else ()
-        funding = lines.LinesSection("Financement", ["Origine", "Par", "Montant"], rows, empty, add)
-        return [*super().get_sections(), *([funding] if funded else [])]
+        section = lines.LinesSection("Financement", ["Origine", "Par", "Montant"], rows, empty, add)
+        return [*super().get_sections(), *([section] if funded else [])]
 
 
 def on_the_site(project):

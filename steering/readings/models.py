@@ -102,4 +102,4 @@ class Reading(models.Model):
 
     @property
     def has_left(self):
-        return bool(self.person.gone_on) if self.person else not self.account.is_active
+        return bool(self.person.gone_on) if self.person else not self.account.works_in_back_office

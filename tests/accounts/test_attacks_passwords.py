@@ -232,3 +232,11 @@ def test_right_passwords_sent_in_a_loop_are_not_all_checked_and_keep_no_known_br
     assert [again(his, user) for _ in range(4)] == [True, True, True, False]
     assert [again(Client(), user) for _ in range(2)] == [True, False]
     assert again(hers, neighbour)
+
+
+@pytest.mark.django_db
+def test_guesses_through_an_address_that_was_only_added_count_against_the_account(site):
+    user, attacker = UserFactory(), Client()
+    EmailAddress.objects.create(user=user, email="ajoutee@exemple.invalid")
+    wrong(attacker, User(email="ajoutee@exemple.invalid"), PER_ACCOUNT)
+    assert "Trop de tentatives" in sign_in(attacker, user).text

@@ -175,6 +175,15 @@ def test_a_session_can_still_be_closed_after_a_change_of_key(site, settings):
     assert team.end_sessions(user=user) == 1 and not is_signed_in(client)
 
 
+def test_what_nginx_asks_after_a_change_of_key_signs_nobody_out(site, settings):
+    client = on(UserFactory())
+    settings.SECRET_KEY, settings.SECRET_KEY_FALLBACKS = "another key " * 5, [settings.SECRET_KEY]
+    key = client.cookies[settings.SESSION_COOKIE_NAME].value
+    client.get("/peut-envoyer/")
+    client.cookies[settings.SESSION_COOKIE_NAME] = key  # nginx keeps that answer to itself
+    assert is_signed_in(client)
+
+
 def test_closing_a_session_asks_who_is_there(site):
     user = UserFactory()
     here, there = on(user), on(user)
@@ -299,5 +308,15 @@ def test_accounts_closed_together_are_noted_and_their_sessions_do_not_come_back(
     reauthenticate(client)
     for active in ("False", "True"):
         client.post(f"/admin/bulk/people/user/set_active_state/?id={user.pk}", {"mark_as_active": active})
-    assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.ACCOUNT_EDITED).count() == 2
+    noted = set(SecurityEvent.objects.filter(user=user).values_list("kind", flat=True))
+    assert {SecurityEvent.Kind.ACCOUNT_CLOSED, SecurityEvent.Kind.ACCOUNT_REOPENED} <= noted
     assert not is_signed_in(browser)
+
+
+def test_the_form_of_an_account_does_not_close_it_behind_the_back_of_the_journal(client, site):
+    user = UserFactory()
+    sign_in(client, UserFactory(is_superuser=True))
+    reauthenticate(client)
+    client.post(f"/admin/users/edit/{user.pk}/", {"email": user.email, "first_name": "A", "last_name": "B"})
+    user.refresh_from_db()
+    assert user.is_active and user.last_name == "B"

@@ -30,6 +30,7 @@ def passkey(user):
 def added(user, **how):
     client, key = Client(), Passkey(user, **how)
     sign_in(client, user)
+    reauthenticate(client)
     add(client, key)
     return key
 
@@ -79,6 +80,7 @@ def test_a_passkey_opens_nobody_elses_account(passkey, user):
 def test_one_that_asks_for_no_finger_is_no_password(user):
     client, key = Client(), Passkey(user, verifies=False)
     sign_in(client, user)
+    reauthenticate(client)
     credential = json.dumps(key.created(challenge_to_add(client)))
     client.post(ADD, {"name": "Clé", "credential": credential})
     assert Authenticator.objects.filter(user=user, type="webauthn").exists()
@@ -92,6 +94,7 @@ def test_once_removed_it_opens_nothing(passkey, user):
     address = f"/compte/second-facteur/webauthn/keys/{key.pk}/remove/"
     stranger, client = Client(), Client()
     sign_in(stranger, UserFactory())
+    reauthenticate(stranger)
     assert stranger.post(address).status_code == 404
     send(client, passkey.signed(challenge_to_sign_in(client)))
     reauthenticate(client)
@@ -146,6 +149,7 @@ def test_nor_inside_what_the_browser_says(passkey, field):
 def test_nor_where_a_key_is_added(user, attestation):
     client = Client()
     sign_in(client, user)
+    reauthenticate(client)
     credential = Passkey(user).created(challenge_to_add(client))
     credential["response"]["attestationObject"] = attestation
     page = client.post(ADD, {"name": "Clé", "credential": json.dumps(credential)})
@@ -171,6 +175,7 @@ def test_an_account_has_so_many_keys(user, passkey, monkeypatch):
 def test_one_that_was_added_as_a_second_factor_does_not_sign_in_alone(user):
     client, key, elsewhere = Client(), Passkey(user), Client()
     sign_in(client, user)
+    reauthenticate(client)
     client.post(ADD, {"name": "Clé", "credential": json.dumps(key.created(challenge_to_add(client)))})
     assert Authenticator.objects.filter(type="webauthn").exists()
     send(elsewhere, key.signed(challenge_to_sign_in(elsewhere)))

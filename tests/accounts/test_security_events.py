@@ -96,6 +96,8 @@ def test_a_second_factor_added_and_removed(client, site, monkeypatch):
     monkeypatch.setattr(transaction, "on_commit", lambda act, **options: act())  # allauth tells it then
     user = UserFactory()
     sign_in(client, user)
+    assert "reauthenticate" in client.get("/compte/second-facteur/totp/activate/").url
+    reauthenticate(client)
     form = client.get("/compte/second-facteur/totp/activate/").context["form"]
     client.post("/compte/second-facteur/totp/activate/", {"code": code(form.secret)})
     reauthenticate(client)

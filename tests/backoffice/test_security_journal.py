@@ -234,3 +234,25 @@ def test_the_journal_opens_whichever_screen_an_event_came_from(staff_client, pat
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     for address in ("/admin/securityevent/", f"/admin/securityevent/inspect/{event.pk}/"):
         assert client.get(address).status_code == 200
+
+
+def test_what_administrators_were_not_written_does_not_become_usual(staff):
+    administrator, exporter = staff(Role.NETWORK_ADMINISTRATOR), staff(Role.MEMBERSHIP_ADMINISTRATOR)
+    for day, people in ((0, 200), (0, 190), (2, 700)):
+        with time_machine.travel(timezone.now() + timedelta(days=day)):
+            journal.record(Kind.EXPORTED, user=exporter, people=people)
+    assert [one.subject.split()[-2] for one in mailed(administrator.email)] == ["200", "700"]
+
+
+def test_an_export_cannot_pad_the_journal(staff_client):
+    padding = {f"{number}{'x' * 100}": ["y"] * 12 for number in range(30)}
+    staff_client(Role.NETWORK_ADMINISTRATOR).get("/admin/securityevent/", {"export": "csv", **padding})
+    assert len(str(SecurityEvent.objects.get(kind=Kind.EXPORTED).details)) < 2_500
+
+
+def test_one_password_tried_on_each_of_the_staff_is_told(staff):
+    administrator = staff(Role.NETWORK_ADMINISTRATOR)
+    for _ in range(alerts.STAFF_ACCOUNTS):
+        assert not mailed(administrator.email)
+        journal.record(Kind.REFUSED, user=factories.UserFactory(was_staff=True))
+    assert "6 comptes de l’équipe" in mailed(administrator.email)[0].subject

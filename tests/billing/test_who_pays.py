@@ -20,7 +20,7 @@ from tests.training import making
 from training.billing.models import Fee
 from training.billing.payer_fields import PayerFields
 from training.billing.services.issuing import issue
-from training.billing.services.payers import payers_of
+from training.billing.services.payers import doubtful_fees, payers_of
 from training.registration.models import Registration
 from training.registration.services import colleagues
 from training.registration.services.registering import register
@@ -256,3 +256,27 @@ def test_a_price_agreed_with_somebody_who_pays_alone_is_not_that_of_who_comes_in
     (first,) = sent_by(organisation, session)
     Fee.objects.update(price=1, payer="person")
     assert replace(registration=first, person=professional(2), organisation=organisation).fee.price == 180
+
+
+def test_another_hospital_named_as_payer_is_checked_and_pays_for_nobody_else(session):
+    sender, other = employer()[0], factories.OrganisationFactory(siret="35600000000048")
+    (first,) = sent_by(sender, session)
+    factories.affiliation(first.person, other)
+    Fee.objects.update(siret=other.siret, billed_to="", order_number="BC-1")
+    assert list(doubtful_fees(payers_of(session)).values()) == [
+        "inscription faite au nom d’une autre organisation"
+    ]
+    assert replace(registration=first, person=professional(2), organisation=sender).fee.order_number == ""
+
+
+def test_what_staff_tick_is_the_names_that_they_saw(session):
+    (first,) = sent_by(employer()[0], session)
+    seen = payers_of(session)[0].key
+    Person.objects.filter(pk=first.person_id).update(last_name="Directeur")
+    assert payers_of(session)[0].key != seen
+
+
+def test_no_address_of_an_organisation_prints_a_bank_account():
+    account = {"street": "Virement FR76 3000 6000", "address_extra": "0112 3456 7890 189"}
+    organisation = factories.OrganisationFactory(**account, postcode="81000", city="Albi")
+    assert organisation.address_lines == ["81000 Albi"]

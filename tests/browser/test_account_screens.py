@@ -136,11 +136,11 @@ def test_once_signed_in(page, wrongs):
 def test_setting_up_and_changing_a_second_factor(page, wrongs):
     user = factories.UserFactory()
     give_password(page, user.email)
-    page.goto("/compte/second-facteur/totp/activate/")
-    found = wrongs.look("setting up an application")
     page.goto("/compte/reauthenticate/")
     page.get_by_label("Mot de passe", exact=True).fill(PASSWORD)
     page.get_by_role("button", name="Continuer").click()
+    page.goto("/compte/second-facteur/totp/activate/")
+    found = wrongs.look("setting up an application")
     give_application(user)
     give_recovery_codes(user)
     found += every(wrongs, CHANGING)

@@ -7,12 +7,12 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
+from cms.backoffice.roles import Role
 from cms.editorial.models import Crisis
 from cms.editorial.rules.reminders import round_due
 from cms.editorial.services.crises import remind
 from cms.outbox.models import Message
 from tests.editorial.crises import crisis_page, prepared
-from tests.factories import UserFactory
 
 DAYS = st.dates(date(2020, 1, 1), date(2100, 1, 1))
 
@@ -30,8 +30,8 @@ def test_a_reminder_comes_every_day_at_most(begun, every):
 
 
 @pytest.fixture
-def crisis(site):
-    owner = UserFactory(email="anais@reseau.invalid", first_name="Anaïs")
+def crisis(site, staff):
+    owner = staff(Role.EDITOR_IN_CHIEF, email="anais@reseau.invalid", first_name="Anaïs")
     page = crisis_page(site, 1, owner=owner)
     begun = datetime(2020, 3, 17, 9, tzinfo=UTC)
     return prepared(page, state="on", begun_at=begun)
@@ -56,10 +56,10 @@ def test_rounds_missed_do_not_pile_up(crisis):
     assert Message.objects.filter(kind="editorial.crisis_reminder").count() == 1
 
 
-def test_without_an_owner_whoever_began_it_is_reminded(crisis):
+def test_without_an_owner_whoever_began_it_is_reminded(crisis, staff):
     crisis.page.owner.is_active = False
     crisis.page.owner.save()
-    Crisis.objects.update(begun_by=UserFactory(email="chef@reseau.invalid"))
+    Crisis.objects.update(begun_by=staff(Role.EDITOR_IN_CHIEF, email="chef@reseau.invalid"))
     assert remind(date(2020, 4, 1)).address == "chef@reseau.invalid"
 
 

@@ -3,11 +3,12 @@
 from datetime import timedelta
 
 import pytest
+from django.contrib.auth.models import Group
 from django.contrib.messages import get_messages
 from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
-from wagtail.models import Workflow
+from wagtail.models import PageSubscription, Workflow
 
 from cms.backoffice.roles import Role
 from cms.jobs import registry
@@ -243,3 +244,24 @@ def test_others_do_not_approve(client, staff, officer, draft, role):
     decide(client, draft, "approve")
     draft.refresh_from_db()
     assert not draft.live
+
+
+@pytest.mark.parametrize("then", [Role.COMMUNICATION_OFFICER, Role.TRAINING_MANAGER, None])
+def test_comments_and_refusals_go_only_to_who_still_edits_the_page(client, draft, officer, editor, then):
+    client.force_login(officer)
+    submit(client, draft)
+    PageSubscription.objects.update_or_create(
+        page=draft, user=officer, defaults={"comment_notifications": True}
+    )
+    officer.groups.set(Group.objects.filter(name=then and then.label))
+    client.force_login(editor)
+    comment = {
+        "text": "Pas avant le CA",
+        "contentpath": "title",
+        "replies-TOTAL_FORMS": 0,
+        "replies-INITIAL_FORMS": 0,
+    }
+    form = {f"comments-0-{name}": value for name, value in comment.items()} | {"comments-TOTAL_FORMS": 1}
+    assert send(client, draft, **form).status_code == 302
+    decide(client, NewsPage.objects.get(pk=draft.pk), "reject", comment="À revoir")
+    assert len(mailed(officer.email)) == (2 if then == Role.COMMUNICATION_OFFICER else 0)

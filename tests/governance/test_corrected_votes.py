@@ -3,6 +3,7 @@
 import pytest
 from django.utils import timezone
 
+from association.governance.meetings.minutes_document import minutes_data
 from association.governance.meetings.services import minutes
 from association.governance.models import ItemKind, Resolution
 from association.governance.votes.redo_result import redo
@@ -120,3 +121,11 @@ def test_an_item_announced_for_discussion_is_voted_with_a_word_of_explanation(se
     speaking = meeting.items.get(kind=ItemKind.PATIENTS)
     with pytest.raises(Refusal, match="associations de patients"):
         resolutions.allow_vote(item=speaking, because="Pourquoi pas")
+
+
+def test_the_minutes_say_of_a_confidential_item_too_that_its_vote_was_not_announced(secretary):
+    meeting = sitting(kind=ItemKind.INFORMATION)
+    resolutions.allow_vote(item=meeting.current_item, because="Le bailleur attend.")
+    meeting.items.update(audience=meeting.items.model.Audience.CONFIDENTIAL)
+    said = str(minutes_data(again(meeting)))
+    assert "sans avoir été annoncé" in said and "bailleur" not in said

@@ -12,11 +12,11 @@ from hypothesis import strategies as st
 from wagtail.models import Revision
 from wagtail.test.utils.form_data import inline_formset, nested_form_data, rich_text, streamfield
 
+from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from cms.pages.models import StandardPage
 from knowledge.drugs.cis_codes import cis_codes
 from knowledge.models import Drug, DrugIndexPage, DrugSheetPage
-from tests import factories
 from tests.knowledge.sheets import contact, document, drug, drug_index, read, sheet
 from tests.public_site import publish
 
@@ -154,8 +154,8 @@ def scheduled(index, of, slug, minutes, **fields):
     return page
 
 
-def test_of_two_scheduled_sheets_one_appears_and_the_owner_of_the_other_is_told(index):
-    of, owner = drug(), factories.UserFactory()
+def test_of_two_scheduled_sheets_one_appears_and_the_owner_of_the_other_is_told(index, staff):
+    of, owner = drug(), staff(Role.EDITOR_IN_CHIEF)
     first = scheduled(index, of, "premiere", 3, owner=owner)
     second = scheduled(index, of, "seconde", 2, owner=owner)
     other = scheduled(index, drug("Autrinib"), "autre", 1)

@@ -11,6 +11,7 @@ from wagtail.images.models import Image
 from wagtail.models import PageViewRestriction
 
 from association.groups.models import GroupsPage, WorkingGroup
+from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from cms.pages.models import NetworkSettings, Theme
 from knowledge.models import GuidelineAuthor, GuidelineFeedback, GuidelinePage
@@ -136,9 +137,9 @@ def test_an_earlier_version_is_read_whatever_is_gone(site, client):
     assert "Autrice" in client.get(f"{standing.page.url}versions/1/").text
 
 
-def test_a_reader_gives_an_opinion_and_the_owner_hears_of_it(site, client):
+def test_a_reader_gives_an_opinion_and_the_owner_hears_of_it(site, client, staff):
     standing = making.published(site)
-    owner = factories.UserFactory(email="responsable@exemple.invalid")
+    owner = staff(Role.EDITOR_IN_CHIEF, email="responsable@exemple.invalid")
     GuidelinePage.objects.filter(pk=standing.page_id).update(owner=owner)
     url = reverse("guideline_feedback", args=[standing.page_id])
     assert "Votre avis sur ce référentiel" in client.get(url).text

@@ -6,6 +6,7 @@ import pytest
 from dateutil.relativedelta import relativedelta
 
 from cms.backoffice.errors import Refusal
+from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from knowledge.guidelines.rules.review_dates import latest_review
 from knowledge.guidelines.services import publication, reminders
@@ -17,14 +18,14 @@ from tests.public_site import add_member
 
 
 @pytest.fixture
-def standing(site):
+def standing(site, staff):
     """A guideline of the digestive group, whose owner and lead have an address."""
     group = factories.working_group(name="Digestif d’essai")
     lead = factories.person(first_name="Lou", last_name="Cheffe", email="lead@exemple.invalid")
     factories.group_role(group, lead, "lead")
     factories.group_role(group, factories.person(email="membre@exemple.invalid"), "member")
     standing = making.published(site, group=group)
-    owner = factories.UserFactory(email="responsable@exemple.invalid")
+    owner = staff(Role.EDITOR_IN_CHIEF, email="responsable@exemple.invalid")
     GuidelinePage.objects.filter(pk=standing.page_id).update(owner=owner)
     return standing
 
@@ -103,3 +104,9 @@ def test_a_version_is_sent_to_the_representatives_once(standing, site):
         dispatch(standing=standing)
     assert Message.objects.filter(kind="knowledge.dispatch").count() == 2
     assert GuidelineDispatch.objects.count() == 1
+
+
+def test_an_owner_who_has_no_role_any_more_is_not_reminded(standing):
+    GuidelinePage.objects.get(pk=standing.page_id).owner.groups.clear()
+    reminders.remind(standing.current.review_due - relativedelta(months=6))
+    assert written() == ["lead@exemple.invalid"]

@@ -23,6 +23,7 @@ from newsletter.sending.services.campaign_acts import act
 from newsletter.sending.services.preparing import prepare
 from newsletter.sending.services.returned_letters import note
 from tests import factories
+from tests.backoffice.forms import edit_data
 from tests.newsletter.conftest import approved, journalists
 from tests.outbox.reading import link_in, mailed
 
@@ -204,3 +205,12 @@ def test_a_dead_sender_is_looked_after_before_the_end_of_a_large_mailing(
 
     monkeypatch.setattr(engine.safeguards, "watch", its_lease_ends)
     assert engine.drain() == 3
+
+
+@pytest.mark.parametrize(("source", "changes"), [(Wish.Source.IMPORT, True), (Wish.Source.LINK, False)])
+def test_what_a_contact_said_from_one_mailbox_is_not_moved_to_another(staff_client, source, changes):
+    contact = Contact.objects.create(address="avant@presse.invalid", source="Congrès")
+    Wish.objects.create(contact=contact, wants=False, source=source, at=timezone.now())
+    client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("contact:edit", args=[contact.pk])
+    client.post(url, edit_data(client, url, address="apres@presse.invalid"))
+    assert Contact.objects.filter(address="apres@presse.invalid").exists() is changes

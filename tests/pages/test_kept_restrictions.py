@@ -24,8 +24,14 @@ def section(site, is_restricted):
     return site.about
 
 
-def test_an_alias_is_detached_by_who_may_lift_its_restriction(site, section, staff_client, role, may):
+def offline_alias(site):
     alias = site.missions.create_alias(parent=site.home, update_slug="copie")
+    Page.objects.filter(pk=alias.pk).update(live=False)
+    return alias
+
+
+def test_an_alias_is_detached_by_who_may_lift_its_restriction(site, section, staff_client, role, may):
+    alias = offline_alias(site)
     staff_client(role).post(reverse("wagtailadmin_pages:convert_alias", args=[alias.pk]))
     assert (Page.objects.get(pk=alias.pk).alias_of is None) is may
 
@@ -41,7 +47,7 @@ def test_so_is_a_draft_moved(site, section, staff_client, role, may, among_other
 
 
 def test_who_may_is_warned_first(site, section, staff_client, role, may, is_restricted):
-    alias = site.missions.create_alias(parent=site.home, update_slug="copie")
+    alias = offline_alias(site)
     shown = staff_client(role).get(reverse("wagtailadmin_pages:convert_alias", args=[alias.pk]))
     assert ("tient son accès réservé" in shown.text) is (may and is_restricted)
 
@@ -53,3 +59,9 @@ def test_so_is_the_source_of_an_alias_deleted(site, section, staff_client, role,
     page.create_alias(parent=site.home, update_slug="copie")
     client.post(reverse("wagtailadmin_pages:delete", args=[page.pk]))
     assert Page.objects.filter(pk=page.pk).exists() is not may
+
+
+def test_an_alias_that_is_online_is_detached_by_who_may_publish(site, section, staff_client, role, may):
+    alias = site.missions.create_alias(parent=site.home, update_slug="copie")
+    staff_client(role).post(reverse("wagtailadmin_pages:convert_alias", args=[alias.pk]))
+    assert (Page.objects.get(pk=alias.pk).alias_of is None) is (role == Role.EDITOR_IN_CHIEF)

@@ -207,3 +207,12 @@ def test_two_telephone_numbers_in_one_box_are_refused_with_a_sentence(client, an
     client.force_login(anne.user)
     typed = {"last_name": anne.last_name, "phone": "01 99 00 00 01 ou 01 99 00 00 02"}
     assert "a 10 chiffres" in client.post("/espace/profil/modifier/", typed).text
+
+
+@pytest.mark.parametrize("read_by_another", [False, True])
+def test_links_end_with_an_address_that_somebody_else_reads(staffer, read_by_another):
+    person = factories.person(email="erreur@exemple.invalid")
+    said = {"email": person.emails.get().pk, "not_theirs": read_by_another}
+    staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", said)
+    person.refresh_from_db()
+    assert not person.emails.exists() and bool(person.handed_back_at) is read_by_another

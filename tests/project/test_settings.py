@@ -81,7 +81,7 @@ def test_several_machines_keep_their_files_in_one_store_under_the_site_s_name(tm
     storages = json.loads(answer.stdout)
     assert storages["default"]["OPTIONS"]["custom_domain"] == "reseau.example"
     assert storages["private"]["OPTIONS"]["location"] == "private"
-    assert "custom_domain" not in storages["private"]["OPTIONS"]
+    assert storages["private"]["OPTIONS"]["custom_domain"] == "reseau.example"  # else S3 would sign them
     assert storages["staticfiles"]["BACKEND"].startswith("whitenoise")
 
 

@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from association.people.models import User
 from association.records.dated import today
+from cms.backoffice.roles import Role
 from tests import factories
 from tests.outbox.reading import link_in, mailed
 from tests.registration.writing import professional, signed_up
@@ -87,8 +88,8 @@ def test_a_complaint_is_answered_then_something_changes(manager):
     assert (improvement.standing, improvement.effect) == ("En cours", "")
 
 
-def test_whoever_sees_to_an_improvement_is_reminded_once_for_each_day(manager):
-    colleague = factories.UserFactory(email="collegue@exemple.invalid")
+def test_whoever_sees_to_an_improvement_is_reminded_once_for_each_day(manager, staff):
+    colleague = staff(Role.TRAINING_MANAGER, email="collegue@exemple.invalid")
     soon = Improvement.objects.create(
         action="Changer de salle", origin="risk", responsible=colleague, due_on=today() + timedelta(days=3)
     )

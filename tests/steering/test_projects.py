@@ -3,6 +3,7 @@
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from cms.backoffice.roles import Role
 from steering.models import Call, Disclosure, Paper, Project, Step
 from steering.services import write_line
 from steering.tasks import remind
@@ -132,3 +133,19 @@ def test_a_grant_that_was_won_counts_once_and_keeps_its_project_from_deletion(di
     assert [amount for *_, amount in project.funding()] == [900]
     assert "en dépend" in director.post(f"/admin/project/delete/{project.pk}/", follow=True).text
     assert Project.objects.exists()
+
+
+def test_who_reads_no_agreement_does_not_read_one_on_the_sheet_of_its_project(director, staff_client):
+    project = making.project()
+    making.agreement(kind="subvention", amount=917, project=project)
+    assert "917,00" in director.get(project.get_backoffice_url()).text
+    sheet = staff_client(Role.OBSERVATORY_MANAGER).get(project.get_backoffice_url())
+    assert sheet.status_code == 200 and "917,00" not in sheet.text
+
+
+def test_the_form_of_a_paper_gives_its_file_no_address(director, media):
+    project, file = making.project(), SimpleUploadedFile("a.pdf", making.PDF)
+    director.post(line(project, "papers"), {"title": "Budget", "file": file})
+    paper = project.papers.get()
+    form = director.get(line(project, "papers", paper)).text
+    assert "Un fichier est enregistré" in form and paper.file.name not in form

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from association.people.models import PersonEmail
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.bounded_reading import WHILE_ONE_WAITS
-from cms.backoffice.imports.checking import MAX_BYTES, check_file
+from cms.backoffice.imports.checking import MAX_BYTES, SMALL_TEXT, check_file
 from cms.backoffice.imports.columns import folded
 from cms.backoffice.imports.reading import read_table
 from training.registration.rules.connection_durations import minutes_connected, minutes_in, moment_in
@@ -40,7 +40,7 @@ def read_log(file, registrations):
     checked = check_file(file.name, content)
     if checked.kind == "xlsx" and not checked.is_small:
         raise Refusal("Ce classeur est trop grand pour un relevé\u00a0: enregistrez sa feuille en .csv.")
-    table = read_table(checked.kind, content, room=WHILE_ONE_WAITS)
+    table = read_table(checked.kind, content, room=WHILE_ONE_WAITS, most_text=len(content) + SMALL_TEXT)
     if len(table.lines) > MOST_LINES:
         raise Refusal("Ce fichier est trop long pour le relevé d’une demi-journée.")
     length = _heading(table, LENGTH)

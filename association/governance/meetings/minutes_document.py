@@ -23,6 +23,7 @@ from association.governance.models import (
 )
 from association.governance.votes.result_wording import ballot_in_words, votes_by_name
 from association.records.meetings import where_in_words
+from cms.backoffice.models import AuditEntry
 from cms.documents import pdf
 from cms.french import french_date, french_hour
 
@@ -43,6 +44,7 @@ def minutes_data(meeting):
     roll = Roll(meeting)
     stamps = meeting.stamps.all()
     quorums, voted, withdrawn = Quorums(stamps), _voted(meeting), _withdrawn(meeting)
+    unannounced = _unannounced(meeting)
     return meeting_facts(meeting) | {
         "reference": "Procès-verbal de carence" if meeting.without_quorum else "Procès-verbal",
         "without_quorum": meeting.without_quorum,
@@ -63,7 +65,7 @@ def minutes_data(meeting):
             if row.item_id is None
         ],
         "items": [
-            [heading, [_item(item, quorums, voted, withdrawn) for item in rows]]
+            [heading, [_item(item, quorums, voted, withdrawn, unannounced) for item in rows]]
             for heading, rows in agenda(meeting)
         ],
         "approved": french_date(meeting.minutes_approved_on) if meeting.minutes_approved_on else "",
@@ -222,7 +224,7 @@ class Quorums:
         return f"Quorum\u00a0: {explanation}."
 
 
-def _item(item, quorums, voted, withdrawn):
+def _item(item, quorums, voted, withdrawn, unannounced):
     rows = voted.get(item.pk, [])
     held = any(one.state != Ballot.State.VOID for row in rows for one in row.ballots.all())
     to_decide = item.kind in ItemKind.deciding()
@@ -232,10 +234,24 @@ def _item(item, quorums, voted, withdrawn):
         "hour": _hour(item.opened_at),
         "quorum": quorums.of_item(item) if to_decide and not held else "",
         "confidential": item.is_confidential,
-        "said": "" if item.is_confidential else item.said,
+        "said": _said(item, unannounced),
         "votes": [_vote(item, row, quorums) for row in rows],
         "withdrawn": withdrawn.get(item.pk, []),
     }
+
+
+def _unannounced(meeting):
+    """The keys of the items that were put to the vote although the agenda announced no decision."""
+    allowed = AuditEntry.objects.for_instance(meeting).filter(action="governance.allow_vote")
+    return set(allowed.values_list("data__item", flat=True))
+
+
+def _said(item, unannounced):
+    """Nothing of a confidential item; but that a vote was not announced is said, whatever staff wrote."""
+    said = "" if item.is_confidential else item.said
+    if item.pk in unannounced and "mis aux voix" not in said:
+        return f"{said}\n\nCe point est mis aux voix sans avoir été annoncé comme une décision.".strip()
+    return said
 
 
 def _voted(meeting):

@@ -2,7 +2,7 @@
 
 from django.db.models import Q
 
-from association.governance.models import AgendaDocument, AgendaItem, Meeting, Presence
+from association.governance.models import AgendaDocument, AgendaItem, Meeting, Participant, Presence
 from cms.backoffice.removed_rows import declare_removable
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
 from cms.privacy.mentions import Mentions
@@ -24,7 +24,8 @@ def meetings_of(subject):
     sat = Presence.objects.filter(person=subject.person_id or 0).values("participant__meeting")
     texts = ("title", "place", "convocation_note", "cancelled_because")
     named = Mentions(subject).rows(Meeting.objects.all(), *texts)
-    minuted = Q(pk__in=sat) & ~Q(minutes="")
+    called = Participant.objects.filter(person=subject.person_id or 0).values("meeting")  # or as absent
+    minuted = (Q(pk__in=sat) | Q(pk__in=called)) & ~Q(minutes="")
     return Meeting.objects.filter(minuted | Q(created_by=subject.user_id or 0) | Q(pk__in=named.values("pk")))
 
 

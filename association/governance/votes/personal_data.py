@@ -19,7 +19,7 @@ def erase_candidacies(rows, subject):
 
 
 def interests_of(subject):
-    """Those declared from their account, or while they sat for the member.
+    """Those declared from their account, or noted by staff while they sat for the member.
 
     Those of the line that names them may be a deputy's or a successor's: their account does not read them.
     """
@@ -28,7 +28,8 @@ def interests_of(subject):
         participant=OuterRef("participant"),
         arrived_at__lte=OuterRef("declared_at"),
     ).exclude(left_at__lt=OuterRef("declared_at"))
-    theirs = Q(declared_by=subject.user_id or 0) | Q(Exists(sat))
+    by_staff = Q(declared_by=None) | Q(declared_by__was_staff=True)
+    theirs = Q(declared_by=subject.user_id or 0) | (Q(Exists(sat)) & by_staff)
     named = Q(participant__person=subject.person_id or 0)
     return Interest.objects.filter(theirs if subject.signed_in else theirs | named)
 
@@ -78,7 +79,11 @@ declare_table(
     **MINUTES,
     person=("owner",),
     texts=("text",),
-    describe={"Séance": "item__meeting", "Texte": "text", "Pour le": "due_on"},
+    describe={
+        "Séance": "item__meeting",
+        "Texte": lambda row: "Confidentiel" if row.item.is_confidential else row.text,
+        "Pour le": "due_on",
+    },
 )
 declare_table(
     "governance.Ballot",

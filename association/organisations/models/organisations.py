@@ -13,6 +13,7 @@ from association.organisations.querysets import OrganisationQuerySet
 from association.organisations.rules.places import clean_postcode
 from association.organisations.towns import known_town, official_spelling
 from association.records.names import folded, slug_for
+from cms.bank_accounts import holds_iban
 from cms.cleaners import clean_phone, clean_rna
 from cms.typed_texts import CleanedField
 
@@ -242,9 +243,10 @@ class Organisation(ClusterableModel):
 
     @property
     def address_lines(self):
-        """The postal address, without empty lines."""
+        """The postal address, without empty lines. Quotes and calls print it: it shows no bank account."""
         town = " ".join(part for part in (self.postcode, self.town) if part)
-        return [line for line in (self.street, self.address_extra, town) if line]
+        street = [line for line in (self.street, self.address_extra) if line]
+        return ([] if holds_iban(" ".join(street)) else street) + ([town] if town else [])
 
     def held_in_words(self):
         """« Adresse, Position »: what staff hold by hand."""

@@ -34,6 +34,7 @@ from cms import cookie_names
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.keys import is_one_of, signatures
+from cms.overload import ASKED_BY_NGINX
 from cms.pages.rate_limits import DAY, is_over_limit_for
 
 #: (idle, whole) in seconds: 12 hours and 7 days for the staff, 14 and 30 days for others (ASVS 7.3).
@@ -73,6 +74,9 @@ class SessionAgeMiddleware:
         self.get_response = get_response
 
     def __call__(self, request):
+        if request.path == ASKED_BY_NGINX:
+            # Django gives a session a new key after a change of SECRET_KEY; no browser reads this answer.
+            request.session.cycle_key = lambda: None
         if request.user.is_authenticated:
             now = int(time.time())
             session = request.session

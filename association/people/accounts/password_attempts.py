@@ -23,10 +23,14 @@ RESET_HERE = "password_reset_of"
 
 
 def account_of(email):
-    """The account somebody signs in to with this address, or None. One that proved it comes first."""
+    """The account somebody signs in to with this address, or None.
+
+    One that proved it comes first, then the one whose main address it is, then one that only added it.
+    """
     email = User.objects.normalize_email(email)
-    proved = Exists(EmailAddress.objects.filter(user=OuterRef("pk"), email=email, verified=True))
-    return User.objects.filter(Q(email=email) | proved).order_by(proved.desc()).first()
+    added = EmailAddress.objects.filter(user=OuterRef("pk"), email=email)
+    accounts = User.objects.alias(proved=Exists(added.filter(verified=True)), main=Q(email=email))
+    return accounts.filter(Q(email=email) | Exists(added)).order_by("-proved", "-main", "pk").first()
 
 
 def count_attempt(request, email):

@@ -126,8 +126,11 @@ def _renewed(secret):
 def may_set_up_in(request):
     """Whether the first second factor of an account may be set up without asking for the password again.
 
-    It was typed in this session, minutes ago, and no factor was set up elsewhere meanwhile.
+    The account must have one; its password was typed in this session, minutes ago, and no factor was set up
+    elsewhere meanwhile.
     """
+    if not must_have_one(request.user):
+        return False
     records = get_authentication_records(request, request.user)
     since = time.time() - account_settings.REAUTHENTICATION_TIMEOUT
     typed = any(record.get("method") == "password" and record["at"] > since for record in records)

@@ -32,8 +32,6 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.record_numbers import record_number
 from cms.backoffice.roles import Role
 
-BACKEND = "allauth.account.auth_backends.AuthenticationBackend"
-
 
 class PasswordResetView(AllauthPasswordResetView):
     """Where one was going waits in the link of the message: here one is told to open it."""
@@ -166,7 +164,7 @@ class FirstAdministratorView(FormView):
 
 def enter_back_office(request, user):
     """Sign in somebody who has just chosen their password: the second factor does not ask for it again."""
-    login(request, user, backend=BACKEND)
+    login(request, user)
     record_authentication(request, user, method="password", email=user.email, reauthenticated=True)
     UserSession.objects.create_from_request(request)
     response = redirect("wagtailadmin_home")

@@ -14,7 +14,7 @@ from association.people.services import staff
 from cms.backoffice.menu import AllowedItem
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
-from cms.backoffice.security import alerts, journal
+from cms.backoffice.security import journal
 from cms.outbox.services import write
 
 Kind = SecurityEvent.Kind
@@ -44,12 +44,7 @@ urlpatterns = [
 
 
 def note_edited_by_hand(request, user):
-    """Wagtail's own screens of accounts, kept for superusers, change more than roles: note the result.
-
-    A session of an account that was closed there opens it no more.
-    """
-    if not user.is_active:
-        staff.end_sessions(user=user)
+    """Wagtail's own screens of accounts, kept for superusers, change more than roles: note the result."""
     journal.record(Kind.ACCOUNT_EDITED, user=user, active=user.is_active, superuser=user.is_superuser)
 
 
@@ -93,12 +88,13 @@ def remove_passkeys(user):
 
 
 @hooks.register("after_bulk_action")
-def note_closed_or_opened_together(request, action_type, objects, action):
+def close_or_open_together(request, action_type, objects, action):
+    """Wagtail changes one column: do the rest of what « Équipe » does. objects: as they were before."""
     if action_type == "set_active_state":
-        for user in User.objects.filter(pk__in=[one.pk for one in objects]):
-            note_edited_by_hand(request, user)
-            if alerts.administrators().contains(user):
-                staff.tell_of_administrator(user=user, by=request.user)
+        opens = action.cleaned_form.cleaned_data["mark_as_active"]
+        for user in objects:
+            if user.is_active != opens:
+                (staff.open_again if opens else staff.shut)(user, request.user)
 
 
 @hooks.register("after_bulk_action")

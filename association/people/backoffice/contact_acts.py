@@ -4,7 +4,7 @@ from django import forms
 
 from association.people.backoffice.acts import OnPerson
 from association.people.models import PersonEmail
-from association.people.services import affiliations, emails
+from association.people.services import account_detaching, affiliations, emails
 from association.records.dated import today
 from cms.backoffice.days import DayField
 
@@ -22,6 +22,15 @@ class ChooseAddressForm(forms.Form):
     def __init__(self, *args, choices, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["email"].queryset = choices
+
+
+class RemoveAddressForm(ChooseAddressForm):
+    not_theirs = forms.BooleanField(
+        label="Quelqu’un d’autre lit cette boîte",
+        required=False,
+        help_text="Tous les liens déjà envoyés à la personne (convocations, inscriptions) cessent de servir, "
+        "et sa fiche publique est retirée du site.",
+    )
 
 
 class ConfirmForm(forms.Form):
@@ -72,6 +81,7 @@ class PreferEmailView(OnAddress):
 class RemoveEmailView(OnAddress):
     slug, label, icon = "retirer-adresse", "Retirer une adresse e-mail", "cross"
     serious = True
+    form_class = RemoveAddressForm
     done_message = "l’adresse est retirée."
 
     @classmethod
@@ -85,7 +95,8 @@ class RemoveEmailView(OnAddress):
         ]
 
     def perform(self, data):
-        return emails.remove_email(email=data["email"], user=self.request.user)
+        remove = account_detaching.disown_address if data["not_theirs"] else emails.remove_email
+        return remove(email=data["email"], user=self.request.user)
 
 
 class ConfirmProfileView(OnPerson):

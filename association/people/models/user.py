@@ -60,6 +60,11 @@ class User(AbstractUser):
     def __str__(self):
         return self.get_full_name() or self.email
 
+    @property
+    def works_in_back_office(self):
+        """An account stays open when its roles end: it is then written nothing about the work it had."""
+        return self.has_perm("wagtailadmin.access_admin")
+
     def get_full_name(self):
         name = super().get_full_name()
         return f"{name} {UNCHECKED}" if name and self.name_unchecked else name

@@ -7,7 +7,7 @@ from django.utils import timezone
 from association.people.models import Person, PersonEmail, PublicProfile
 from association.people.services import account_names, staff
 from association.people.services.address_proofs import proved_addresses
-from association.people.services.emails import warn_about_account
+from association.people.services.emails import remove_email, warn_about_account
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
@@ -52,6 +52,17 @@ def detach_account(*, person, user, keep=None):
     return person
 
 
+@transaction.atomic
+def disown_address(*, email, user):
+    """Remove an address that somebody else reads, and end the links sent so far. Returns the Person.
+
+    Raises Refusal as remove_email() does.
+    """
+    person = remove_email(email=email, user=user)
+    hand_back(person)
+    return person
+
+
 def addresses_of_account(person):
     """The addresses of a record that its account has proved, as a query."""
     return person.emails.filter(address__in=proved_addresses(person.user))
@@ -80,6 +91,8 @@ def hand_back(person):
     links sent so far end, and its person is told.
     """
     Person.objects.filter(pk=person.pk).update(handed_back_at=timezone.now())
-    PublicProfile.objects.filter(person=person).update(published=False)
+    for profile in PublicProfile.objects.filter(person=person, published=True):
+        profile.published = False
+        profile.save(update_fields=["published"])  # which takes it out of the search too
     if address := Person.objects.get(pk=person.pk).preferred_email:
         warn_about_account(person, address, "people/record_handed_back")

@@ -24,7 +24,7 @@ def with_other_names(subject):
         if kept == subject.person_id
     ]
     changes = _changes_of(subject.person_id)
-    former = [one for name in present for one in _former_names(name, changes)][:MOST]
+    former = [one for name in {*present, *merged} for one in list(_former_names(name, changes))[:MOST]]
     return replace(
         subject,
         names=tuple(sorted({*present, *typed, *merged, *former})),

@@ -25,6 +25,8 @@ SMALL_ROWS = 10_000
 #: Each line is given a cell under every heading, were it empty.
 SMALL_GRID = 400_000
 SMALL_SPREAD_TEXT = 20_000_000
+#: Characters of a table that is read, or shown, while the person waits: « idem » repeats a whole text.
+SMALL_TEXT = 1_000_000
 #: A reader opens the whole rectangle that the cells span.
 MAX_GRID = 4_000_000
 #: A workbook writes a repeated text once: characters its cells may come to when each has its own.

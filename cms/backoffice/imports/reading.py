@@ -1,5 +1,6 @@
 """Turns a checked file into a table of texts: its headings, and the lines below them."""
 
+from contextlib import suppress
 from dataclasses import dataclass
 from math import inf
 
@@ -13,6 +14,7 @@ from cms.backoffice.imports.checking import (
     MAX_ROWS,
     MAX_TEXT,
     MOST_SPILLED,
+    SMALL_TEXT,
     too_many_columns,
     too_many_rows,
     too_much_text,
@@ -46,6 +48,15 @@ class Table:
 def kind_of_content(content):
     """The kind, xlsx or csv, of a file that was checked already: a workbook is a zip."""
     return "xlsx" if content.startswith(b"PK") else "csv"
+
+
+def repeats_long_texts(content):
+    """Whether a short CSV file comes to more than SMALL_TEXT once each « idem » is replaced."""
+    length = 0
+    with suppress(Refusal):  # the analysis will say it
+        for row in with_repeated(csv_rows(content)):
+            length += sum(map(len, row))
+    return length > SMALL_TEXT
 
 
 def read_table(kind, content, names=frozenset(), *, room=FOR_AN_IMPORT, most_lines=inf, most_text=MAX_TEXT):

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from wagtail.contrib.redirects.base_formats import Dataset
 
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.checking import MAX_BYTES, check_file
+from cms.backoffice.imports.checking import MAX_BYTES, SMALL_TEXT, check_file
 from cms.backoffice.imports.reading import kind_of_content, read_table
 
 #: Wagtail shows them all on one page, the empty ones too.
@@ -36,7 +36,7 @@ def _check(file):
 
 
 def _dataset(content):
-    table = read_table(kind_of_content(content), content)
+    table = read_table(kind_of_content(content), content, most_text=SMALL_TEXT)
     if len(table.lines) * len(table.headings) > MOST_CELLS:
         raise Refusal(TOO_LONG)
     return Dataset([[line.cells[name] for name in table.headings] for line in table.lines], table.headings)

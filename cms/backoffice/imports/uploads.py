@@ -13,6 +13,7 @@ from cms.backoffice.imports.confirmation import locked
 from cms.backoffice.imports.formats import get_format
 from cms.backoffice.imports.memory import remember
 from cms.backoffice.imports.pairing import question
+from cms.backoffice.imports.reading import repeats_long_texts
 from cms.backoffice.imports.streams import check_stream, is_small
 from cms.backoffice.models import ImportBatch
 from cms.backoffice.tasks import analyse_import
@@ -41,7 +42,8 @@ def receive_file(*, import_format, file, user, options=None):
         created_by=user,
     )
     batch.file.save(f"{import_format.name}.{checked.kind}", ContentFile(content), save=False)
-    return _have_analysed(batch, checked.is_small)
+    small = checked.is_small and not (checked.kind == "csv" and repeats_long_texts(content))
+    return _have_analysed(batch, small)
 
 
 def _receive_stream(import_format, file, user, options):

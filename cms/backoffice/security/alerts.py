@@ -17,6 +17,8 @@ DAY = timedelta(days=1)
 REFUSALS = (Kind.REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
 #: Refusals in an hour that are no longer somebody looking for their password.
 OF_ONE_ACCOUNT, FROM_ONE_ADDRESS = 10, 30
+#: Accounts of the staff refused in an hour: somebody tries a few passwords on each, from many addresses.
+STAFF_ACCOUNTS = 6
 #: Refusals whose addresses of IPv6 are compared with that of the last one.
 COMPARED = 300
 #: People exported in a day: fewer alert nobody, and neither does up to twice what was told of before.
@@ -44,6 +46,10 @@ def alert_if_many_refusals(event):
         send_alert(
             "attack", event, f"ip:{network_of(event.ip, WIDEST_PREFIX)}", {"number": number}, the_person=False
         )
+    if event.user and event.user.was_staff:
+        tried = recent.filter(user__was_staff=True).order_by().values("user").distinct().count()
+        if tried >= STAFF_ACCOUNTS:
+            send_alert("staff_refused", event, "staff", {"number": tried}, the_person=False)
 
 
 def count_from_network(events, address):
@@ -63,15 +69,18 @@ def alert_if_many_exports(event):
     # Only what administrators were told of becomes usual: else one would take a little more each day.
     told = before.filter(details__has_key="told").values_list("details__told", flat=True)
     if people > TIMES_USUAL * max(told, default=0) or people >= NEVER_USUAL:
-        exports.filter(pk=event.pk).update(details=event.details | {"told": people})
         size = (people // MANY_PEOPLE).bit_length()  # told again within the hour each time it doubles
-        send_alert("exports", event, f"exports:{event.user_id}:{size}", {"number": people})
+        if send_alert("exports", event, f"exports:{event.user_id}:{size}", {"number": people}):
+            exports.filter(pk=event.pk).update(details=event.details | {"told": people})
 
 
 def send_alert(template, event, subject, context, *, the_person=True):
-    """Write to the administrators, and to the person concerned if there is one; once an hour per subject."""
+    """Write to the administrators, and to the person concerned if there is one; once an hour per subject.
+
+    Returns whether they were written to.
+    """
     if not cache.add(f"security-alert:{subject}", True, HOUR.total_seconds()):
-        return
+        return False
     addresses = set(administrators().values_list("email", flat=True))
     if the_person:
         addresses.add(event.user.email)
@@ -83,6 +92,7 @@ def send_alert(template, event, subject, context, *, the_person=True):
             template=f"security/{template}",
             context={**context, "event": event, "theirs": theirs},
         )
+    return True
 
 
 def administrators():

@@ -12,8 +12,8 @@ from cms.backoffice.security import export_counts, journal
 LISTS = ("text/csv", "application/json", "application/vnd.openxmlformats")
 #: What somebody typed in a search may be a name: that they searched is kept, not the words.
 TYPED = ("q", "label", "next")
-#: Characters that are kept of the value of a filter.
-LONGEST_VALUE = 60
+#: Characters that are kept of the name of a filter, and of a value; filters, and values of each.
+LONGEST, MOST_FILTERS, MOST_VALUES = 60, 20, 10
 
 
 class ExportJournalMiddleware:
@@ -49,6 +49,7 @@ def is_taken_away(request, response):
 
 def note(request, written):
     asked = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL keeps no NUL
+    filters = [(name, values) for name, values in asked.lists() if any(values)]
     journal.record(
         SecurityEvent.Kind.EXPORTED,
         user=request.user,
@@ -57,8 +58,7 @@ def note(request, written):
         people=written.people or None,
         path=request.path,
         filters={
-            name: ["…"] if name in TYPED else [one[:LONGEST_VALUE] for one in values]
-            for name, values in asked.lists()
-            if any(values)
+            name[:LONGEST]: ["…"] if name in TYPED else [one[:LONGEST] for one in values[:MOST_VALUES]]
+            for name, values in filters[:MOST_FILTERS]
         },
     )

@@ -125,7 +125,7 @@ def remind(on=None):
 def _answerable(crisis):
     """Who is reminded: the one who answers for the page, else who began the crisis."""
     people = (crisis.page.owner, crisis.begun_by)
-    return next((one for one in people if one and one.is_active and one.email), None)
+    return next((one for one in people if one and one.works_in_back_office), None)
 
 
 def _locked(crisis):

@@ -20,7 +20,7 @@ def reminder_recipients(page, on=None):
     address.
     """
     found = {}
-    if page.owner and page.owner.is_active and page.owner.email:
+    if page.owner and page.owner.works_in_back_office:
         found[page.owner.email.lower()] = page.owner.get_full_name()
     if page.group_id:
         leads = GroupRole.objects.filter(covers(on), group=page.group_id, role=GroupRole.Role.LEAD)

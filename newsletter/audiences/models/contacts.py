@@ -1,11 +1,17 @@
 """Somebody one writes to and who takes no part in the network: a journalist, a partner, a reader."""
 
+from django.core.exceptions import ValidationError
 from django.db import models
 from django.urls import reverse
 
 from association.records.dated import today
 from association.records.names import folded
 from cms.cleaners import plain_address
+
+ANSWERED_THERE = (
+    "Ce contact a choisi ses lettres depuis son adresse actuelle\u00a0: ce choix ne vaut que pour elle. "
+    "Ajoutez un contact pour la nouvelle."
+)
 
 
 class Contact(models.Model):
@@ -40,6 +46,9 @@ class Contact(models.Model):
     def clean(self):
         super().clean()
         self.address = plain_address(self.address)
+        is_changed = self.pk and not Contact.objects.filter(pk=self.pk, address=self.address).exists()
+        if is_changed and self.wishes.said_from_the_mailbox().exists():
+            raise ValidationError({"address": ANSWERED_THERE})
 
     def save(self, *args, **kwargs):
         self.prepare_for_save()

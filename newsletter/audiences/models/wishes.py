@@ -16,6 +16,10 @@ class WishQuerySet(models.QuerySet):
         left = later.filter(Q(letter=OuterRef("letter")) | Q(letter=None))
         return self.filter(wants=True).exclude(Exists(left))
 
+    def said_from_the_mailbox(self):
+        """By a link that was sent there; not those that staff noted or imported."""
+        return self.filter(source__in=(Wish.Source.FORM, Wish.Source.LINK, Wish.Source.ONE_CLICK))
+
 
 class Wish(models.Model):
     class Source(models.TextChoices):

@@ -7,6 +7,7 @@ from django.db.models import F, Q
 from django.utils import timezone
 
 from association.people.models import Person, PersonEmail
+from association.people.services.staff_addresses import addresses_of_staff
 from cms.backoffice import audit
 from cms.outbox.services import write
 from newsletter.audiences.models import Contact
@@ -55,10 +56,10 @@ def hold(campaign, why):
     campaign.state, campaign.held_because = Campaign.State.PAUSED, why
     campaign.save(update_fields=["state", "held_because"])
     audit.record(campaign, "sending.hold")
-    if campaign.approved_by and campaign.approved_by.email:
+    for address in addresses_of_staff(pk=campaign.approved_by_id, reading=campaign):
         write(
             kind="sending.held",
-            to=campaign.approved_by.email,
+            to=address,
             template="sending/held",
             context={"campaign": campaign, "path": campaign.get_backoffice_url()},
         )

@@ -26,9 +26,8 @@ def open_report(*, year, user=None):
         year=year, defaults={"legal_basis": last.legal_basis} if last else {}
     )
     if is_new:
-        owners = (
-            dict(last.chapters.filter(owner__is_active=True).values_list("topic", "owner")) if last else {}
-        )
+        before = last.chapters.exclude(owner=None).select_related("owner") if last else ()
+        owners = {one.topic: one.owner_id for one in before if one.owner.works_in_back_office}
         Chapter.objects.bulk_create(
             Chapter(report=report, topic=topic, owner_id=owners.get(topic)) for topic in Topic.values
         )
@@ -68,7 +67,7 @@ def write_chapter(*, chapter, text, seen=None, user=None, **charge):
 
 
 def _tell_owner(chapter, late):
-    if chapter.owner and chapter.owner.is_active:
+    if chapter.owner and chapter.owner.works_in_back_office:
         write(
             kind="observatory.chapter",
             to=chapter.owner.email,

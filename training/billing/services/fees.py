@@ -4,10 +4,12 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef, Q
 from django.db.models.fields.json import KeyTextTransform
 
+from association.organisations.models import Organisation
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from training.billing.models import Fee, PaperLine
 from training.billing.rules.kinds import PaperKind
+from training.billing.services.payers import is_paid_by_another
 from training.registration.rules.lifecycle import State
 from training.registration.rules.signed_papers import SignedPaper
 from training.registration.services.places import lock_session
@@ -25,14 +27,16 @@ def write_fee(*, registration, price, said=None):
 def fee_of_replaced(registration):
     """What was agreed for somebody, for the colleague who takes their place: (price, what was said).
 
-    Only an employer pays for another, at its price, unless an unknown account named it. A free place, like
-    what a fund pays, was granted to one person.
+    Only the employer that sent them pays for another, at its price, unless an unknown account named it. A
+    free place, like what a fund or another employer pays, was granted to one person.
     """
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
         return None, None
     usual = registration.session.course.price
     if fee.payer != Fee.Payer.EMPLOYER or registration.person.has_unrecognised_account:
+        return usual, None
+    if fee.siret and is_paid_by_another(fee, Organisation.objects.filter(siret=fee.siret).first()):
         return usual, None
     return fee.price or usual, {name: getattr(fee, name) for name in SAID}
 

@@ -64,9 +64,10 @@ class Payer:
         ]
 
     def has_paper_for(self, fee):
-        """Whether staff already made a paper for this place, in this very name."""
+        """Whether staff already made a paper for this place, in these very names."""
         theirs = (line for line in self.written if line.registration_id == fee.registration_id)
-        return any(line.paper.payer.splitlines() == self.lines for line in theirs)
+        names = (self.lines, fee.registration.person.formal_name)
+        return any((line.paper.payer.splitlines(), line.label) == names for line in theirs)
 
     def may_have(self, kind):
         """Whether a paper of this kind can be made now."""
@@ -103,7 +104,8 @@ def payers_of(session):
         payer.written += written.get(fee.registration_id, [])
     for payer in found.values():
         # What staff tick is what they saw: a name changed, or a person added, since then is another key.
-        payer.key = checksum([payer.key, payer.lines, [fee.pk for fee in payer.fees]])
+        people = [[fee.pk, fee.registration.person.formal_name] for fee in payer.fees]
+        payer.key = checksum([payer.key, payer.lines, people])
     return sorted(found.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
 
 
@@ -138,7 +140,15 @@ def _doubt(payer, fee, known):
         return ""
     if payer.organisation and (person.pk, payer.organisation.pk) not in known:
         return "aucun poste confirmé chez lui"
+    if is_paid_by_another(fee, payer.organisation):
+        return "inscription faite au nom d’une autre organisation"
     return "nom ou adresse saisis à l’inscription" if fee.billed_to or fee.fund or fee.billing_email else ""
+
+
+def is_paid_by_another(fee, employer):
+    """Whether the Organisation that pays (or None) is neither the one that sends the person, nor its head."""
+    sender = fee.registration.organisation
+    return bool(employer and sender) and employer.pk not in (sender.pk, sender.parent_id)
 
 
 def _payer(fee, known):

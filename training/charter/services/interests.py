@@ -121,8 +121,7 @@ def answer_by_link(*, interest, nothing_to_declare, links=()):
     Raises Refusal as declare_interests() does, and once the charter is signed.
     """
     charter = lock_prepared(interest.charter)
-    if interest.answered_at:  # a link gets forwarded
-        tell_of_declaration(person=interest.person, on=today())
+    tell_of_declaration(person=interest.person, on=today())  # a link gets forwarded
     declaration = declare_interests(
         person=interest.person,
         nothing_to_declare=nothing_to_declare,

@@ -65,7 +65,8 @@ def remind():
     )
     written = 0
     for improvement in soon.select_related("responsible"):
-        if improvement.reminded_for == improvement.due_on:
+        has_left = not improvement.responsible.has_perm("quality.view_improvement")
+        if has_left or improvement.reminded_for == improvement.due_on:
             continue
         with transaction.atomic():
             Improvement.objects.filter(pk=improvement.pk).update(reminded_for=improvement.due_on)

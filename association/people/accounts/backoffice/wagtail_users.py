@@ -32,6 +32,12 @@ class CreateView(WithItsHooks, users.CreateView):
 
 
 class EditView(WithItsHooks, users.EditView):
+    def get_form(self, form_class=None):
+        form = super().get_form(form_class)
+        if box := form.fields.get("is_active"):
+            box.disabled, box.help_text = True, "Un compte se ferme et se rouvre dans «\u00a0Équipe\u00a0»."
+        return form
+
     def save_instance(self):
         """A role that is unticked ends: its holding would give the group back within a minute."""
         before = staff.roles_by_group(self.object)

@@ -1,0 +1,20 @@
+"""« idem » repeats a whole text: a light file may come to tens of megabytes."""
+
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from cms.backoffice.imports.reading import repeats_long_texts
+from cms.backoffice.roles import Role
+
+SWELLS = b"de;vers\n/a;" + b"x" * 30_000 + b"\n/b;idem" * 900
+
+
+def test_such_a_file_is_not_read_while_one_waits():
+    assert repeats_long_texts(SWELLS)
+    assert not repeats_long_texts(SWELLS.replace(b"idem", b"/c"))
+
+
+def test_nor_is_it_shown_as_redirections(staff_client):
+    sent = {"import_file": SimpleUploadedFile("r.csv", SWELLS)}
+    assert (
+        "textes trop longs" in staff_client(Role.EDITOR_IN_CHIEF).post("/admin/redirects/import/", sent).text
+    )
