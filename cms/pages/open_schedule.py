@@ -44,7 +44,7 @@ class ScheduledAsPublished(PagePermissionTester):
     def can_delete(self, ignore_bulk=False):
         if not super().can_delete(ignore_bulk=ignore_bulk):
             return False
-        return self.can_publish() or not has_scheduled_page(self.page)
+        return self.can_publish() or not (self.page_locked() or has_scheduled_page(self.page))
 
 
 def has_scheduled_page(page):

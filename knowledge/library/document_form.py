@@ -45,6 +45,12 @@ class DocumentForm(KeepsValidatedFile, BaseDocumentForm):
     def clean_file(self):
         return check_document_file(self.cleaned_data["file"])
 
+    def _update_errors(self, errors):
+        """Among several sent at once, the file waits apart while its title is corrected: it was checked."""
+        if "file" not in self.fields:
+            getattr(errors, "error_dict", {}).pop("file", None)
+        super()._update_errors(errors)
+
     def _post_clean(self):
         """A refused file is said once: without it, the model complains of a name that is empty."""
         super()._post_clean()

@@ -76,6 +76,12 @@ def _latest(answers, about):
     return answers.objects.exclude(Exists(answers.objects.filter(**after)))
 
 
+def _subscribed():
+    """Who last said yes to a letter; to a closed one, who was subscribed to it by the network."""
+    granted = Wish.objects.granted().filter(person=OuterRef("person"), letter=OuterRef("letter"))
+    return _latest(Wish, "letter").filter(Exists(granted), wants=True)
+
+
 def _records(offered):
     def choices(chosen=()):
         found = {str(one.pk): str(one) for one in offered()}
@@ -164,7 +170,7 @@ CRITERIA = {
         Criterion(
             "letter",
             "Abonnement à une lettre",
-            lambda: [(_latest(Wish, "letter").filter(wants=True), "person", "letter")],
+            lambda: [(_subscribed(), "person", "letter")],
             _records(lambda: Letter.objects.filter(in_use=True)),
         ),
         Criterion(
@@ -176,6 +182,8 @@ CRITERIA = {
     )
 }
 
+#: The criteria by which nobody puts themselves in a segment.
+GIVEN_BY_THE_NETWORK = frozenset({"group", "led_group", "group_role", "body", "course"})
 
 NOBODY = Q(pk__isnull=True)
 

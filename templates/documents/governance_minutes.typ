@@ -45,6 +45,7 @@ L’arrivée et le départ de chacun ont été notés. Le tableau compte tous ce
       ] else if item.said != "" { lines(item.said) } else if item.votes.len() == 0 [
         Rien à consigner.
       ]
+      #if item.unannounced != "" { par(item.unannounced) }
       #for who in item.withdrawn [
         Se retire de ce point pour un intérêt~: #who.
 

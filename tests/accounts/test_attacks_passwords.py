@@ -8,8 +8,11 @@ from allauth.account.models import EmailAddress
 from django.core.cache import cache
 from django.test import Client
 from django.utils import timezone
+from hypothesis import example, given
+from hypothesis import strategies as st
 
 from association.people.models import User
+from cms.cleaners import plain_address
 from cms.settings.databases import with_room
 from tests.accounts.doing import CHOSEN, PASSWORD, is_signed_in, sign_in
 from tests.factories import UserFactory
@@ -240,3 +243,24 @@ def test_guesses_through_an_address_that_was_only_added_count_against_the_accoun
     EmailAddress.objects.create(user=user, email="ajoutee@exemple.invalid")
     wrong(attacker, User(email="ajoutee@exemple.invalid"), PER_ACCOUNT)
     assert "Trop de tentatives" in sign_in(attacker, user).text
+
+
+@pytest.mark.django_db
+def test_another_spelling_of_the_address_signs_in_and_adds_no_address(client, site):
+    user = UserFactory(email="ines@exemple.invalid")
+    client.post("/compte/login/", {"login": "ines@exemple.invali\uff44", "password": PASSWORD})
+    assert is_signed_in(client) and user.emailaddress_set.count() == 1
+
+
+def encoded(label):
+    return "xn--" + label.encode("punycode").decode()
+
+
+@given(st.text(st.sampled_from("de\u2066\u200b\u00adİß\uff44"), max_size=6), st.integers(0, 4))
+@example("de\u2066", 2)
+def test_an_address_in_its_plain_form_has_no_plainer_one(label, depth):
+    """Else two accounts would share the mailbox, and the messages it may be sent in a day."""
+    for _ in range(depth):
+        label = encoded("\u2066" + label)
+    plain = plain_address(f"lea@{label}.invalid")
+    assert plain_address(plain) == plain

@@ -280,3 +280,9 @@ def test_no_address_of_an_organisation_prints_a_bank_account():
     account = {"street": "Virement FR76 3000 6000", "address_extra": "0112 3456 7890 189"}
     organisation = factories.OrganisationFactory(**account, postcode="81000", city="Albi")
     assert organisation.address_lines == ["81000 Albi"]
+
+
+def test_nobody_comes_instead_of_themselves(session):
+    (first,) = sent_by(employer()[0], session)
+    with pytest.raises(Refusal, match="déjà cette place"):
+        replace(registration=first, person=first.person)

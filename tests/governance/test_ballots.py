@@ -4,7 +4,7 @@ import pytest
 from django.utils import timezone
 
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
-from association.governance.models import DecisionRule, Participant, Resolution, SecretVote
+from association.governance.models import DecisionRule, Participant, Presence, Resolution, SecretVote
 from association.governance.votes.decision_documents import sheet_pdf
 from association.governance.votes.personal_data import interests_of
 from association.governance.votes.redo_result import redo
@@ -15,7 +15,9 @@ from association.governance.votes.services import ballots, corrections, counting
 from cms.backoffice.errors import Refusal
 from cms.privacy.subjects import Subject
 from tests import factories
+from tests.accounts.doing import reauthenticate, sign_in
 from tests.factories import UserFactory
+from tests.governance.coming_in import account_of
 from tests.governance.making import again, line, presides
 from tests.governance.voting import by_hand, hands, resolution, sitting, votes
 from tests.outbox.reading import mailed
@@ -296,3 +298,25 @@ def test_a_secret_ballot_is_not_cut_short_after_its_first_voters(monkeypatch):
     ballots.close_phones(ballot=ballot)
     with pytest.raises(Refusal, match="dirait leur vote"):
         counting.close_as_it_is(ballot=ballot)
+
+
+def test_nor_when_the_first_voters_are_one_person_who_sits_for_several(monkeypatch):
+    monkeypatch.setattr(counting, "MANY_SILENT", 1)
+    meeting = sitting()
+    ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
+    voted = list(ballot.electors.order_by("pk").values_list("caster", flat=True)[:5])
+    ballot.electors.filter(caster__in=voted).update(voted=True)
+    assert not counting._is_cut_short(ballot)
+    Presence.objects.filter(participant__in=voted[1:]).update(person=factories.person())
+    assert counting._is_cut_short(ballot)
+
+
+def test_one_s_own_data_quote_no_confidential_text(client, site):
+    meeting = sitting()
+    ballots.open_ballot(resolution=resolution(meeting), secret=False, by_phone=True)
+    Resolution.objects.update(text="Licencier le directeur")
+    sign_in(client, account_of(line(meeting, "Hôpitaux 1").person))
+    reauthenticate(client)
+    assert "Licencier" in client.get("/espace/donnees/telecharger/").text
+    meeting.items.update(audience=meeting.items.model.Audience.CONFIDENTIAL)
+    assert "Licencier" not in client.get("/espace/donnees/telecharger/").text

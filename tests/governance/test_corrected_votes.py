@@ -1,9 +1,12 @@
 """Results that were mistaken or contested: corrected or voted again, and the minutes keep both."""
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 from django.utils import timezone
 
-from association.governance.meetings.minutes_document import minutes_data
+from association.governance.meetings.minutes_word import minutes_word
 from association.governance.meetings.services import minutes
 from association.governance.models import ItemKind, Resolution
 from association.governance.votes.redo_result import redo
@@ -127,5 +130,6 @@ def test_the_minutes_say_of_a_confidential_item_too_that_its_vote_was_not_announ
     meeting = sitting(kind=ItemKind.INFORMATION)
     resolutions.allow_vote(item=meeting.current_item, because="Le bailleur attend.")
     meeting.items.update(audience=meeting.items.model.Audience.CONFIDENTIAL)
-    said = str(minutes_data(again(meeting)))
-    assert "sans avoir été annoncé" in said and "bailleur" not in said
+    with ZipFile(BytesIO(minutes_word(again(meeting)))) as word:
+        said = word.read("word/document.xml").decode()
+    assert "n’annonçait pas de décision" in said and "bailleur" not in said

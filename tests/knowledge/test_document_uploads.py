@@ -188,3 +188,12 @@ def test_any_bytes_are_answered_yes_or_no(content, name):
     upload = SimpleUploadedFile(name, content)
     assert is_what_its_name_says(upload) in (True, False)
     assert upload.tell() == 0
+
+
+def test_one_of_several_that_had_the_name_of_its_file_is_given_a_title(officer, media):
+    data = {"title": "Programme journée V3 def (2)", "collection": Collection.get_first_root_node().pk}
+    sent = {"files[]": SimpleUploadedFile("guide.pdf", files.PDF)}
+    key = officer.post(reverse("wagtaildocs:add_multiple"), data | sent).json()["uploaded_file_id"]
+    said = {f"uploaded-document-{key}-{name}": value for name, value in (data | {"title": "Guide"}).items()}
+    answer = officer.post(reverse("wagtaildocs:create_multiple_from_uploaded_document", args=[key]), said)
+    assert answer.json()["success"] and Document.objects.get().title == "Guide"

@@ -65,3 +65,10 @@ def test_so_are_rare_accents_links_and_the_international_number(text):
     person = factories.person(first_name="Ioana", last_name="Stefanescu", phone="06 12 34 56 78")
     factories.OrganisationFactory(notes=text)
     assert "organisations.Organisation" in leftovers_of(subject_of(person=person), numbers_of(person))
+
+
+def test_a_former_telephone_is_looked_for_too():
+    person = factories.person(phone="06 12 34 56 78")
+    audit.record(person, "wagtail.edit", changes={"phone": ["06 98 76 54 32", person.phone]})
+    factories.OrganisationFactory(notes="Rappeler au 06.98.76.54.32")
+    assert "organisations.Organisation" in leftovers_of(subject_of(person=person), numbers_of(person))

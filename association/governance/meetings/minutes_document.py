@@ -27,6 +27,8 @@ from cms.backoffice.models import AuditEntry
 from cms.documents import pdf
 from cms.french import french_date, french_hour
 
+UNANNOUNCED = "L’ordre du jour n’annonçait pas de décision sur ce point."
+
 
 def minutes_pdf(meeting, *, draft=False):
     """The minutes of a closed meeting, or its record of non-quorum. Returns bytes.
@@ -234,7 +236,8 @@ def _item(item, quorums, voted, withdrawn, unannounced):
         "hour": _hour(item.opened_at),
         "quorum": quorums.of_item(item) if to_decide and not held else "",
         "confidential": item.is_confidential,
-        "said": _said(item, unannounced),
+        "said": "" if item.is_confidential else item.said,
+        "unannounced": UNANNOUNCED if item.pk in unannounced else "",
         "votes": [_vote(item, row, quorums) for row in rows],
         "withdrawn": withdrawn.get(item.pk, []),
     }
@@ -244,14 +247,6 @@ def _unannounced(meeting):
     """The keys of the items that were put to the vote although the agenda announced no decision."""
     allowed = AuditEntry.objects.for_instance(meeting).filter(action="governance.allow_vote")
     return set(allowed.values_list("data__item", flat=True))
-
-
-def _said(item, unannounced):
-    """Nothing of a confidential item; but that a vote was not announced is said, whatever staff wrote."""
-    said = "" if item.is_confidential else item.said
-    if item.pk in unannounced and "mis aux voix" not in said:
-        return f"{said}\n\nCe point est mis aux voix sans avoir été annoncé comme une décision.".strip()
-    return said
 
 
 def _voted(meeting):

@@ -66,6 +66,8 @@ def _item(paper, number, item, level):
         paper.text("Point confidentiel\u00a0: ce qui a été dit n’est pas reproduit dans ce procès-verbal.")
     elif item["said"] or not item["votes"]:
         paper.text(item["said"] or "Rien à consigner.")
+    if item["unannounced"]:
+        paper.text(item["unannounced"])
     for who in item["withdrawn"]:
         paper.text(f"Se retire de ce point pour un intérêt\u00a0: {who}.")
     if item["quorum"]:

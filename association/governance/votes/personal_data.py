@@ -11,6 +11,11 @@ from cms.privacy.retention import declare_retention
 ARCHIVE = {"why": WHY, "kept": MINUTES["kept"], "erasure": Erasure.ANONYMISE}
 
 
+def name_of_vote(row):
+    """What a candidacy or a ballot is about: one's own data quote no confidential text."""
+    return row.resolution.name_in_messages
+
+
 def erase_candidacies(rows, subject):
     """The candidate keeps their name where it is their deputy who is erased."""
     # Two lists that read alike could not be counted: until the meeting is over, the name is only reported.
@@ -49,15 +54,17 @@ declare_table(
     person=("person", "deputy"),
     texts=("list_name",),
     erase=erase_candidacies,
-    describe={"Élection": "resolution", "Candidat": "person", "Liste": "list_name", "Élu": "elected"},
+    describe={"Élection": name_of_vote, "Candidat": "person", "Liste": "list_name", "Élu": "elected"},
+    related=("resolution__item",),
 )
 declare_table(
     "governance.Elector",
     "Votes à exprimer en séance\u00a0; le choix, quand le vote n’est pas secret",
     **ARCHIVE,
     person=("participant__person", "caster__person"),
+    related=("ballot__resolution__item",),
     describe={
-        "Vote": "ballot__resolution",
+        "Vote": lambda row: name_of_vote(row.ballot),
         "A voté": "voted",
         "Avec un code de vote": "by_code",
         "Choix": "choice",
@@ -91,7 +98,8 @@ declare_table(
     **MINUTES,
     person=("electors__participant__person", "resolution__candidates__person"),
     account=("opened_by",),
-    describe={"Vote": "resolution", "Ouvert le": "opened_at", "Résultat": "outcome"},
+    describe={"Vote": name_of_vote, "Ouvert le": "opened_at", "Résultat": "outcome"},
+    related=("resolution__item",),
 )
 declare_table(
     "governance.RegisterEntry",

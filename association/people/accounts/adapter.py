@@ -25,7 +25,7 @@ from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
-from cms.cleaners import plain_address
+from cms.cleaners import plain_address, untagged
 from cms.french import enumeration
 from cms.outbox.backend import KIND, UNCOUNTED
 from cms.outbox.rendering import render
@@ -59,7 +59,7 @@ LONGEST_ADDRESS = 2_000
 
 
 def _is_only_reset_link(user, email):
-    """Whether the links sent to a confirmed address today open nothing any more, or none was sent.
+    """Whether the links sent today to a confirmed address, or the main one, open nothing, or none was sent.
 
     A sign-in, a new password or a change of addresses ends them: a thief would use up those of the day first.
     """
@@ -67,7 +67,8 @@ def _is_only_reset_link(user, email):
         EmailAddress.objects.filter(user=user).order_by("email").values_list("email", "verified")
     )
     state = f"{email}:{_proof_of(user)}:{user.last_login}:{user.email}:{list(addresses)}"
-    return addresses.get(email) and not is_over_limit_for(state, "reset links", limit=1, seconds=DAY)
+    is_theirs = addresses.get(email) or email == user.email == untagged(email)
+    return is_theirs and not is_over_limit_for(state, "reset links", limit=1, seconds=DAY)
 
 
 def _proof_of(user):

@@ -8,6 +8,8 @@ from django.db import IntegrityError
 from django.urls import reverse
 from django.utils.html import format_html
 
+from cms.cleaners import plain_address
+
 
 class LoginForm(forms.LoginForm):
     """allauth's form; who forgot their password still comes where they were going."""
@@ -18,6 +20,10 @@ class LoginForm(forms.LoginForm):
         self.fields["password"].help_text = format_html(
             '<a href="{}">Mot de passe oublié\u00a0?</a>', address
         )
+
+    def clean_login(self):
+        """allauth would add to the account any other spelling of its address."""
+        return plain_address(super().clean_login())
 
 
 class ChangePasswordForm(forms.ChangePasswordForm):

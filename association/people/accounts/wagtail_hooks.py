@@ -94,7 +94,7 @@ def close_or_open_together(request, action_type, objects, action):
         opens = action.cleaned_form.cleaned_data["mark_as_active"]
         for user in objects:
             if user.is_active != opens:
-                (staff.open_again if opens else staff.shut)(user, request.user)
+                (staff.open_again if opens else staff.shut_and_tell)(user, request.user)
 
 
 @hooks.register("after_bulk_action")

@@ -28,8 +28,9 @@ class RemoveAddressForm(ChooseAddressForm):
     not_theirs = forms.BooleanField(
         label="Quelqu’un d’autre lit cette boîte",
         required=False,
-        help_text="Tous les liens déjà envoyés à la personne (convocations, inscriptions) cessent de servir, "
-        "et sa fiche publique est retirée du site.",
+        help_text="Les liens déjà envoyés à la personne (convocations, inscriptions) cessent de servir, et "
+        "sa fiche publique quitte le site. Si un recueil de données ou une fiche d’annuaire porte aussi "
+        "cette adresse, changez-l’y.",
     )
 
 

@@ -8,7 +8,7 @@ from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
-from cms.cleaners import NOT_A_NAME, is_no_name
+from cms.cleaners import NOT_A_NAME, is_no_name, one_line
 
 OWN_FIELDS = ("title", "last_name", "first_name", "gender", "phone", "palliative_care")
 
@@ -24,6 +24,7 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     not make themselves doctor or professor: official pages show it. Staff confirm an added profession.
     """
     person = Person.objects.locked(person)
+    fields |= {name: one_line(fields[name]) for name in ("last_name", "first_name") if name in fields}
     typed = [
         fields[name]
         for name in ("last_name", "first_name")

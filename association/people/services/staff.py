@@ -168,6 +168,11 @@ def close_account(*, user, by):
         raise Refusal("Ce compte est déjà fermé.")
     if user.is_superuser or Role.NETWORK_ADMINISTRATOR in roles_of(user):
         _refuse_leaving_nobody(user)
+    return shut_and_tell(user, by)
+
+
+def shut_and_tell(user, by):
+    """Close an account that `by` may close, and write to its owner. Returns it."""
     write(kind="people.account_notice", to=user.email, template="account/closed", context={}, recipient=user)
     return shut(user, by)
 

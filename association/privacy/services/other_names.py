@@ -32,11 +32,18 @@ def with_other_names(subject):
     )
 
 
+def former_telephones(person_id):
+    """Those of the records that a record absorbed, and the latest that its history holds."""
+    merged = [values.get("phone") for kept, values in absorbed_records(Person) if kept == person_id]
+    changed = [change["phone"][0] for change in _changes_of(person_id) if "phone" in change]
+    return list(filter(None, merged + changed[:MOST]))
+
+
 def _changes_of(person_id):
     """[{field: [old, new]}] of a record and of those it absorbed, the latest first."""
     keys = records_of(person_id) if person_id else ()
     entries = AuditEntry.objects.get_for_model(Person).filter(
-        object_id__in=map(str, keys), values__has_any_keys=["first_name", "last_name", "emails"]
+        object_id__in=map(str, keys), values__has_any_keys=["first_name", "last_name", "emails", "phone"]
     )
     return list(entries.order_by("-pk").values_list("values", flat=True))
 

@@ -16,6 +16,7 @@ from django.db.models.functions import Cast
 from wagtail.fields import StreamField
 
 from association.people.models import Person
+from association.privacy.services.other_names import former_telephones
 from cms.backup.excluded_data import emptied
 from cms.privacy.handling import Erasure, handlings
 from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
@@ -37,11 +38,13 @@ class Leftover:
 
 
 def numbers_of(person):
-    """The telephone of a person as people write it, unless others have it too (a switchboard)."""
-    number = person.phone if person else ""
-    if not number or Person.objects.filter(phone=number).exclude(pk=person.pk).exists():
+    """The telephones a person has or had, as people write them, but those of others too (a switchboard)."""
+    if person is None:
         return ()
-    ways = {number, re.sub("^0", "+33 ", number)}
+    numbers = {person.phone, *former_telephones(person.pk)} - {""}
+    others = Person.objects.filter(phone__in=numbers).exclude(pk=person.pk)
+    numbers -= set(others.values_list("phone", flat=True))
+    ways = numbers | {re.sub("^0", "+33 ", number) for number in numbers}
     return tuple({one.replace(" ", mark) for one in ways for mark in (" ", "", ".", "-", "\u00a0")})
 
 

@@ -70,6 +70,8 @@ def fill_again(emptied):
     """Put back the columns that the deletion emptied, where nobody chose anything else since."""
     for label, column, pairs in emptied:
         rows = apps.get_model(label)._base_manager.filter(**{column: None})
+        if column.startswith("alias_of"):  # a page that is online does not follow a draft again
+            rows = rows.filter(live=False)
         keys = defaultdict(list)
         for key, value in pairs:
             keys[value].append(key)

@@ -13,7 +13,7 @@ REASON = "motif"
 #: The sheet of a template that says how to fill the first.
 HELP = "Aide"
 #: Of a file of refused rows, written while somebody waits: about three seconds.
-MOST_CELLS = 300_000
+MOST_CELLS, MOST_TEXT = 300_000, 5_000_000
 
 
 def written(kind, headings, rows):
@@ -62,17 +62,22 @@ def with_help(content, import_format, columns):
 def refused_rows(batch, kind):
     """The refused rows as they came, with a column saying why: to correct and send again.
 
-    The first ones, where they would have more than MOST_CELLS: a last line says how many are left out.
+    The first ones, where they would have more than MOST_CELLS, or MOST_TEXT characters: a last line says how
+    many are left out.
     """
     extra, rows = [], []
     refused = batch.rows.filter(state__in=ImportRow.UNREAD)
     most = MOST_CELLS // (len(batch.headings) + MOST_SPILLED)
-    for row in refused[:most]:
+    length = 0
+    for row in refused[:most].iterator(chunk_size=100):
+        length += sum(map(len, map(str, row.raw.values())))
+        if length > MOST_TEXT:
+            break
         extra += [heading for heading in row.raw if heading not in batch.headings and heading not in extra]
         rows.append(row)
     headings = [*batch.headings, *extra]
     lines = [[*(row.raw.get(heading, "") for heading in headings), reasons(row)] for row in rows]
-    if len(rows) == most and (left := refused.count() - most):
+    if left := refused.count() - len(rows):
         lines.append([*[""] * len(headings), f"Et {left} autres\u00a0: corrigez votre propre fichier."])
     return written(kind, [*headings, REASON], lines)
 

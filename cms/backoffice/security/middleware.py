@@ -50,6 +50,7 @@ def is_taken_away(request, response):
 def note(request, written):
     asked = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL keeps no NUL
     filters = [(name, values) for name, values in asked.lists() if any(values)]
+    cut = {"filters_left_out": len(filters) - MOST_FILTERS} if len(filters) > MOST_FILTERS else {}
     journal.record(
         SecurityEvent.Kind.EXPORTED,
         user=request.user,
@@ -57,6 +58,7 @@ def note(request, written):
         rows=written.rows or None,
         people=written.people or None,
         path=request.path,
+        **cut,
         filters={
             name[:LONGEST]: ["…"] if name in TYPED else [one[:LONGEST] for one in values[:MOST_VALUES]]
             for name, values in filters[:MOST_FILTERS]

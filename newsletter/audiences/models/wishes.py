@@ -8,6 +8,9 @@ from association.people.models import Person
 from newsletter.audiences.models.contacts import Contact
 from newsletter.letters.models import Letter
 
+#: In the proof of a reader's « yes » to a closed letter: it lifts their refusal, and subscribes to nothing.
+ONLY_ACCEPTS = "only_accepts"
+
 
 class WishQuerySet(models.QuerySet):
     def standing(self):
@@ -15,6 +18,13 @@ class WishQuerySet(models.QuerySet):
         later = Wish.objects.filter(contact=OuterRef("contact"), wants=False, at__gte=OuterRef("at"))
         left = later.filter(Q(letter=OuterRef("letter")) | Q(letter=None))
         return self.filter(wants=True).exclude(Exists(left))
+
+    def granted(self):
+        """The subscriptions that count for a closed letter: not those that staff ended since."""
+        same = Q(person=OuterRef("person")) | Q(contact=OuterRef("contact"))
+        later = Wish.objects.filter(same, letter=OuterRef("letter"), at__gt=OuterRef("at"))
+        ended = later.filter(wants=False, source=Wish.Source.STAFF)
+        return self.filter(wants=True).exclude(proof__has_key=ONLY_ACCEPTS).exclude(Exists(ended))
 
     def said_from_the_mailbox(self):
         """By a link that was sent there; not those that staff noted or imported."""

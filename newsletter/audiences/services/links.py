@@ -60,20 +60,22 @@ def reader_of(token, *, to_stop=False):
     who = merged_records.find_by_link(
         Person.objects.not_erased() if kind == "p" else Contact.objects.all(), key
     )
-    is_doubtful = who and ((who.pk != key and not to_stop) or (kind == "p" and who.handed_back_at))
+    is_doubtful = who and (kind == "c" or who.handed_back_at or (who.pk != key and not to_stop))
     if is_doubtful and prints and not _reads(who, prints[0]):
         return None
     about = Letter.objects.filter(pk=letter).first()
     return (who, about) if who and about else None
 
 
-def _reads(person, known):
-    """Whether a letter went to an address of the person.
+def _reads(who, known):
+    """Whether a letter went to an address of the Person, or to the one that the Contact has today.
 
     It was sent to a record joined to theirs since, which somebody else may have made up in their name, or
     while somebody else's account held it.
     """
-    theirs = person.emails.trusted().values_list("address", flat=True)
+    if isinstance(who, Contact):
+        return known in _prints(who.address)
+    theirs = who.emails.trusted().values_list("address", flat=True)
     return any(known in _prints(address) for address in theirs)
 
 

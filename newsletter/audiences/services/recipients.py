@@ -8,7 +8,7 @@ from django.db.models import Exists, OuterRef, Q
 from association.people.models import Affiliation, Consent, Person
 from association.records.dated import covers
 from cms.outbox.rules import envelope_address
-from newsletter.audiences.criteria import CRITERIA, condition, facts_of, labels
+from newsletter.audiences.criteria import CRITERIA, GIVEN_BY_THE_NETWORK, condition, facts_of, labels
 from newsletter.audiences.models import Contact, Suppression, Wish
 from newsletter.audiences.models.suppressions import address_hash
 from newsletter.audiences.rules.segment_conditions import matches, matching_conditions
@@ -23,6 +23,7 @@ AT_WORK = "vous travaillez avec le réseau"
 REFUSED = "ne veut pas de cette lettre"
 REFUSED_THERE = "a l’adresse de quelqu’un qui ne veut pas de cette lettre"
 NOT_SUBSCRIBED = "n’est pas abonné, et cette lettre ne va qu’à ses abonnés"
+UNCONFIRMED = "a une identité ou un exercice à confirmer, et cette lettre n’est pas ouverte à tous"
 NO_ADDRESS = "n’a pas d’adresse e-mail"
 UNKNOWABLE = "a peut-être fait écarter son adresse\u00a0: le site n’a plus la clé qui le dit"
 UNWRITABLE = "a une adresse que les serveurs de messagerie refusent"
@@ -111,6 +112,7 @@ def _people(letter, segments, answers):
         chosen |= Exists(Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTERS, given=True))
     keys = list(Person.objects.filter(chosen).values_list("pk", flat=True))
     addresses = addresses_of(_these(keys).values("pk"))
+    unconfirmed = _unconfirmed(letter, segments, _these(keys))
     for key in keys:
         wants, address = answers.people.get(key), addresses.get(key, "")
         left, willing = answers.left_by((key, None), address), key in answers.willing
@@ -119,13 +121,28 @@ def _people(letter, segments, answers):
             address,
             person=key,
             why=SUBSCRIBED if wants else ACCEPTED if willing else ALERTED if _is_alert(letter) else "",
-            out=_refusal(letter, wants, left, willing=willing),
+            out=_refusal(letter, wants, left, willing=willing) or (UNCONFIRMED if key in unconfirmed else ""),
         )
 
 
 def _subscriptions(letter):
     """Who ever asked for a letter; a later refusal is read with the answers."""
-    return Wish.objects.filter(letter=letter.pk, wants=True)
+    wishes = Wish.objects.filter(letter=letter.pk)
+    return wishes.granted() if letter.is_closed else wishes.filter(wants=True)
+
+
+def _unconfirmed(letter, segments, people):
+    """The keys of these people whom a closed letter would reach only by what they say of themselves.
+
+    Anybody may open an account, and give it a profession and a post at any hospital.
+    """
+    if letter is None or not letter.is_closed:
+        return set()
+    subscribed = Exists(_subscriptions(letter).filter(person=OuterRef("pk")))
+    doubtful = people.exclude(to_confirm="").exclude(subscribed).values_list("pk", flat=True)
+    codes = {line["is"] for segment in segments for line in segment.lines} & GIVEN_BY_THE_NETWORK
+    facts = facts_of(doubtful, codes)
+    return {key for key in doubtful if not _way_in(segments, facts[key])}
 
 
 def _refusal(letter, wants, left, *, willing=False):

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail
 from newsletter.audiences.models import Contact, Wish
+from newsletter.audiences.models.wishes import ONLY_ACCEPTS
 from newsletter.audiences.rules.wishes import wants_letter
 from newsletter.audiences.services.addresses import addresses_of
 from newsletter.letters.models import Letter
@@ -34,11 +35,15 @@ def record_wish(*, who, letter, wants, source, proof=None, user=None):
         raise ValueError("one subscribes to a letter, not to all")
     type(who).objects.select_for_update(of=("self",)).get(pk=who.pk)
     before = Wish.objects.filter(letter=letter, **owner_columns(who)).first()
-    if before and not (before.wants or wants) and _refusal_still_valid(letter, wanted_letters(who)):
+    is_repeated = before and not (before.wants or wants) and _refusal_still_valid(letter, wanted_letters(who))
+    takes_out = letter and letter.is_closed and source == Wish.Source.STAFF  # more than the reader's refusal
+    if is_repeated and (before.source == source or not takes_out):
         return before
     lately = Wish.objects.filter(
-        letter=letter, at__gt=timezone.now() - timedelta(days=1), **owner_columns(who)
+        letter=letter, source=source, at__gt=timezone.now() - timedelta(days=1), **owner_columns(who)
     )
+    if wants and letter.is_closed and source not in (Wish.Source.STAFF, Wish.Source.IMPORT):
+        proof = (proof or {}) | {ONLY_ACCEPTS: True}
     Wish.objects.filter(pk__in=list(lately.values_list("pk", flat=True))[KEPT_A_DAY - 2 : -1]).delete()
     return Wish.objects.create(
         letter=letter,

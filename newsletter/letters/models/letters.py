@@ -77,6 +77,11 @@ class Letter(models.Model):
         return self.name
 
     @property
+    def is_closed(self):
+        """Whether the network alone says who receives it; a reader may only refuse it."""
+        return not (self.public_form or self.for_crises)
+
+    @property
     def list_id(self):
         """The identity of the letter for mail software (RFC 2919): the same for ever."""
         return f"{self.slug}.lettres.{urlsplit(settings.SITE_URL).hostname}"

@@ -56,6 +56,11 @@ class PrepareView(MailingActView):
             said.append("Ce numéro n’est pas publié\u00a0: publiez-le d’abord, la lettre renvoie à sa page.")
         elif self.issue.has_unpublished_changes:
             said.append("Vos dernières modifications ne sont pas publiées\u00a0: elles ne partiraient pas.")
+        if not self.issue.letter.is_closed and self.issue.get_view_restrictions().exists():
+            said.append(
+                "La page de ce numéro est réservée, mais sa lettre est ouverte à tous\u00a0: "
+                "n’importe quel abonné le lirait."
+            )
         there = Campaign.objects.filter(issue=self.issue).exclude(state__in=Campaign.State.over()).first()
         if there:
             said.append(

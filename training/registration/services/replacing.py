@@ -56,6 +56,8 @@ def replace(*, registration, person, organisation=None, user=None):
     check_possible(registration, Act.REPLACE)
     if not is_possible(registration):
         raise Refusal("La session commence\u00a0: ajoutez plutôt la personne qui est venue.")
+    if person.pk == registration.person_id:
+        raise Refusal(f"{person} a déjà cette place.")
     if person.is_gone(session.starts_at and timezone.localdate(session.starts_at)):
         raise Refusal(person.gone_in_words)
     seat, because = registration.seat, Registration.Leaving.REPLACED

@@ -8,7 +8,7 @@ from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import log
 from association.governance.meetings.services.officers import chair_of, counter_name
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Candidate, Count, Officer
+from association.governance.models import Ballot, Candidate, Count, Officer, Presence
 from association.governance.votes.choices import still_standing
 from association.governance.votes.result_sheet import all_votes, sheet_of, withheld
 from association.governance.votes.rules.decisions import Outcome, decided
@@ -93,8 +93,11 @@ def close_as_it_is(*, ballot, user=None):
 def _is_cut_short(ballot):
     """Whether fewer than LEAST people voted, while MANY_SILENT did not."""
     casters = ballot.electors.order_by().values("caster").distinct()
-    voted = casters.filter(voted=True).count()
-    return voted < LEAST and casters.count() - voted >= MANY_SILENT
+    voted = casters.filter(voted=True)
+    sat = Presence.objects.filter(participant__in=voted, person__isnull=False)
+    seats = dict(sat.exclude(left_at__lt=ballot.opened_at).values_list("participant", "person"))
+    people = voted.count() - len(seats) + len(set(seats.values()))  # one may sit for several members
+    return people < LEAST and casters.count() - voted.count() >= MANY_SILENT
 
 
 def discrepancies(ballot):
