@@ -156,6 +156,7 @@ def test_a_session_opened_by_the_password_alone_does_not_read_the_recovery_codes
     user, thief = UserFactory(), Client()
     sign_in(thief, user)
     sign_in(client, user)
+    reauthenticate(client)
     codes = set_up(client).headers["Location"]
     reauthenticate(thief)
     assert thief.get(codes).headers["Location"].startswith("/compte/login/")
@@ -305,6 +306,7 @@ def test_a_key_goes_with_the_other_sessions_unless_it_is_the_last_factor(
 def test_neither_the_cookie_nor_the_code_seen_while_she_sets_it_up_opens_her_account(client, site):
     user, thief = UserFactory(), Client()
     sign_in(client, user)
+    reauthenticate(client)
     cookie, seen = client.session.session_key, code(client.get(ACTIVATE).context["form"].secret)
     client.post(ACTIVATE, {"code": seen})
     assert is_signed_in(client) and client.session.session_key != cookie

@@ -1,5 +1,6 @@
 """Sending a document: what is not what its name says is refused with a sentence, and nothing is kept."""
 
+import gc
 import tracemalloc
 import zipfile
 
@@ -190,6 +191,7 @@ def test_any_bytes_are_answered_yes_or_no(content, name):
     assert upload.tell() == 0
 
 
+@pytest.mark.filterwarnings("ignore:unclosed file:ResourceWarning")  # Wagtail does not close what waited
 def test_one_of_several_that_had_the_name_of_its_file_is_given_a_title(officer, media):
     data = {"title": "Programme journée V3 def (2)", "collection": Collection.get_first_root_node().pk}
     sent = {"files[]": SimpleUploadedFile("guide.pdf", files.PDF)}
@@ -197,3 +199,5 @@ def test_one_of_several_that_had_the_name_of_its_file_is_given_a_title(officer, 
     said = {f"uploaded-document-{key}-{name}": value for name, value in (data | {"title": "Guide"}).items()}
     answer = officer.post(reverse("wagtaildocs:create_multiple_from_uploaded_document", args=[key]), said)
     assert answer.json()["success"] and Document.objects.get().title == "Guide"
+    del answer
+    gc.collect()
