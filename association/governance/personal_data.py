@@ -38,7 +38,10 @@ def leave_meetings_to_come(rows, subject):
 def answers_of(subject):
     """Answers for a member they hold the voice of, as a deputy, or given from their own account."""
     person, theirs = subject.person_id or 0, Q(answered_by=subject.user_id or 0, via=Answer.Via.SPACE)
-    return Answer.objects.filter(Q(participant__person=person) | Q(deputy=person) | theirs)
+    named = Q(participant__person=person)
+    if subject.signed_in:  # until the meeting, a line may still name a representative who was replaced
+        named &= Q(participant__meeting__closed_at__isnull=False)
+    return Answer.objects.filter(named | Q(deputy=person) | theirs)
 
 
 def member_of(participant):
@@ -106,9 +109,9 @@ declare_table(
     hidden=("instruction",),
     describe={
         "Séance": "giver__meeting",
-        "Pouvoir": str,
-        "Donné le": "given_at",
         # Until the meeting, a line may still name a representative who was replaced.
+        "Pouvoir": lambda row: str(row) if row.giver.meeting.closed_at else "",
+        "Donné le": "given_at",
         "Consigne": lambda row: row.instruction if row.giver.meeting.closed_at else "",
     },
     related=[

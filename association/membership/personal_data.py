@@ -91,6 +91,7 @@ declare_table(
         "Changements de personnes": "remarks",
         "Suite donnée": "settlement",
     },
+    on_request=("Changements de personnes", "Suite donnée"),
     cleared={"asked": None},
 )
 declare_table(

@@ -58,6 +58,9 @@ class Handling:
     handled: the accounts of this table only worked on its rows, whose texts are other people's: their copy
     holds the dates, not the texts.
 
+    on_request: labels of describe whose value somebody else may have written, a successor say: they are in
+    the copy that staff check and send, not in the one that people take themselves.
+
     confidential: read by few, one record at a time: « Tout exporter » leaves the table out.
     """
 
@@ -81,6 +84,7 @@ class Handling:
     last: bool = False
     tie: Callable | None = None
     handled: bool = False
+    on_request: tuple[str, ...] = ()
     confidential: bool = False
 
     @property

@@ -17,6 +17,7 @@ from cms.backoffice import audit
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.backoffice.security import alerts, journal
+from cms.backoffice.security.export_counts import Tally
 from cms.backoffice.viewsets import RecordViewSet
 from cms.privacy import handling, retention
 from cms.privacy.subjects import Subject
@@ -256,3 +257,9 @@ def test_one_password_tried_on_each_of_the_staff_is_told(staff):
         assert not mailed(administrator.email)
         journal.record(Kind.REFUSED, user=factories.UserFactory(was_staff=True))
     assert "6 comptes de l’équipe" in mailed(administrator.email)[0].subject
+
+
+def test_addresses_are_counted_whatever_stands_between_them():
+    tally = Tally()
+    tally.add([f"a@chu.invalid {'x' * 30_000} b@chu.invalid, c@chu.invalid"])
+    assert tally.addresses == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}

@@ -79,3 +79,11 @@ def test_the_link_of_a_contact_ends_with_its_address(letter):
     assert links.reader_of(token) == (contact, letter)
     Contact.objects.update(address="jeanne@exemple.invalid")
     assert links.reader_of(token) is None and links.reader_of(token, to_stop=True) is None
+
+
+def test_staff_who_note_a_refusal_of_all_letters_take_out_of_a_closed_one_too(client, site, closed):
+    person = factories.person(email="eva@chu.invalid")
+    record_wish(who=person, letter=closed, wants=True, source=Wish.Source.STAFF)
+    record_wish(who=person, letter=None, wants=False, source=Wish.Source.STAFF)
+    tick_again(client, person, closed)
+    assert outcome(closed) == []

@@ -8,7 +8,7 @@ from django.utils import timezone
 from wagtail.contrib.forms.models import FormSubmission
 from wagtail.models import Page
 
-from association.membership.models import Application
+from association.membership.models import Application, Confirmation, ConfirmationCampaign
 from association.people.services.address_proofs import prove_email, token_of
 from association.people.services.emails import add_email
 from association.privacy.models import ErasureRequest
@@ -209,3 +209,16 @@ def test_the_history_of_a_record_one_is_named_in_is_not_given_whole(client, pers
     project = Project.objects.create(title="Parcours", lead=person)
     audit.record(project, "wagtail.edit", changes={"notes": ["", "À signaler à la tutelle"]})
     assert "À signaler" not in client.get("/espace/donnees/telecharger/").text
+
+
+def test_who_was_asked_does_not_read_what_a_successor_or_staff_wrote(client, person):
+    Confirmation.objects.create(
+        campaign=ConfirmationCampaign.objects.create(year=2027, deadline=today()),
+        organisation=factories.OrganisationFactory(display_name="Clinique des Essais"),
+        asked=person,
+        remarks="Il est licencié",
+        settlement="Retiré du registre",
+    )
+    page = client.get("/espace/donnees/tout/").text
+    assert "Clinique des Essais" in page and "licencié" not in page and "Retiré du registre" not in page
+    assert "licencié" in str(as_json(subject_of(person=person))), "staff check the copy that they send"

@@ -252,9 +252,10 @@ def _unannounced(meeting):
 def _voted(meeting):
     """{item: the Resolutions put to the vote}."""
     found = {}
-    rows = Resolution.objects.filter(item__meeting=meeting)
+    rows = Resolution.objects.filter(item__meeting=meeting).select_related("item")
     for row in rows.prefetch_related("ballots").order_by("order", "pk"):
-        if row.state != Resolution.State.WITHDRAWN or row.ballots.all():
+        is_left_out = row.state == Resolution.State.WITHDRAWN or row.item.is_confidential
+        if row.ballots.all() or not is_left_out:
             found.setdefault(row.item_id, []).append(row)
     return found
 

@@ -266,13 +266,18 @@ class AccountAdapter(DefaultAccountAdapter):
                 self.confirm_email(request, claimed)
         return super().pre_login(request, user, **kwargs)
 
+    @transaction.atomic
     def confirm_email(self, request, email_address):
         """A verified address says whose the account is.
 
         It is confirmed where the password, or the card, was given: somebody may give their account another's
-        address, who truthfully answers that it is theirs.
+        address, who truthfully answers that it is theirs. Nothing is confirmed where the access to the
+        account was reset since the request began: it may be an intruder's.
         """
         user = email_address.user
+        same_account = User.objects.select_for_update().filter(pk=user.pk, password=user.password)
+        if not (same_account and EmailAddress.objects.select_for_update().filter(pk=email_address.pk)):
+            return False
         if user.pk != request.user.pk and not _was_just_proved(request, user):
             request.session[CLAIMED] = (email_address.pk, time.time())
             messages.warning(
@@ -285,6 +290,7 @@ class AccountAdapter(DefaultAccountAdapter):
         if confirmed:
             account_linking.link_by_verified_address(user=user)
             if email_address.email != user.email.lower():  # it opens the account too, from now on
+                journal.record(Kind.ADDRESS_CHANGED, user=user, confirmed=True)
                 added = {"added": email_address.email}
                 self.send_notification_mail("account/email/email_confirm", user, added, email=user.email)
         return confirmed

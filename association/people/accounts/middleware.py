@@ -11,6 +11,7 @@ from allauth.account.internal.flows.login import (
     get_authentication_records,
 )
 from allauth.account.internal.flows.reauthentication import STATE_SESSION_KEY, is_reauthentication_required
+from allauth.account.models import EmailAddress
 from allauth.account.signals import authentication_step_completed
 from allauth.core import context
 from allauth.mfa.models import Authenticator
@@ -22,7 +23,7 @@ from django.contrib import messages
 from django.contrib.auth import logout
 from django.core.exceptions import PermissionDenied
 from django.db import transaction
-from django.db.models.signals import post_save
+from django.db.models.signals import post_save, pre_save
 from django.dispatch import receiver
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -49,6 +50,7 @@ BY_ROLE = (BACK_OFFICE, "/documents/")
 #: Wagtail's own screens of accounts and groups.
 ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/user/")
 PREFERENCES = "/admin/account/"
+ADDRESSES = "/compte/email/"
 
 #: Where a session gives the password or a code again, and how often it may before one is right.
 PROOFS = re.compile(r"/compte/((second-facteur/(webauthn/)?)?reauthenticate|password/(change|set))/")
@@ -145,6 +147,23 @@ def refuse_late_addition(instance, created, **kwargs):
     except PermissionDenied:
         instance.delete()
         raise
+
+
+@receiver(pre_save, sender=Authenticator)
+@receiver(pre_save, sender=EmailAddress)
+@receiver(pre_save, sender=SocialAccount)
+def note_whether_read(instance, **kwargs):
+    instance.was_read = not instance._state.adding
+
+
+@receiver(post_save, sender=Authenticator)
+@receiver(post_save, sender=EmailAddress)
+@receiver(post_save, sender=SocialAccount)
+def refuse_return(instance, created, **kwargs):
+    """Delete again what was removed while a request held it: Django inserts a row that it cannot update."""
+    if created and instance.was_read:
+        type(instance).objects.filter(pk=instance.pk).delete()
+        raise PermissionDenied(staff.ACCESS_CHANGED)
 
 
 def is_listed(request):
@@ -250,6 +269,11 @@ def changes_accounts(request):
     return is_form and request.path.startswith(ACCOUNTS) and request.user.is_superuser
 
 
+def changes_own_addresses(request):
+    is_form = request.method not in ("GET", "HEAD")
+    return is_form and request.path == ADDRESSES and request.user.is_authenticated
+
+
 def renames_own_account(request):
     is_staff = request.user.has_perm("wagtailadmin.access_admin")
     return (
@@ -299,7 +323,7 @@ class StaffDoorMiddleware:
     def __call__(self, request):
         if refusal := self.turned_away(request) or before_accounts_change(request):
             return refusal
-        if not changes_accounts(request):
+        if not (changes_accounts(request) or changes_own_addresses(request)):
             return self.get_response(request)
         with transaction.atomic():
             lock_own_account(request)

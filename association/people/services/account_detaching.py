@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, PublicProfile
 from association.people.services import account_names, staff
-from association.people.services.address_proofs import proved_addresses
+from association.people.services.address_proofs import confirmed_addresses, proved_addresses
 from association.people.services.emails import remove_email, warn_about_account
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -59,6 +59,10 @@ def disown_address(*, email, user):
     Raises Refusal as remove_email() does.
     """
     person = remove_email(email=email, user=user)
+    if person.user_id and email.address in {person.user.email, *confirmed_addresses(person.user)}:
+        raise Refusal(  # the account is closed, and may be opened again
+            "Cette adresse est celle de son compte\u00a0: passez par «\u00a0Détacher ce compte\u00a0»."
+        )
     hand_back(person)
     return person
 

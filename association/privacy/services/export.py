@@ -23,6 +23,8 @@ MOST_ROWS, MOST_LETTERS = 3000, 500_000
 #: Derived from other columns, for searches.
 DERIVED = ("search_text", "name_key")
 
+ON_REQUEST = "Le réseau vous l’envoie sur demande."
+
 
 @dataclass
 class Section:
@@ -47,6 +49,8 @@ def _rows(handling, subject):
     """Their own rows whole; of those they handled, the dates; of those that quote them, only that they do:
     minutes that hold an address speak of others too."""
     columns = handling.describe or _columns(handling)
+    if subject.signed_in:
+        columns = columns | dict.fromkeys(handling.on_request, lambda row: ON_REQUEST)
     related = {*handling.related, *_records_read(handling.model_class, columns.values())}
     rows = handling.rows_of(subject).select_related(*(related or [None]))
     # Thousands of decisions may each come with the minutes of their meeting, which only has to be named.

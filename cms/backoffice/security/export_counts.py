@@ -23,7 +23,7 @@ class Tally:
         self.rows += 1
         for cell in cells:
             if isinstance(cell, str) and "@" in cell:
-                self.addresses.update(address.lower() for address in EMAIL.findall(cell))
+                self.addresses.update(address.lower() for address in _addresses_in(cell))
 
     def add_unread(self, rows):
         """Rows whose cells are not at hand: each may be somebody."""
@@ -33,6 +33,12 @@ class Tally:
     @property
     def people(self):
         return len(self.addresses) + self.unread
+
+
+def _addresses_in(text):
+    """The pattern is slow on a long word: it is given only the end of what stands before each « @ »."""
+    parts = (part if len(part) < 400 else f"{part[:255]} {part[-64:]}" for part in text.split("@"))
+    return EMAIL.findall("@".join(parts))
 
 
 def current_tally():

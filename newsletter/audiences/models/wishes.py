@@ -22,8 +22,8 @@ class WishQuerySet(models.QuerySet):
     def granted(self):
         """The subscriptions that count for a closed letter: not those that staff ended since."""
         same = Q(person=OuterRef("person")) | Q(contact=OuterRef("contact"))
-        later = Wish.objects.filter(same, letter=OuterRef("letter"), at__gt=OuterRef("at"))
-        ended = later.filter(wants=False, source=Wish.Source.STAFF)
+        about = Q(letter=OuterRef("letter")) | Q(letter=None)
+        ended = Wish.objects.filter(same, about, at__gt=OuterRef("at"), wants=False, source=Wish.Source.STAFF)
         return self.filter(wants=True).exclude(proof__has_key=ONLY_ACCEPTS).exclude(Exists(ended))
 
     def said_from_the_mailbox(self):

@@ -36,7 +36,8 @@ def record_wish(*, who, letter, wants, source, proof=None, user=None):
     type(who).objects.select_for_update(of=("self",)).get(pk=who.pk)
     before = Wish.objects.filter(letter=letter, **owner_columns(who)).first()
     is_repeated = before and not (before.wants or wants) and _refusal_still_valid(letter, wanted_letters(who))
-    takes_out = letter and letter.is_closed and source == Wish.Source.STAFF  # more than the reader's refusal
+    # A refusal that staff note ends a subscription to a closed letter; the reader's own does not.
+    takes_out = (letter is None or letter.is_closed) and source == Wish.Source.STAFF
     if is_repeated and (before.source == source or not takes_out):
         return before
     lately = Wish.objects.filter(

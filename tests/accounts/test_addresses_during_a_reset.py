@@ -1,0 +1,38 @@
+"""An address that an intruder confirms, or makes the main one, while the access is reset does not stay."""
+
+import pytest
+from allauth.account.adapter import get_adapter
+from allauth.account.models import EmailAddress
+from allauth.core import context
+from django.core.exceptions import PermissionDenied
+
+from association.people.services.account_recovery import recover_account
+from cms.backoffice.roles import Role
+from tests.factories import UserFactory
+
+pytestmark = pytest.mark.django_db
+HIS = "intrus@exemple.invalid"
+
+
+def read_then_reset(staff, **said):
+    """The address as the intruder's request read it, just before an administrator reset the access."""
+    user = UserFactory()
+    user.emailaddress_set.create(email=HIS, **said)
+    read = EmailAddress.objects.select_related("user").get(email=HIS)
+    recover_account(user=user, theirs=[user.email], by=staff(Role.NETWORK_ADMINISTRATOR), intruded=True)
+    return read
+
+
+def test_it_is_not_confirmed(site, staff, rf):
+    read, request = read_then_reset(staff), rf.post("/")
+    request.user = read.user
+    with context.request_context(request):
+        assert not get_adapter().confirm_email(request, read)
+    assert not EmailAddress.objects.filter(email=HIS).exists()
+
+
+def test_nor_does_saving_it_bring_it_back(site, staff):
+    read = read_then_reset(staff, verified=True)
+    with pytest.raises(PermissionDenied):
+        read.save()
+    assert not EmailAddress.objects.filter(email=HIS).exists()
