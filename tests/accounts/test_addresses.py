@@ -193,7 +193,7 @@ def test_an_address_is_not_removed_as_it_becomes_the_main_one(anne, user, locks)
     with (
         nullcontext() if locks else without_locks(),
         patch.object(EmailAddress, "remove", lambda row: ran.append(row.delete())),
-        patch.object(EmailAddress, "set_as_primary", lambda row: ran.append(as_primary(row))),
+        patch.object(EmailAddress, "set_as_primary", lambda row: ran.append(row) or as_primary(row)),
     ):
         before = [(EmailAddress, "set_as_primary"), (EmailAddress, "remove")]
         at_once(partial(make_primary, anne), remove, before=before)

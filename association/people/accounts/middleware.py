@@ -50,7 +50,6 @@ BY_ROLE = (BACK_OFFICE, "/documents/")
 #: Wagtail's own screens of accounts and groups.
 ACCOUNTS = ("/admin/users/", "/admin/groups/", "/admin/bulk/people/user/")
 PREFERENCES = "/admin/account/"
-ADDRESSES = "/compte/email/"
 
 #: Where a session gives the password or a code again, and how often it may before one is right.
 PROOFS = re.compile(r"/compte/((second-facteur/(webauthn/)?)?reauthenticate|password/(change|set))/")
@@ -269,11 +268,6 @@ def changes_accounts(request):
     return is_form and request.path.startswith(ACCOUNTS) and request.user.is_superuser
 
 
-def changes_own_addresses(request):
-    is_form = request.method not in ("GET", "HEAD")
-    return is_form and request.path == ADDRESSES and request.user.is_authenticated
-
-
 def renames_own_account(request):
     is_staff = request.user.has_perm("wagtailadmin.access_admin")
     return (
@@ -323,7 +317,7 @@ class StaffDoorMiddleware:
     def __call__(self, request):
         if refusal := self.turned_away(request) or before_accounts_change(request):
             return refusal
-        if not (changes_accounts(request) or changes_own_addresses(request)):
+        if not changes_accounts(request):
             return self.get_response(request)
         with transaction.atomic():
             lock_own_account(request)
