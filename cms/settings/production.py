@@ -88,7 +88,7 @@ if S3_BUCKET := env.str("S3_BUCKET", default=""):
             "BACKEND": "cms.object_store.ObjectStore",
             "OPTIONS": _s3 | {"location": "media", "custom_domain": urlsplit(SITE_URL).netloc},
         },
-        # The same: the site signs no address of the store, and answers none of these.
+        # Sent only by views that check who asks. With custom_domain, url() signs no address of the store.
         "private": {
             "BACKEND": "cms.object_store.ObjectStore",
             "OPTIONS": _s3 | {"location": "private", "custom_domain": urlsplit(SITE_URL).netloc},

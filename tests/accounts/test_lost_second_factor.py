@@ -8,7 +8,8 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 
 from association.people.services import staff as team
-from association.people.services.account_recovery import recover_account, sign_in_addresses
+from association.people.services.account_recovery import recover_account
+from association.people.services.address_proofs import sign_in_addresses
 from association.people.services.invitations import invite
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent

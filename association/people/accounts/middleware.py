@@ -152,13 +152,14 @@ def refuse_late_addition(instance, created, **kwargs):
 @receiver(pre_save, sender=EmailAddress)
 @receiver(pre_save, sender=SocialAccount)
 def note_whether_read(instance, **kwargs):
+    """For refuse_reinserted_row(): once a row is saved, Django no longer says whether it was new."""
     instance.was_read = not instance._state.adding
 
 
 @receiver(post_save, sender=Authenticator)
 @receiver(post_save, sender=EmailAddress)
 @receiver(post_save, sender=SocialAccount)
-def refuse_return(instance, created, **kwargs):
+def refuse_reinserted_row(instance, created, **kwargs):
     """Delete again what was removed while a request held it: Django inserts a row that it cannot update."""
     if created and instance.was_read:
         type(instance).objects.filter(pk=instance.pk).delete()

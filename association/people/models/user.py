@@ -62,7 +62,7 @@ class User(AbstractUser):
 
     @property
     def works_in_back_office(self):
-        """An account stays open when its roles end: it is then written nothing about the work it had."""
+        """Whether it may enter the back office today. That of former staff stays open, and may not."""
         return self.has_perm("wagtailadmin.access_admin")
 
     def get_full_name(self):

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from association.people.models import Person, PersonEmail, PublicProfile
 from association.people.services import account_names, staff
-from association.people.services.address_proofs import confirmed_addresses, proved_addresses
+from association.people.services.address_proofs import proved_addresses, sign_in_addresses
 from association.people.services.emails import remove_email, warn_about_account
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -56,10 +56,10 @@ def detach_account(*, person, user, keep=None):
 def disown_address(*, email, user):
     """Remove an address that somebody else reads, and end the links sent so far. Returns the Person.
 
-    Raises Refusal as remove_email() does.
+    Raises Refusal as remove_email() does, and for an address of their account even while it is closed.
     """
     person = remove_email(email=email, user=user)
-    if person.user_id and email.address in {person.user.email, *confirmed_addresses(person.user)}:
+    if person.user_id and email.address in sign_in_addresses(person.user):
         raise Refusal(  # the account is closed, and may be opened again
             "Cette adresse est celle de son compte\u00a0: passez par «\u00a0Détacher ce compte\u00a0»."
         )

@@ -5,17 +5,12 @@ from django.db import transaction
 from association.people.models import Person, PersonEmail, User
 from association.people.services import staff
 from association.people.services.account_detaching import hand_back
-from association.people.services.address_proofs import confirmed_addresses
+from association.people.services.address_proofs import sign_in_addresses
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.outbox.services import write
-
-
-def sign_in_addresses(user):
-    """The addresses that may choose a password for an account, as a set."""
-    return {user.email, *confirmed_addresses(user)}
 
 
 def addresses_to_check(user):

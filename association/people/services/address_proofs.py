@@ -106,3 +106,8 @@ def proved_addresses(user):
 def _proof(user, address):
     """What the audit log keeps of an address that an account proved: staff may write another in its row."""
     return lasting_print(SALT, f"{user.pk} {address}")
+
+
+def sign_in_addresses(user):
+    """The addresses that may choose a password for an account, as a set."""
+    return {user.email, *confirmed_addresses(user)}

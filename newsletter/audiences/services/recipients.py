@@ -126,7 +126,7 @@ def _people(letter, segments, answers):
 
 
 def _subscriptions(letter):
-    """Who ever asked for a letter; a later refusal is read with the answers."""
+    """Who ever asked for a letter, or was granted a closed one; a later refusal is read with the answers."""
     wishes = Wish.objects.filter(letter=letter.pk)
     return wishes.granted() if letter.is_closed else wishes.filter(wants=True)
 

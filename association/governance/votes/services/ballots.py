@@ -100,9 +100,14 @@ def close_phones(*, ballot, user=None):
 
 def _may_be_one_voter(ballot, casters):
     """Whether one person sat for all these participants since the ballot opened: one may have two seats."""
-    sat = Presence.objects.filter(participant__in=casters, person__isnull=False)
-    seats = sat.exclude(left_at__lt=ballot.opened_at).values_list("participant", "person")
-    return len(casters) == 1 or len(casters) in Counter(person for _, person in set(seats)).values()
+    seats = set(who_sat(ballot, casters))
+    return len(casters) == 1 or len(casters) in Counter(person for _, person in seats).values()
+
+
+def who_sat(ballot, participants):
+    """(participant, person), by keys, of whoever sat for these participants since the ballot opened."""
+    sat = Presence.objects.filter(participant__in=participants, person__isnull=False)
+    return sat.exclude(left_at__lt=ballot.opened_at).values_list("participant", "person")
 
 
 @transaction.atomic

@@ -8,7 +8,7 @@ from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import log
 from association.governance.meetings.services.officers import chair_of, counter_name
 from association.governance.meetings.services.vote_warnings import warn_of_act
-from association.governance.models import Ballot, Candidate, Count, Officer, Presence
+from association.governance.models import Ballot, Candidate, Count, Officer
 from association.governance.votes.choices import still_standing
 from association.governance.votes.result_sheet import all_votes, sheet_of, withheld
 from association.governance.votes.rules.decisions import Outcome, decided
@@ -16,7 +16,7 @@ from association.governance.votes.rules.elections import absolute_majority
 from association.governance.votes.rules.lists import Method, share_out
 from association.governance.votes.rules.secrecy import LEAST
 from association.governance.votes.rules.tallies import FOR, Tally, objection, tally, together
-from association.governance.votes.services.ballots import held
+from association.governance.votes.services.ballots import held, who_sat
 from association.governance.votes.services.named_answers import tell_noted_answers
 from association.governance.votes.services.results import apply_result
 from cms.backoffice.errors import Refusal
@@ -93,11 +93,10 @@ def close_as_it_is(*, ballot, user=None):
 def _is_cut_short(ballot):
     """Whether fewer than LEAST people voted, while MANY_SILENT did not."""
     casters = ballot.electors.order_by().values("caster").distinct()
-    voted = casters.filter(voted=True)
-    sat = Presence.objects.filter(participant__in=voted, person__isnull=False)
-    seats = dict(sat.exclude(left_at__lt=ballot.opened_at).values_list("participant", "person"))
-    people = voted.count() - len(seats) + len(set(seats.values()))  # one may sit for several members
-    return people < LEAST and casters.count() - voted.count() >= MANY_SILENT
+    voters = casters.filter(voted=True)
+    voted, seats = voters.count(), dict(who_sat(ballot, voters))
+    people = voted - len(seats) + len(set(seats.values()))  # one may sit for several members
+    return people < LEAST and casters.count() - voted >= MANY_SILENT
 
 
 def discrepancies(ballot):

@@ -10,7 +10,7 @@ from association.people.accounts.backoffice.pages import staff_accounts
 from association.people.accounts.middleware import AsksWhoIsThere
 from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
-from association.people.services import account_recovery, invitations, staff
+from association.people.services import account_recovery, address_proofs, invitations, staff
 from cms.backoffice import sheet_buttons
 from cms.backoffice.days import DayField
 from cms.backoffice.roles import Role
@@ -129,7 +129,7 @@ class ReopenAccountView(AsksWhoIsThere, OnAccount):
     done_message = "Le compte est rouvert."
 
     def consequences(self):
-        addresses = ", ".join(sorted(account_recovery.sign_in_addresses(self.subject)))
+        addresses = ", ".join(sorted(address_proofs.sign_in_addresses(self.subject)))
         return [
             "La personne peut de nouveau se connecter, avec les rôles qui n’ont pas pris fin.",
             f"Vérifiez qu’elle seule lit ce qui ouvre ce compte\u00a0: {addresses}.",
