@@ -2,6 +2,7 @@
 // and a broken link is said. Without this, forms and links do the same, page by page.
 const field = document.getElementById("console-q");
 const lost = document.getElementById("console-lost");
+const live = document.getElementById("console-live");
 const desk = document.getElementById("console-desk");
 // On a telephone, the focus would open the keyboard over what one reads.
 const hasKeyboard = window.matchMedia("(hover: hover)");
@@ -21,6 +22,9 @@ document.body.addEventListener("htmx:beforeSwap", ({ detail }) => {
     detail.shouldSwap = false;
     window.location.reload();
   } else if (Number(answer.getResponseHeader("Sitting-Version") || Infinity) < seen()) {
+    detail.shouldSwap = false;
+  } else if (detail.requestConfig.elt === live && live.matches(":active")) {
+    // A button that is replaced while it is held down is never clicked: the next refresh brings the news.
     detail.shouldSwap = false;
   }
 });

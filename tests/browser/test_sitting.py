@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from association.governance.meetings.models.participants import Presence
+from association.governance.meetings.services import attendance
 from association.governance.meetings.services.badge_codes import code_of
 from cms.backoffice.roles import Role
 from tests.browser.conftest import NARROW
@@ -59,6 +60,19 @@ def test_two_secretaries_at_the_door(enter, meeting):
     expect(one.get_by_text("La liaison est coupée")).to_be_visible()
     one.context.set_offline(False)
     expect(one.get_by_text("La liaison est coupée")).to_be_hidden(timeout=SOON)
+
+
+def test_a_click_is_not_lost_to_what_the_other_secretary_notes_meanwhile(enter, meeting):
+    page = enter(SECRETARY)
+    page.goto(at(meeting))
+    page.get_by_role("button", name="Arrivé : Hôpitaux 1").hover()
+    page.mouse.down()
+    attendance.arrive(participant=line(meeting, "Hôpitaux 2"))
+    for _ in range(2):  # the first may have been asked before that arrival
+        page.wait_for_event("requestfinished", timeout=SOON)
+    page.mouse.up()
+    expect(page.get_by_text("Hôpitaux 1 : arrivée notée")).to_be_visible()
+    expect(page.get_by_role("button", name="Parti : Hôpitaux 2")).to_be_visible()
 
 
 def test_the_screens_of_a_sitting_are_accessible(enter, meeting, sound):
