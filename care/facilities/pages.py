@@ -95,7 +95,7 @@ class FacilitiesPage(MapRoutes, RoutablePageMixin, BasePage):
             "centres": [one.centre for one in attachments if one.facility_id == organisation.pk],
             "attached": [one.facility for one in attachments if one.centre_id == organisation.pk],
             "associated": associated.select_related("organisation", "partner"),
-            "professional": is_professional(request.user),
+            "professional": is_professional(request),
             "located": bool(organisation.map_position),
             "sources": members.sources([organisation.source]),
             "breadcrumbs": self.trail(request, str(organisation)),

@@ -37,7 +37,7 @@ def unescape_formula(text):
 
 def csv_lines(headings, rows):
     """The file as bytes, line by line: UTF-8 with its mark, semicolons."""
-    return _csv_lines(headings, count_exported(rows))
+    return _csv_lines(headings, count_exported(headings, rows))
 
 
 def _csv_lines(headings, rows):
@@ -78,7 +78,7 @@ def write_xlsx(headings, rows, *, title="Feuille 1"):
     sheet = workbook.create_sheet(title=title)
     sheet.freeze_panes = "A2"
     bold = Font(bold=True)
-    for number, row in enumerate(_chain(headings, count_exported(rows))):
+    for number, row in enumerate(_chain(headings, count_exported(headings, rows))):
         cells = [cell_of(sheet, value) for value in row]
         if number == 0:
             for cell in cells:
@@ -120,4 +120,4 @@ def stream_wagtail_csv(view, queryset):
         [view.preprocess_field_value(field, value, view.FORMAT_CSV) for field, value in row.items()]
         for row in map(view.to_row_dict, queryset)
     )
-    return _csv_lines(headings, count_exported(rows))
+    return _csv_lines(headings, count_exported(headings, rows))

@@ -21,12 +21,12 @@ def write_everything(archive, *, user, progress):
     """Fill a ZipFile. progress(done, total) is called after each part."""
     tables, pages = exported_tables(), list(exported_pages())
     total, names, contents = len(tables) + len(pages), Names(), []
-    people = export_counts.Tally()
-    token = export_counts.current.set(people)
+    tally = export_counts.Tally()
+    token = export_counts.current.set(tally)
     try:
         for done, model in enumerate(tables, 1):
             if model._base_manager.exists():
-                contents.append(_write_table(archive, Table(model, names), user, people))
+                contents.append(_write_table(archive, Table(model, names), user, tally))
             progress(done, total)
     finally:
         export_counts.current.reset(token)
@@ -39,19 +39,19 @@ def write_everything(archive, *, user, progress):
     archive.writestr("Sommaire.html", render_to_string("backoffice/full_export/contents.html", context))
 
 
-def _write_table(archive, table, user, people):
+def _write_table(archive, table, user, tally):
     """Write a table and its files. Returns (its place, its name, rows, files)."""
     name, options = table_name(table.model), table.model._meta
     folder = f"Tables/{options.app_config.verbose_name.removesuffix(' Wagtail')}"
     place = f"{folder}/{name}.xlsx"
     if place in archive.namelist():  # « cotisations » are dues, and their settings
         place = f"{folder}/{name} ({options.model_name}).xlsx"
-    rows, known = people.rows, len(people.addresses)
+    rows, known = tally.rows, tally.people
     archive.writestr(place, write_xlsx(list(table.headings()), table.rows()))
-    rows = people.rows - rows
+    rows = tally.rows - rows
     for where, content in table.files.items():
         _write_file(archive, where, content)
-    _note(user, name, rows=rows, people=len(people.addresses) - known)
+    _note(user, name, rows=rows, people=tally.people - known)
     return place, name, rows, len(table.files)
 
 

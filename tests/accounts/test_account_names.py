@@ -86,3 +86,11 @@ def test_a_colleague_hears_of_an_account_invited_under_their_name(site, staff):
 def test_no_role_is_given_under_a_name_that_nobody_checked(signs_up_as_anne, staff):
     with pytest.raises(Refusal, match="confirmez d’abord son identité"):
         grant_role(user=signs_up_as_anne(), role=Role.TRAINING_MANAGER, by=staff(Role.NETWORK_ADMINISTRATOR))
+
+
+def test_nobody_is_invited_at_what_is_no_address_in_its_plain_form(staff):
+    invited = {"first_name": "Max", "last_name": "Invité", "roles": [Role.TRAINING_MANAGER]}
+    with pytest.raises(Refusal, match="pas valable"):
+        invitations.invite(
+            email="max@\uff08a\uff09chu.invalid", by=staff(Role.NETWORK_ADMINISTRATOR), **invited
+        )

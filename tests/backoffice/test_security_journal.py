@@ -75,7 +75,7 @@ def test_an_export_says_who_what_and_how_many(staff_client, kind):
     taken(client, f"/admin/person/?q=dominique&export={kind}")
     event = exports().get()
     assert event.user.groups.get().name == Role.MEMBERSHIP_ADMINISTRATOR.label
-    assert (event.rows, event.people) == (4, 3)
+    assert (event.rows, event.people) == (4, 4), "who has no address counts by their name"
     assert event.details["filters"] == {"q": ["…"], "export": [kind]}, "no name that was searched"
 
 
@@ -262,4 +262,4 @@ def test_one_password_tried_on_each_of_the_staff_is_told(staff):
 def test_addresses_are_counted_whatever_stands_between_them():
     tally = Tally()
     tally.add([f"a@chu.invalid {'x' * 30_000} b@chu.invalid, c@chu.invalid"])
-    assert tally.addresses == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}
+    assert tally.seen == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}

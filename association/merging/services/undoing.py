@@ -15,6 +15,7 @@ from association.merging.services import suspicions
 from association.merging.services.columns import columns, given_back, value_hashes
 from association.merging.services.journal import ADD, DROP, take_back
 from cms.backoffice import audit
+from cms.backoffice.allowed_links import may_read
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 
@@ -159,7 +160,7 @@ def _sentence(merge, model, key, row, different):
     if model is merge.content_type.model_class() and key == merge.kept_id:
         name = "La fiche gardée"
     else:
-        name = f"«\u00a0{row}\u00a0» ({kind})" if row else f"Une ligne ({kind})"
+        name = f"«\u00a0{row}\u00a0» ({kind})" if row and may_read(model) else f"Une ligne ({kind})"
     if row is None:
         return f"{name} n’existe plus."
     names = ", ".join(str(column.verbose_name) for column in columns(model, different) if column.editable)

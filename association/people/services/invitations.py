@@ -21,6 +21,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.backoffice.security import journal
+from cms.outbox.rules import envelope_address
 from cms.outbox.services import write
 
 VALID_FOR = timedelta(days=7)
@@ -31,7 +32,7 @@ def invite(*, email, first_name, last_name, roles, by, roles_end_on=None):
     """Invite somebody to the staff, in roles up to the inviter's rank. Returns the Invitation.
 
     Raises Refusal without a role, for a role above the inviter's rank, for an end in the past, for
-    one's own address, and while an invitation waits at this address.
+    one's own address or what is none, and while an invitation waits at this address.
     """
     email = User.objects.normalize_email(email)
     # One invitation at a time: the second at an address is refused in words, not by the database.
@@ -42,6 +43,8 @@ def invite(*, email, first_name, last_name, roles, by, roles_end_on=None):
         raise Refusal("Vous ne pouvez pas confier un rôle plus élevé que le vôtre.")
     if roles_end_on and roles_end_on <= timezone.localdate():
         raise Refusal("La fin des rôles est déjà passée.")
+    if envelope_address(email) is None:  # some letters become signs in their plain form
+        raise Refusal("Cette adresse e-mail n’est pas valable.")
     if email == by.email:
         raise Refusal("On ne s’invite pas soi-même.")
     if Invitation.objects.filter(email=email, accepted_at=None, revoked_at=None).exists():

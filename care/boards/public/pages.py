@@ -96,7 +96,7 @@ class BoardsPage(MapRoutes, RoutablePageMixin, BasePage):
             raise Http404
         midnight = timezone.localtime().replace(hour=0, minute=0, second=0, microsecond=0)
         sessions = board.sessions.filter(starts_at__gte=midnight).select_related("taken_by__organisation")
-        professional = is_professional(request.user)
+        professional = is_professional(request)
         context = {
             "board": board,
             "facts": facts_of(board, professional=professional),

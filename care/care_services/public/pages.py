@@ -73,7 +73,7 @@ class HelpPage(MapRoutes, RoutablePageMixin, BasePage):
 
     @path("", name="list")
     def list_services(self, request):
-        search = Search(request.GET, professional=is_professional(request.user))
+        search = Search(request.GET, professional=is_professional(request))
         page_obj = paginate(search.found() if search.is_asked else [], request.GET.get("page"), PER_PAGE)
         in_crisis = {one.kind: one for one in CrisisDirectory.open_now()}
         context = {
@@ -87,7 +87,7 @@ class HelpPage(MapRoutes, RoutablePageMixin, BasePage):
 
     @path("carte/lieux/", name="points")
     def points(self, request):
-        url, search = self.get_url(request), Search(request.GET, professional=is_professional(request.user))
+        url, search = self.get_url(request), Search(request.GET, professional=is_professional(request))
         points = [
             maps.point(one, one.title, str(one.organisation or ""), f"{url}{one.slug}/")
             for one in (found.service for found in search.found())
@@ -138,7 +138,7 @@ class HelpPage(MapRoutes, RoutablePageMixin, BasePage):
     def service(self, request, slug):
         """One service; one that is no more says so, and shows others."""
         service = get_object_or_404(CareService.objects.validated().select_related("organisation"), slug=slug)
-        professional = is_professional(request.user)
+        professional = is_professional(request)
         is_gone = service.is_gone
         others = alike(service) if is_gone else ()
         in_crisis = service.crisis_access and CrisisDirectory.open_now().filter(kind=service.kind).exists()

@@ -13,17 +13,22 @@ current = ContextVar("tally", default=None)
 
 
 class Tally:
-    """People are told apart by their e-mail address."""
+    """People are told apart by their e-mail address; in a row without one, by their name.
+
+    Who is named in one table of an archive and has an address in another counts twice.
+    """
 
     def __init__(self):
         self.rows = self.unread = 0
-        self.addresses = set()
+        self.seen = set()
 
-    def add(self, cells):
+    def add(self, cells, name=()):
         self.rows += 1
-        for cell in cells:
-            if isinstance(cell, str) and "@" in cell:
-                self.addresses.update(address.lower() for address in _addresses_in(cell))
+        texts = (cell for cell in cells if isinstance(cell, str) and "@" in cell)
+        if addresses := {address.lower() for text in texts for address in _addresses_in(text)}:
+            self.seen |= addresses
+        elif any(name):
+            self.seen.add(tuple(map(str, name)))
 
     def add_unread(self, rows):
         """Rows whose cells are not at hand: each may be somebody."""
@@ -32,7 +37,7 @@ class Tally:
 
     @property
     def people(self):
-        return len(self.addresses) + self.unread
+        return len(self.seen) + self.unread
 
 
 def _addresses_in(text):
@@ -46,15 +51,22 @@ def current_tally():
     return current.get() or Tally()
 
 
-def count_exported(rows):
+def count_exported(headings, rows):
     """The same rows, counted as they are written, even after the view has returned."""
-    return _each(rows, current_tally())
+    return _each(rows, current_tally(), _name_columns(headings))
 
 
-def _each(rows, tally):
+def _name_columns(headings):
+    """The places of the columns that name somebody. « Nom » alone may be that of an organisation."""
+    words = [str(heading).casefold() for heading in headings]
+    naming = {"personne", "prénom", "nom"} if "prénom" in words else {"personne"}
+    return [place for place, word in enumerate(words) if word in naming]
+
+
+def _each(rows, tally, name_columns):
     for row in rows:
         cells = list(row)
-        tally.add(cells)
+        tally.add(cells, [cells[place] for place in name_columns if place < len(cells)])
         yield cells
 
 

@@ -16,10 +16,12 @@ from association.governance.meetings.services.quorum import last_answers, situat
 from association.governance.meetings.services.vote_warnings import name_print, warn_of_act
 from association.governance.models import Answer, Participant, Proxy
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from cms.french import counted
 
-#: Proxies of a member by one way, beyond which staff alone note another: each is in the minutes.
+#: Proxies of a member by one way, or wordings of one, beyond which staff alone note another: each is kept.
 MOST_PROXIES = 30
+TOO_OFTEN = "Votre pouvoir a changé trop souvent\u00a0: demandez au réseau de le noter."
 
 
 @transaction.atomic
@@ -53,6 +55,8 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
     if standing is not None:
         if standing.holder_id == (holder.pk if holder else None):
             if instruction not in (None, standing.instruction):
+                if via != Answer.Via.STAFF and _times_written(meeting, standing) >= MOST_PROXIES:
+                    raise Refusal(TOO_OFTEN)
                 standing.instruction = instruction
                 standing.save(update_fields=["instruction"])
                 entry = log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
@@ -62,7 +66,7 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
             return standing
         _end([standing], Proxy.End.REPLACED)
     if via != Answer.Via.STAFF and giver.given.filter(via=via).count() >= MOST_PROXIES:
-        raise Refusal("Votre pouvoir a changé trop souvent\u00a0: demandez au réseau de le noter.")
+        raise Refusal(TOO_OFTEN)
     made = Proxy.objects.create(
         giver=giver,
         holder=holder,
@@ -192,6 +196,11 @@ def takers(giver):
     for row in rows:
         row.coming = row.pk in now.present or answers.get(row.pk) in COMES
     return rows
+
+
+def _times_written(meeting, proxy):
+    entries = AuditEntry.objects.for_instance(meeting)
+    return entries.filter(action="governance.give_proxy", data__proxy=proxy.pk).count()
 
 
 def _check(meeting, now, giver, holder):
