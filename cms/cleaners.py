@@ -152,7 +152,8 @@ def is_no_name(text: str) -> bool:
     """Whether a text typed as somebody's name holds an address, a figure or a symbol, however it is spelt: it
     is written in our messages."""
     plain = normalized("NFKC", text)
-    symbols = any(unicodedata.category(letter)[0] in "NS" for letter in plain)
+    # Cn: signs more recent than this Python, which may be drawn as anything.
+    symbols = any(unicodedata.category(letter).startswith(("N", "S", "Cn")) for letter in plain)
     return holds_link(text) or symbols or bool(NO_NAME.search(plain))
 
 

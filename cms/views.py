@@ -70,4 +70,7 @@ def security_contact(request):
 @require_safe
 def may_send_files(request):
     """Whether the back office takes files from whoever asks: nginx wants to know before it keeps them."""
-    return HttpResponse(status=204 if request.user.has_perm("wagtailadmin.access_admin") else 403)
+    if request.user.has_perm("wagtailadmin.access_admin"):
+        return HttpResponse(status=204)
+    note_denied(request)
+    return HttpResponse(status=403)

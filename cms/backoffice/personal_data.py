@@ -71,6 +71,8 @@ def lines_of(subject):
         if one := theirs.get(written.model):
             keys = written.model._default_manager.filter(one.is_theirs(subject)).values("pk")
             found |= Q(batch__format=written.name, object_id__in=keys) & ~Q(raw={})
+    if subject.signed_in:  # a line that nobody confirmed may be another's, under a mistyped reference
+        found &= Q(batch__status=Status.CONFIRMED)
     return ImportRow.objects.filter(found)
 
 

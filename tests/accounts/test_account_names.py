@@ -52,7 +52,7 @@ def test_who_joins_the_staff_has_the_name_they_were_invited_under(signs_up_as_an
     by = staff(Role.NETWORK_ADMINISTRATOR)
     invitations.invite(email=ADDRESS, roles=[Role.COMMUNICATION_OFFICER], by=by, **names)
     key = link_in(mailed(ADDRESS)[-1], "/compte/invitation/").split("/")[-2]
-    invitations.join_with_account(key=key, user=account)
+    invitations.join_with_account(key=key, user=account, password="une longue phrase que nul ne devine")
     assert shown() == "Max Invité"
 
 

@@ -263,6 +263,15 @@ def test_recovery_codes_alone_are_no_second_factor(client, site, staff, two_proo
     assert client.get("/admin/").headers["Location"] == "/compte/second-facteur/requis/"
 
 
+def test_recovery_codes_from_before_the_first_factor_do_not_serve(client, site):
+    planted = give_recovery_codes(user := UserFactory())
+    sign_in(client, user)
+    reauthenticate(client)
+    set_up(client)
+    drawn = user.authenticator_set.get(type="recovery_codes").wrap().get_unused_codes()
+    assert drawn and not set(drawn) & set(planted)
+
+
 def test_secrets_are_not_kept_in_clear(site):
     user = UserFactory()
     kept = str(give_application(user).data)

@@ -5,6 +5,8 @@ from datetime import timedelta
 import pytest
 import time_machine
 from allauth.account.models import EmailAddress
+from allauth.mfa.models import Authenticator
+from allauth.socialaccount.models import SocialAccount
 from django.test import Client
 from django.utils import timezone
 
@@ -13,7 +15,7 @@ from association.people.services import staff as team
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.accounts.doing import CHOSEN, sign_in
+from tests.accounts.doing import CHOSEN, give_application, sign_in
 from tests.backoffice.forms import shown
 from tests.newsletter.test_after_a_restore import restored
 from tests.outbox.reading import link_in, mailed
@@ -76,13 +78,51 @@ def test_a_colleague_who_has_an_account_joins_with_any_of_its_addresses(office, 
     EmailAddress.objects.update_or_create(user=user, email=ADDRESS, defaults={"verified": True})
     invite(office)
     lea = Client()
-    assert "Vous avez déjà un compte" in lea.get(link()).text
-    accept()
-    assert list(User.objects.exclude(first_name="Florence")) == [user], "no other account was opened"
+    assert f"/compte/login/?next={link()}" in lea.get(link()).text
     sign_in(lea, user, next=link())
     assert "Accepter l’invitation" in lea.get(link()).text
-    assert lea.post(link(), follow=True).request["PATH_INFO"] == "/admin/"
+    assert accept(client=lea).request["PATH_INFO"] == "/admin/"
     assert team.roles_of(user) == {Role.TRAINING_MANAGER}
+
+
+def test_the_main_address_of_an_account_opens_no_other(office):
+    user = factories.UserFactory(email=ADDRESS)
+    invite(office)
+    assert "Vous avez déjà un compte" in accept().text
+    assert list(User.objects.exclude(first_name="Florence")) == [user]
+
+
+def held_by_a_predecessor():
+    """An account that once confirmed the invited mailbox."""
+    user = factories.UserFactory(email="ancien@ailleurs.invalid")
+    EmailAddress.objects.create(user=user, email=ADDRESS, verified=True)
+    return user
+
+
+def test_a_mailbox_that_a_predecessor_had_confirmed_opens_an_account_of_one_s_own(office):
+    former = held_by_a_predecessor()
+    invite(office)
+    accept()
+    assert team.roles_of(User.objects.get(email=ADDRESS)) == {Role.TRAINING_MANAGER}
+    assert not team.roles_of(former) and not former.emailaddress_set.filter(email=ADDRESS).exists()
+    assert mailed(former.email)[-1].subject == "Une adresse n’ouvre plus votre compte"
+
+
+def test_an_account_that_joins_keeps_no_way_in_that_a_predecessor_left(office):
+    user, lea, his = held_by_a_predecessor(), Client(), Client()
+    invite(office)
+    for client in (lea, his):
+        sign_in(client, user)
+    SocialAccount.objects.create(user=user, provider="psc", uid="810000000001")
+    Authenticator.objects.create(user=user, type=Authenticator.Type.RECOVERY_CODES, data={})
+    accept(client=lea)
+    user.refresh_from_db()
+    assert team.roles_of(user) == {Role.TRAINING_MANAGER} and user.check_password(CHOSEN)
+    assert [user.email] == [one.email for one in user.emailaddress_set.filter(primary=True)] == [ADDRESS]
+    assert user.emailaddress_set.count() == 1
+    assert not user.socialaccount_set.exists() and not user.authenticator_set.exists()
+    assert his.get("/espace/").status_code == 302 and lea.get("/admin/").status_code == 200
+    assert mailed("ancien@ailleurs.invalid")[-1].subject == "Cette adresse n’ouvre plus votre compte"
 
 
 def test_somebody_else_signed_in_is_told_and_gets_nothing(office):
@@ -93,8 +133,7 @@ def test_somebody_else_signed_in_is_told_and_gets_nothing(office):
     page = client.get(link())
     assert "Cette invitation est pour lea.fabre@reseau.invalid" in page.text
     assert "Accepter l’invitation" not in page.text
-    refused = client.post(link(), follow=True)
-    assert "envoyée à une autre adresse" in refused.text
+    assert "Cette invitation est pour" in accept(client=client).text
     assert team.roles_of(user) == set()
 
 
@@ -112,6 +151,15 @@ def test_two_passwords_that_differ_open_nothing(office):
     page = Client().post(link(), {"password1": CHOSEN, "password2": CHOSEN + "."})
     assert "Les deux mots de passe diffèrent" in page.text
     assert not User.objects.filter(email=ADDRESS).exists()
+
+
+def test_a_session_left_unattended_does_not_shed_its_second_factor_by_an_invitation(office):
+    invite(office)
+    client, user = Client(), factories.UserFactory(email=ADDRESS)
+    client.force_login(user)
+    give_application(user)
+    accept(client=client)
+    assert not team.roles_of(user) and user.authenticator_set.exists()
 
 
 class TestItsLife:
@@ -219,7 +267,7 @@ class TestWhoMayInvite:
         invite(office)
         client = Client()
         client.force_login(owner)
-        assert "rang est plus élevé" in client.post(link(), follow=True).text
+        assert "rang est plus élevé" in accept(client=client).text
         assert not owner.role_holdings.exists()
 
 

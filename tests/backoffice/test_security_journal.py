@@ -14,9 +14,10 @@ from wagtail.admin.viewsets import viewsets
 from association.privacy.services.erasure import erase_person
 from cms import syslog
 from cms.backoffice import audit
+from cms.backoffice.exports import download
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
-from cms.backoffice.security import alerts, journal
+from cms.backoffice.security import alerts, journal, middleware
 from cms.backoffice.security.export_counts import Tally
 from cms.backoffice.viewsets import RecordViewSet
 from cms.privacy import handling, retention
@@ -263,3 +264,14 @@ def test_addresses_are_counted_whatever_stands_between_them():
     tally = Tally()
     tally.add([f"a@chu.invalid {'x' * 30_000} b@chu.invalid, c@chu.invalid"])
     assert tally.seen == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}
+
+
+def test_a_member_does_not_fill_the_journal_with_lists(rf, monkeypatch):
+    monkeypatch.setattr(middleware, "LISTS_A_DAY", 1)
+    site = middleware.ExportJournalMiddleware(
+        lambda request: download("csv", "liste", ["Nom"], [], whole=True)
+    )
+    request = rf.get("/espace/liste/")
+    request.user, request.session = factories.UserFactory(), {}
+    assert [site(request).status_code for _ in range(2)] == [200, 429]
+    assert exports().count() == 1

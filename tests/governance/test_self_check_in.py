@@ -5,6 +5,7 @@ from django.core.cache import cache
 
 from association.governance.meetings.services import attendance, convocation, opening_and_closing, proxies
 from association.governance.meetings.services.arrival_code import arrival_code
+from association.governance.meetings.services.link_replacement import replace_links
 from association.governance.models import AgendaItem, ItemKind, Meeting, Presence, Proxy
 from cms.backoffice.errors import Refusal
 from tests import factories
@@ -107,13 +108,15 @@ def test_a_proxy_changes_so_many_times_then_staff_alone_note_it(client, meeting,
 
 
 def test_the_instruction_of_a_proxy_does_not_change_without_end(meeting, monkeypatch):
-    monkeypatch.setattr(proxies, "MOST_PROXIES", 2)
+    monkeypatch.setattr(proxies, "MOST_PROXIES", 1)
     between = {"giver": line(meeting, "Hôpitaux 1"), "holder": line(meeting, "Hôpitaux 2")}
     for instruction in ("Pour.", "Contre."):
         proxies.give(**between, instruction=instruction, via="link")
     with pytest.raises(Refusal, match="trop souvent"):
         proxies.give(**between, instruction="Abstention.", via="link")
-    assert proxies.give(**between, instruction="Pour.", via="staff").instruction == "Pour."
+    assert proxies.give(**between, instruction="Pour.", via="space").instruction == "Pour."
+    replace_links(meeting=meeting, participant=between["giver"])
+    assert proxies.give(**between, instruction="Abstention.", via="link").instruction == "Abstention."
 
 
 def test_somebody_in_the_room_keeps_the_proxies_they_hold(client, meeting):

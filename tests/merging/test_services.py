@@ -369,9 +369,11 @@ def test_undoing_closes_no_account_that_the_merge_left_open(twice):
     assert User.objects.get(pk=account.pk).is_active
 
 
-def test_undoing_does_not_bring_back_an_address_that_was_removed_since():
+def test_undoing_does_not_bring_back_an_address_that_was_changed_or_removed_since():
     kept, absorbed = (factories.person(email="commune@exemple.invalid") for _ in range(2))
     done = absorb(kept, absorbed)
+    kept.emails.update(address="sienne@exemple.invalid")
+    assert "a changé depuis" in preview(done).blockers[0]
     kept.emails.all().delete()
     with pytest.raises(Blocked, match="n’existe plus"):
         undo(merge=done, user=None)

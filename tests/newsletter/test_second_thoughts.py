@@ -12,6 +12,7 @@ from association.people.services.consents import record_consent
 from cms.backoffice.roles import Role
 from cms.jobs.models import Worker
 from newsletter.audiences.models import Contact, Segment, Suppression, Wish
+from newsletter.audiences.services.links import request_token
 from newsletter.audiences.services.recipients import recipients
 from newsletter.audiences.services.suppressing import suppress
 from newsletter.letters.models import Letter
@@ -120,6 +121,14 @@ def test_who_objected_confirms_from_their_mailbox(client, letter, reader):
     assert Suppression.objects.exists()
     client.post(link_in(mailed("anne@exemple.invalid")[-1], "/lettre/confirmer/"))
     assert [one.out for one in recipients(letter)] == [""]
+
+
+def test_a_link_from_before_an_objection_does_not_lift_it(client, letter):
+    with time_machine.travel(timezone.now() - timedelta(hours=1)):
+        token = request_token("anne@exemple.invalid", letter)
+    suppress(address="anne@exemple.invalid", reason="objection")
+    client.post(f"/lettre/confirmer/{token}/")
+    assert Suppression.objects.exists()
 
 
 def test_a_letter_of_agreement_goes_to_who_accepts_the_letters_of_the_network(letter, reader):

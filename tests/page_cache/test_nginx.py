@@ -217,10 +217,11 @@ def test_an_address_of_static_files_never_reaches_the_site(visit):
 
 
 def test_the_log_stops_before_what_opens_a_page(visit, doors):
-    secret = "WzE0LDJd:ZaJ6VU"
+    secret = "WzE0LDJd:1vQk2x:ZaJ6VUq8hT0c"
     before = {"Referer": f"http://localhost/seances/{secret}/"}
     for path in (
         f"/seances/{secret}/",
+        f"/sean%20ces/{secret}/",
         f"/compte/login/?next=%2Fseances%2F{secret}%2F",
         "/actualites/?page=2",
     ):

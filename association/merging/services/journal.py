@@ -37,8 +37,8 @@ class Journal:
         entry = {"act": DROP, "model": label, "pk": row.pk, "before": values_of(row)}
         self.entries.append(entry | ({"into": into.pk} if into else {}))
         self._watched.pop((label, row.pk), None)
-        if into:  # were it removed since, undoing would bring back what somebody wanted gone
-            self._watched.setdefault((label, into.pk), ())
+        if into:  # were it changed or removed since, undoing would bring back what somebody wanted gone
+            self._watched.setdefault((label, into.pk), None)
         type(row)._base_manager.filter(pk=row.pk).delete()
 
     def add(self, row):

@@ -8,6 +8,7 @@ from django.shortcuts import redirect
 from django.views.generic.edit import FormView
 
 from association.people.accounts.second_factors import Unreadable
+from association.people.accounts.views import OneChangeOfFactorsAtATime
 
 
 def or_new_ones(view):
@@ -26,7 +27,7 @@ def or_new_ones(view):
     return answer
 
 
-class GenerateView(views.GenerateRecoveryCodesView):
+class GenerateView(OneChangeOfFactorsAtATime, views.GenerateRecoveryCodesView):
     def get_context_data(self, **kwargs):
         try:
             return super().get_context_data(**kwargs)

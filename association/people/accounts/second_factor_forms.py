@@ -128,5 +128,6 @@ class LoginKeyForm(NotedKey, keys.LoginWebAuthnForm):
     def clean_credential(self):
         key = super().clean_credential()
         if key.wrap().is_passwordless is False:
+            note_wrong_key(key.user)
             raise ValidationError("Cette clé ne sert qu’après votre mot de passe.")
         return key

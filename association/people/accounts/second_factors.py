@@ -91,12 +91,14 @@ def still_opens(request):
 def set_up_here(instance, created, **kwargs):
     """The first second factor of an account proves it in the session that sets it up.
 
-    One added beside another proves nothing: whoever adds it may be a thief who has the password.
+    One added beside another proves nothing: whoever adds it may be a thief who has the password. Recovery
+    codes from before the first may be that thief's too: they go, and allauth draws new ones.
     """
     request = context.request
     if not created or request is None or request.user != instance.user:
         return
     if list(second_factors(instance.user)) == [instance]:
+        instance.user.authenticator_set.filter(type=Authenticator.Type.RECOVERY_CODES).delete()
         record_authentication(request, instance.user, "mfa", type="set_up", id=instance.pk)
 
 

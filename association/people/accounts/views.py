@@ -24,7 +24,8 @@ from django.views.generic import FormView, TemplateView
 
 from association.people.accounts import security_events
 from association.people.accounts.forms import FirstAdministratorForm, InvitationForm
-from association.people.accounts.middleware import lock_own_account
+from association.people.accounts.middleware import asked_who_is_there, lock_own_account
+from association.people.accounts.second_factors import second_factors
 from association.people.models import User
 from association.people.rules.browser_names import device
 from association.people.services import administrator, invitations, staff
@@ -110,29 +111,25 @@ class AcceptInvitationView(FormView):
             "invitation": invitation,
             "roles": [Role(role).label for role in invitation.roles] if invitation else [],
             "known": invitation is not None and invitations.has_account(invitation.email),
+            "main": invitation is not None and invitations.is_main_address(invitation.email),
             "theirs": invitation is not None and invitations.is_addressed_to(invitation, user),
             "login_url": f"{reverse('account_login')}?next={self.request.path}",
         }
 
-    def post(self, request, *args, **kwargs):
-        if request.user.is_authenticated:
-            return self.join()
-        return super().post(request, *args, **kwargs)
-
-    def join(self):
-        try:
-            user = invitations.join_with_account(key=self.kwargs["key"], user=self.request.user)
-        except Refusal as refusal:
-            messages.error(self.request, str(refusal))
-            return redirect(self.request.path)
-        messages.success(self.request, f"Bienvenue dans l’équipe, {user.get_full_name()}.")
-        return redirect("wagtailadmin_home")
+    def dispatch(self, request, *args, **kwargs):
+        """Joining takes the second factors of an account away: not by a session left unattended."""
+        invitation = invitations.find_invitation(self.kwargs["key"])
+        is_theirs = invitation and invitations.is_addressed_to(invitation, request.user)
+        asked = is_theirs and second_factors(request.user).exists() and asked_who_is_there(request)
+        return asked or super().dispatch(request, *args, **kwargs)
 
     def form_valid(self, form):
+        given = {"key": self.kwargs["key"], "password": form.cleaned_data["password1"]}
         try:
-            user = invitations.accept_invitation(
-                key=self.kwargs["key"], password=form.cleaned_data["password1"]
-            )
+            if self.request.user.is_authenticated:
+                user = invitations.join_with_account(user=self.request.user, **given)
+            else:
+                user = invitations.accept_invitation(**given)
         except Refusal as refusal:
             form.add_error("password1", str(refusal))
             return self.form_invalid(form)
@@ -172,8 +169,9 @@ def enter_back_office(request, user):
     return response
 
 
-class OneRemovalAtATime:
-    """Two factors removed at once are judged one after the other: each would count on the other to stay."""
+class OneChangeOfFactorsAtATime:
+    """Two factors removed at once would each count on the other to stay; codes drawn meanwhile would outlive
+    the last one."""
 
     @transaction.atomic
     def dispatch(self, request, *args, **kwargs):
@@ -181,11 +179,11 @@ class OneRemovalAtATime:
         return super().dispatch(request, *args, **kwargs)
 
 
-class RemoveApplicationView(OneRemovalAtATime, DeactivateTOTPView):
+class RemoveApplicationView(OneChangeOfFactorsAtATime, DeactivateTOTPView):
     pass
 
 
-class RemoveKeyView(OneRemovalAtATime, RemoveWebAuthnView):
+class RemoveKeyView(OneChangeOfFactorsAtATime, RemoveWebAuthnView):
     """allauth's, which does not ask whether the key is the last second factor of who must have one."""
 
     def get_object(self, queryset=None):

@@ -35,7 +35,8 @@ def recover_account(*, user, theirs, by, intruded=False):
         )
     person = Person.objects.select_for_update().filter(user=user).first()
     if strange := sorted(addresses_to_check(user) - set(theirs)):
-        _remove_from_account(user, strange, main=user.email if user.email in kept else min(kept))
+        remove_sign_in_addresses(user, strange, main=user.email if user.email in kept else min(kept))
+        _tell_removed(user, strange)
         if person:
             _remove_from_record(person, strange, user.email, by)
     if person and (strange or intruded):
@@ -43,8 +44,11 @@ def recover_account(*, user, theirs, by, intruded=False):
     return staff.remove_second_factors(user=user, by=by)
 
 
-def _remove_from_account(user, addresses, main):
-    """Remove the addresses and write to each, in case of a mistake. main: the account's address now."""
+def remove_sign_in_addresses(user, addresses, main):
+    """Take addresses away from an account that the caller has locked. main: its address from now on.
+
+    Raises Refusal where another account has that one.
+    """
     if User.objects.filter(email=main).exclude(pk=user.pk).exists():
         raise Refusal(f"Un autre compte a déjà l’adresse {main}\u00a0: fermez celui-ci en attendant.")
     user.emailaddress_set.filter(email__in=addresses).delete()
@@ -52,6 +56,10 @@ def _remove_from_account(user, addresses, main):
     user.email = main
     user.save(update_fields=["email"])
     journal.record(SecurityEvent.Kind.ADDRESS_CHANGED, user=user)
+
+
+def _tell_removed(user, addresses):
+    """Write to each, in case of a mistake."""
     for address in addresses:
         write(
             kind="people.account_notice",

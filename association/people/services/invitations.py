@@ -16,6 +16,8 @@ from association.people.accounts.passwords import refuse_short_for_staff
 from association.people.models import Invitation, User
 from association.people.rules import staff_ranks
 from association.people.services import account_linking, account_names, staff
+from association.people.services.account_recovery import remove_sign_in_addresses
+from association.people.services.address_proofs import sign_in_addresses
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import SecurityEvent
@@ -101,10 +103,11 @@ def find_invitation(key):
 
 def has_account(email):
     """Whether somebody signs in, or could, with this address: it is an account's own, or confirmed by one."""
-    return (
-        User.objects.filter(email=email).exists()
-        or EmailAddress.objects.filter(email=email, verified=True).exists()
-    )
+    return is_main_address(email) or EmailAddress.objects.filter(email=email, verified=True).exists()
+
+
+def is_main_address(email):
+    return User.objects.filter(email=email).exists()
 
 
 def is_addressed_to(invitation, user):
@@ -117,35 +120,64 @@ def is_addressed_to(invitation, user):
 def accept_invitation(*, key, password):
     """Open the account of the invited person, with its roles. Returns the User.
 
-    The link came by e-mail: the address is verified. Raises Refusal for a link that no longer
-    works, for an address that already has an account (its owner signs in and joins), for a
-    password too weak, and for roles the inviter may not give any more.
+    The link came by e-mail: the address is verified, and leaves the account of whoever had added it to
+    theirs. Raises Refusal for a link that no longer works, for the main address of an account (its owner
+    signs in and joins), for a password too weak, and for roles the inviter may not give any more.
     """
     invitation = _claimed(key)
-    if has_account(invitation.email):
-        raise Refusal("Un compte existe déjà à cette adresse : connectez-vous pour accepter l’invitation.")
+    for holder in User.objects.filter(emailaddress__email=invitation.email, emailaddress__verified=True):
+        holder, _ = staff.locked_accounts(holder, None)
+        if holder.email != invitation.email:
+            remove_sign_in_addresses(holder, [invitation.email], main=holder.email)
+            _tell(holder, holder.email, "account/address_taken_by_invitation", invitation)
+    if is_main_address(invitation.email):
+        raise Refusal("Un compte existe déjà à cette adresse\u00a0: connectez-vous pour accepter.")
     user = User(email=invitation.email, first_name=invitation.first_name, last_name=invitation.last_name)
-    try:
-        validate_password(password, user)
-        refuse_short_for_staff(password)
-    except ValidationError as error:
-        raise Refusal(" ".join(error.messages)) from None
-    user.set_password(password)
+    _set_password(user, password)
     user.save()
     EmailAddress.objects.create(user=user, email=user.email, verified=True, primary=True)
     return _take_roles(invitation, user)
 
 
 @transaction.atomic
-def join_with_account(*, key, user):
+def join_with_account(*, key, user, password):
     """Give the invitation's roles to the account that holds its address. Returns the User.
 
-    Raises Refusal for a link that no longer works and for an account of another address.
+    Whoever read that mailbox before may have left ways into the account. It keeps none: only the invited
+    address and this new password open it, all its sessions end, and its former addresses are told.
+    Raises Refusal as accept_invitation() does, and for an account of another address.
     """
     invitation = _claimed(key)
+    user, _ = staff.locked_accounts(user, user)
     if not is_addressed_to(invitation, user):
         raise Refusal("Cette invitation a été envoyée à une autre adresse que celle de votre compte.")
+    if user.email != invitation.email and is_main_address(invitation.email):
+        raise Refusal("Un autre compte a été commencé à cette adresse\u00a0: faites-vous inviter à la vôtre.")
+    if others := sorted(sign_in_addresses(user) - {invitation.email}):
+        remove_sign_in_addresses(user, others, main=invitation.email)
+    for address in others:
+        _tell(user, address, "account/address_left_by_invitation", invitation)
+    _set_password(user, password)
+    user.save(update_fields=["password"])
+    journal.record(SecurityEvent.Kind.PASSWORD_CHANGED, user=user)
+    if user.authenticator_set.all().delete()[0]:
+        journal.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)
+    staff.revoke_access(user=user)
     return _take_roles(invitation, user)
+
+
+def _set_password(user, password):
+    try:
+        validate_password(password, user)
+        refuse_short_for_staff(password)
+    except ValidationError as error:
+        raise Refusal(" ".join(error.messages)) from None
+    user.set_password(password)
+
+
+def _tell(user, address, template, invitation):
+    context = {"invited": invitation.email}
+    write(kind="people.account_notice", to=address, template=template, context=context, recipient=user)
 
 
 def _take_roles(invitation, user):

@@ -4,7 +4,7 @@ Nobody can make one, and a page says the same whether somebody is subscribed or 
 """
 
 import json
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from functools import cache
 
 from cryptography.fernet import InvalidToken
@@ -16,7 +16,8 @@ from association.people.models import Person
 from cms.backoffice import merged_records
 from cms.cleaners import plain_address
 from cms.keys import cipher, signatures, signing_keys
-from newsletter.audiences.models import Contact
+from newsletter.audiences.models import Contact, Suppression
+from newsletter.audiences.models.suppressions import address_hash
 from newsletter.letters.models import Letter
 
 CHOOSE, ASK = "letters.choose", "letters.ask"
@@ -104,11 +105,15 @@ def request_token(address, letter):
 
 
 def request_of(token):
-    """(address, Letter) of a request, or None: damaged, too old, or a letter that is over."""
+    """(address, Letter) of a request, or None: damaged, too old, made before its address was set aside, or a
+    letter that is over."""
     try:
         said = _sealed().decrypt(token.encode(), ttl=int(CONFIRMED_WITHIN.total_seconds()))
     except InvalidToken:
         return None
     address, key = json.loads(said)
+    made_at = datetime.fromtimestamp(_sealed().extract_timestamp(token.encode()) + 1, UTC)  # rounded up
+    if Suppression.objects.filter(address_hash=address_hash(address), at__gte=made_at).exists():
+        return None
     letter = Letter.objects.filter(pk=key, in_use=True).first()
     return (address, letter) if letter else None

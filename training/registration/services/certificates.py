@@ -123,5 +123,7 @@ def content_of(registration, hours):
 def find(text):
     """The Certificate of a code as it was typed, or None: forged, mistyped, erased, or changed since."""
     code = certificate_codes.typed(text)
-    found = Certificate.objects.filter(code=code).first() if code else None
+    found = (
+        Certificate.objects.filter(code=code, registration__person__isnull=False).first() if code else None
+    )
     return found if found and checksum(found.content) == found.checksum else None

@@ -4,7 +4,7 @@ from django.db import transaction
 
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services import proxies
-from association.governance.meetings.services.meeting_emails import tell_deputy, tell_member
+from association.governance.meetings.services.meeting_emails import counted_since, tell_deputy, tell_member
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.participants import speaking_for
 from association.governance.models import Answer, Meeting, Proxy
@@ -31,7 +31,8 @@ def answer(*, participant, kind, deputy=None, holder=None, instruction=None, via
     _check(meeting, participant, kind, deputy)
     standing = participant.given.filter(ended_at=None).first()
     takes_back = standing and kind != Kind.PROXY
-    made = participant.answers.filter(via=via)  # a link gets forwarded: Mon espace counts apart
+    # A link gets forwarded: Mon espace counts apart.
+    made = participant.answers.filter(via=via, answered_at__gte=counted_since(participant))
     if via != Answer.Via.STAFF and not takes_back and made.count() >= MOST_ANSWERS:
         raise Refusal("Votre réponse a changé trop souvent\u00a0: demandez au réseau de la noter.")
     last = participant.answers.standing().order_by("pk").last()

@@ -1,7 +1,7 @@
 """E-mails about a meeting: convocation with its PDF, appointment, and a personal link."""
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -198,3 +198,12 @@ def appointment_of(meeting):
         sequence=meeting.sequence,
         cancelled=meeting.state == Meeting.State.CANCELLED,
     )
+
+
+def counted_since(line):
+    """The moment from which the answers and proxies of a member count towards their limits: what a link used
+    up is given back when staff replace it."""
+    acts = AuditEntry.objects.for_instance(line.meeting).filter(
+        action=LINKS_REPLACED, data__participant=line.pk
+    )
+    return max(acts.values_list("timestamp", flat=True), default=datetime(1970, 1, 1, tzinfo=UTC))

@@ -10,7 +10,7 @@ from association.governance.bodies.rules.wording import quoted
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.rules.proxies import Given, Objection, assign_blanks, objection
 from association.governance.meetings.rules.simulation import COMES
-from association.governance.meetings.services.meeting_emails import tell_member
+from association.governance.meetings.services.meeting_emails import counted_since, tell_member
 from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.quorum import last_answers, situation
 from association.governance.meetings.services.vote_warnings import name_print, warn_of_act
@@ -55,17 +55,18 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
     if standing is not None:
         if standing.holder_id == (holder.pk if holder else None):
             if instruction not in (None, standing.instruction):
-                if via != Answer.Via.STAFF and _times_written(meeting, standing) >= MOST_PROXIES:
+                if via != Answer.Via.STAFF and _times_reworded(meeting, standing, via) >= MOST_PROXIES:
                     raise Refusal(TOO_OFTEN)
                 standing.instruction = instruction
                 standing.save(update_fields=["instruction"])
-                entry = log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk})
+                entry = log(meeting, "governance.give_proxy", user, data={"proxy": standing.pk, "via": via})
                 # Each change by staff is told; those of members once an hour, however many they make.
                 when = entry.pk if via == Answer.Via.STAFF else f"{timezone.now():%Y%m%d%H}"
                 warn_of_act(giver, by, f"reworded{standing.pk}:{when}:{via}", via=via, reworded=standing)
             return standing
         _end([standing], Proxy.End.REPLACED)
-    if via != Answer.Via.STAFF and giver.given.filter(via=via).count() >= MOST_PROXIES:
+    before = giver.given.filter(via=via, given_at__gte=counted_since(giver))
+    if via != Answer.Via.STAFF and before.count() >= MOST_PROXIES:
         raise Refusal(TOO_OFTEN)
     made = Proxy.objects.create(
         giver=giver,
@@ -198,9 +199,9 @@ def takers(giver):
     return rows
 
 
-def _times_written(meeting, proxy):
-    entries = AuditEntry.objects.for_instance(meeting)
-    return entries.filter(action="governance.give_proxy", data__proxy=proxy.pk).count()
+def _times_reworded(meeting, proxy, via):
+    entries = AuditEntry.objects.for_instance(meeting).filter(timestamp__gte=counted_since(proxy.giver))
+    return entries.filter(action="governance.give_proxy", data__proxy=proxy.pk, data__via=via).count()
 
 
 def _check(meeting, now, giver, holder):

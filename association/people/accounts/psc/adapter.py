@@ -83,6 +83,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
                 messages.info(request, ALREADY_THERE)
             return
         # One of the staff who typed their own number on a member's record would enter their account.
+        journal.record(SecurityEvent.Kind.REFUSED, user=person.user)
         messages.error(
             request,
             "Un compte porte déjà ce numéro RPPS. Connectez-vous avec votre mot de passe, puis reliez "
