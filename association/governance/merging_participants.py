@@ -4,7 +4,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from association.governance.merging_votes import votes_joined
-from association.governance.models import Answer, Meeting, Presence, Proxy
+from association.governance.models import Answer, Ballot, Elector, Meeting, Presence, Proxy
 from association.merging.steps import Change, Collision, Drop, Obstacle
 
 #: What the line that stays takes from one that votes, where it does not.
@@ -42,6 +42,10 @@ def _in_use(stays, goes, presences, proxies):
     """Until a meeting is over, what one member did with its vote does not become another's."""
     both = (stays.pk, goes.pk)
     used = any(row.participant_id in both and row.left_at is None for row in presences)
+    used = (
+        used
+        or Elector.objects.filter(participant__in=both, ballot__state__in=Ballot.State.running()).exists()
+    )
     if (stays.guest and goes.guest) or _is_over(stays) or not (used or _standing_to_others(both, proxies)):
         return []
     return [

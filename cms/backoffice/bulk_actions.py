@@ -87,7 +87,7 @@ def listed_keys(request, model, parent):
         asked.GET.pop(name, None)
     context = getattr(found.func(asked, *found.args, **found.kwargs), "context_data", None) or {}
     page, view = context.get("page_obj"), context.get("view")
-    if page is None or not issubclass(getattr(view, "model", object), model):
+    if page is None or not issubclass(getattr(view, "model", None) or object, model):
         return []
     rows = page.paginator.object_list
     if hasattr(rows, "values_list"):

@@ -8,6 +8,7 @@ from email.mime.base import MIMEBase
 from email.utils import format_datetime
 
 from django.core.mail import EmailMultiAlternatives
+from django.core.mail.message import forbid_multi_line_headers
 
 #: Seven bits only: a server that does not know 8BITMIME has nothing to convert.
 UTF8 = Charset("utf-8")
@@ -30,7 +31,7 @@ def as_bytes(message):
         message.sender,
         [message.address],
         headers=headers,
-        reply_to=[message.reply_to] if message.reply_to else None,
+        reply_to=_reply_to(message),
     )
     mail.encoding = UTF8
     if message.html:
@@ -41,6 +42,15 @@ def as_bytes(message):
     _fold_subject(written, message.subject)
     _name_boundaries(written, message)
     return written.as_bytes(linesep="\r\n")
+
+
+def _reply_to(message):
+    """A Reply-To that cannot be written is left out: whoever typed it would otherwise stop the message."""
+    try:
+        forbid_multi_line_headers("Reply-To", message.reply_to, "utf-8")
+    except (ValueError, LookupError, AttributeError, RecursionError):
+        return None
+    return [message.reply_to] if message.reply_to else None
 
 
 def _attached(file):

@@ -78,9 +78,10 @@ def section_page(request, model):
 
 
 def refuse_if_closed(request, *models):
-    """For a form that speaks of what these pages show. Raises Http404 where one is closed to the visitor."""
-    for page in Page.objects.type(*models).exclude(IsOpen("pk")):
-        if not all(one.accept_request(request) for one in restrictions_of(page)):
+    """For a form that speaks of what these pages show. Raises Http404 where one is unpublished, or closed to
+    the visitor."""
+    for page in Page.objects.type(*models).exclude(IsOpen("pk"), live=True):
+        if not page.live or not all(one.accept_request(request) for one in restrictions_of(page)):
             raise Http404
 
 

@@ -153,6 +153,23 @@ def test_two_passwords_that_differ_open_nothing(office):
     assert not User.objects.filter(email=ADDRESS).exists()
 
 
+def test_a_former_address_of_an_account_that_joins_is_sent_no_more_personal_links(office):
+    user, client = held_by_a_predecessor(), Client()
+    person = factories.person(email=user.email, user=user)
+    invite(office)
+    sign_in(client, user)
+    accept(client=client)
+    assert [one.address for one in person.emails.filter(preferred=True)] == [ADDRESS]
+    assert person.emails.count() == 1
+
+
+def test_a_closed_account_does_not_come_back_by_an_invitation_that_waited(office, florence):
+    user = held_by_a_predecessor()
+    invite(office)
+    team.close_account(user=user, by=florence)
+    assert "ne sert plus" in accept().text
+
+
 def test_a_session_left_unattended_does_not_shed_its_second_factor_by_an_invitation(office):
     invite(office)
     client, user = Client(), factories.UserFactory(email=ADDRESS)

@@ -286,3 +286,9 @@ def test_nobody_comes_instead_of_themselves(session):
     (first,) = sent_by(employer()[0], session)
     with pytest.raises(Refusal, match="déjà cette place"):
         replace(registration=first, person=first.person)
+
+
+def test_erasing_a_trainee_takes_their_home_address_from_the_price_of_their_place(client, session):
+    sign_up(client, session, trainee := professional(), payer="person", billed_to="Mme Y., 14 rue des Lilas")
+    erase_person(person=trainee)
+    assert Fee.objects.get().billed_to == ""

@@ -235,3 +235,10 @@ class TestAppointments:
             appointment(uid="a", summary="R", start=start.replace(tzinfo=None), end=start)
         with pytest.raises(ValueError, match="later"):
             appointment(uid="a", summary="R", start=start, end=start - timedelta(minutes=1))
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("reply_to", [f"formation@{'é' * 60}.fr", "é <<a@", "é" + "(" * 250])
+def test_a_reply_to_that_cannot_be_written_does_not_stop_the_message(letter, reply_to):
+    letter(reply_to=reply_to)
+    assert travelled(sole())["To"] == "eva@chu.invalid"

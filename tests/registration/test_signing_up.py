@@ -12,9 +12,10 @@ from association.people.services.public_profiles import recognise
 from cms.outbox.rules import ASKED_A_DAY
 from tests import factories
 from tests.outbox.reading import link_in, mailed
+from tests.public_site import publish
 from tests.registration.writing import professional, signed_up
 from tests.training import making
-from training.catalogue.models import CourseSession
+from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.services import sessions
 from training.registration.models import Question, Registration, SignUpTerms
 from training.registration.services import cancelling, notifications
@@ -188,3 +189,15 @@ def test_whom_a_member_names_is_not_flooded(session, course):
         signed_up(making.session(course), person)
     states = [message.state for message in mailed("pro1@exemple.invalid")]
     assert states.count("rejected") == 2
+
+
+@pytest.mark.parametrize("closed", ["restricted", "unpublished"])
+def test_a_closed_catalogue_is_not_read_nor_joined_from_mon_espace(client, site, session, closed):
+    page = publish(site.home, CataloguePage(title="Formations", slug="formations"))
+    if closed == "restricted":
+        page.view_restrictions.create(restriction_type="groups")
+    else:
+        page.unpublish()
+    assert sign_up(client, session, professional()).status_code == 404
+    assert client.get(reverse("espace_sign_up", args=[session.pk])).status_code == 404
+    assert not Registration.objects.exists()

@@ -35,6 +35,7 @@ declare_table(
     texts=("billed_to",),
     address=("billing_email",),
     erase=erase_from_fees,
+    first=True,  # while the registration still says whose it is
 )
 declare_table(
     "billing.Paper",

@@ -1,6 +1,6 @@
 """The record a video conference gives of who was connected, read for the people of a session."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass
 
 from association.people.models import PersonEmail
@@ -75,14 +75,17 @@ def _heading(table, words):
 
 
 def _people(registrations):
-    """({address: registration}, {words of the name: registration}); two namesakes have no name."""
+    """({address: registration}, {words of the name: registration}); what two share is nobody's."""
     people = {row.person_id: row for row in registrations}
     addresses = PersonEmail.objects.trusted().filter(person__in=people).values_list("address", "person")
     by_name = defaultdict(list)
     for row in registrations:
         by_name[_words(f"{row.person.first_name} {row.person.last_name}")].append(row)
     alone = {words: rows[0] for words, rows in by_name.items() if len(rows) == 1}
-    return {address.lower(): people[person] for address, person in addresses}, alone
+    holders = Counter(address.lower() for address, _ in addresses)
+    return {
+        address.lower(): people[key] for address, key in addresses if holders[address.lower()] == 1
+    }, alone
 
 
 def _words(name):

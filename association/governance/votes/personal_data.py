@@ -79,6 +79,7 @@ declare_table(
     rows=interests_of,
     describe={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
     erase=erase_interests,
+    first=True,  # while the roll still says whose they are
 )
 declare_table(
     "governance.Resolution",

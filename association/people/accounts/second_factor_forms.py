@@ -111,7 +111,10 @@ class NotedKey(CheckedCredential):
     def clean_credential(self):
         with refusals_noted(self.user, note_wrong_key):
             refuse_another_site(self.cleaned_data["credential"])
-            return super().clean_credential()
+            try:
+                return super().clean_credential()
+            except UNREADABLE:  # its public key is first read now
+                raise ValidationError("Cette clé n’est pas lisible.") from None
 
 
 class AuthenticateKeyForm(NotedKey, keys.AuthenticateWebAuthnForm):

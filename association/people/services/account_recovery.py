@@ -34,20 +34,20 @@ def recover_account(*, user, theirs, by, intruded=False):
             "Aucune des adresses cochées n’ouvre ce compte\u00a0: fermez-le, ou détachez-le de sa fiche."
         )
     person = Person.objects.select_for_update().filter(user=user).first()
+    staff.revoke_received_invitations(user=user)
     if strange := sorted(addresses_to_check(user) - set(theirs)):
-        remove_sign_in_addresses(user, strange, main=user.email if user.email in kept else min(kept))
+        remove_addresses(user, strange, main=user.email if user.email in kept else min(kept), by=by)
         _tell_removed(user, strange)
-        if person:
-            _remove_from_record(person, strange, user.email, by)
     if person and (strange or intruded):
         hand_back(person)
     return staff.remove_second_factors(user=user, by=by)
 
 
-def remove_sign_in_addresses(user, addresses, main):
-    """Take addresses away from an account that the caller has locked. main: its address from now on.
+def remove_addresses(user, addresses, *, main, by):
+    """Take addresses away from an account that the caller has locked, and from its record, where they would
+    still be sent personal links.
 
-    Raises Refusal where another account has that one.
+    main: the address of the account from now on. Raises Refusal where another account has that one.
     """
     if User.objects.filter(email=main).exclude(pk=user.pk).exists():
         raise Refusal(f"Un autre compte a déjà l’adresse {main}\u00a0: fermez celui-ci en attendant.")
@@ -56,6 +56,8 @@ def remove_sign_in_addresses(user, addresses, main):
     user.email = main
     user.save(update_fields=["email"])
     journal.record(SecurityEvent.Kind.ADDRESS_CHANGED, user=user)
+    if person := Person.objects.select_for_update().filter(user=user).first():
+        _remove_from_record(person, addresses, main, by)
 
 
 def _tell_removed(user, addresses):

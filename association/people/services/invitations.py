@@ -16,7 +16,7 @@ from association.people.accounts.passwords import refuse_short_for_staff
 from association.people.models import Invitation, User
 from association.people.rules import staff_ranks
 from association.people.services import account_linking, account_names, staff
-from association.people.services.account_recovery import remove_sign_in_addresses
+from association.people.services.account_recovery import remove_addresses
 from association.people.services.address_proofs import sign_in_addresses
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -128,7 +128,7 @@ def accept_invitation(*, key, password):
     for holder in User.objects.filter(emailaddress__email=invitation.email, emailaddress__verified=True):
         holder, _ = staff.locked_accounts(holder, None)
         if holder.email != invitation.email:
-            remove_sign_in_addresses(holder, [invitation.email], main=holder.email)
+            remove_addresses(holder, [invitation.email], main=holder.email, by=invitation.invited_by)
             _tell(holder, holder.email, "account/address_taken_by_invitation", invitation)
     if is_main_address(invitation.email):
         raise Refusal("Un compte existe déjà à cette adresse\u00a0: connectez-vous pour accepter.")
@@ -154,7 +154,7 @@ def join_with_account(*, key, user, password):
     if user.email != invitation.email and is_main_address(invitation.email):
         raise Refusal("Un autre compte a été commencé à cette adresse\u00a0: faites-vous inviter à la vôtre.")
     if others := sorted(sign_in_addresses(user) - {invitation.email}):
-        remove_sign_in_addresses(user, others, main=invitation.email)
+        remove_addresses(user, others, main=invitation.email, by=user)
     for address in others:
         _tell(user, address, "account/address_left_by_invitation", invitation)
     _set_password(user, password)

@@ -144,19 +144,20 @@ def end_role(*, holding, by, on=None):
         holding.end_on = on
         holding.save(update_fields=["end_on"])
     audit.record(user, "people.end_role", user=by, data={"role": holding.role, "on": on.isoformat()})
-    _revoke_invitations(user, holding.role)
+    revoke_received_invitations(user=user, role=holding.role)
     sync_groups(user=user)
     return user
 
 
-def _revoke_invitations(user, role):
-    """Those that still wait at an address of the account would give the role back."""
+def revoke_received_invitations(*, user, role=None):
+    """Cancel those that wait at an address of an account, for one role or any: they would let it back."""
     waiting = Invitation.objects.filter(
         email__in=user.emailaddress_set.filter(verified=True).values("email"),
         accepted_at=None,
         revoked_at=None,
     )
-    waiting.filter(pk__in=[one.pk for one in waiting if role in one.roles]).update(revoked_at=timezone.now())
+    concerned = [one.pk for one in waiting if role is None or role in one.roles]
+    waiting.filter(pk__in=concerned).update(revoked_at=timezone.now())
 
 
 @transaction.atomic
@@ -184,6 +185,7 @@ def shut(user, by):
     user.groups.clear()
     end_sessions(user=user)
     revoke_sent_invitations(user=user)
+    revoke_received_invitations(user=user)
     audit.record(user, "people.close_account", user=by)
     journal.record(SecurityEvent.Kind.ACCOUNT_CLOSED, user=user)
     return user

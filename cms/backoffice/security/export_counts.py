@@ -22,12 +22,13 @@ class Tally:
         self.rows = self.unread = 0
         self.seen = set()
 
-    def add(self, cells, name=()):
+    def add(self, cells, naming=()):
+        """naming: the places of the cells that hold a name."""
         self.rows += 1
         texts = (cell for cell in cells if isinstance(cell, str) and "@" in cell)
         if addresses := {address.lower() for text in texts for address in _addresses_in(text)}:
             self.seen |= addresses
-        elif any(name):
+        elif any(name := [cells[place] for place in naming if place < len(cells)]):
             self.seen.add(tuple(map(str, name)))
 
     def add_unread(self, rows):
@@ -53,20 +54,20 @@ def current_tally():
 
 def count_exported(headings, rows):
     """The same rows, counted as they are written, even after the view has returned."""
-    return _each(rows, current_tally(), _name_columns(headings))
+    return _each(rows, current_tally(), name_columns(headings))
 
 
-def _name_columns(headings):
+def name_columns(headings):
     """The places of the columns that name somebody. « Nom » alone may be that of an organisation."""
     words = [str(heading).casefold() for heading in headings]
     naming = {"personne", "prénom", "nom"} if "prénom" in words else {"personne"}
     return [place for place, word in enumerate(words) if word in naming]
 
 
-def _each(rows, tally, name_columns):
+def _each(rows, tally, naming):
     for row in rows:
         cells = list(row)
-        tally.add(cells, [cells[place] for place in name_columns if place < len(cells)])
+        tally.add(cells, naming)
         yield cells
 
 

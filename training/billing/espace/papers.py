@@ -50,6 +50,7 @@ def certificates_for(user):
     """The certificates in force of those whom an organisation of mine paid for."""
     invoiced = standing_invoice_lines().filter(paper__in=Paper.objects.visible_to(user), paper__person=None)
     rows = Certificate.objects.filter(revoked_at=None, registration__in=invoiced.values("registration"))
+    rows = rows.exclude(registration__person=None)  # erased
     return rows.select_related("registration__session__course").order_by("-issued_at", "-pk")
 
 

@@ -11,7 +11,8 @@ from association.organisations.models import Organisation
 from association.people.espace.pages import SpacePage
 from cms.backoffice.errors import Refusal
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
-from training.catalogue.models import CourseSession
+from cms.pages.site_sections import refuse_if_closed
+from training.catalogue.models import CataloguePage, CourseSession
 from training.catalogue.rules.session_status import SessionStatus
 from training.registration.forms import SignUpForm
 from training.registration.rules.deadlines import cancel_before
@@ -37,6 +38,7 @@ class RegisterView(SpacePage, FormView):
 
     @cached_property
     def session(self):
+        refuse_if_closed(self.request, CataloguePage)
         sessions = CourseSession.objects.dated().filter(course__provider__is_network=True)
         found = sessions.filter(pk=self.kwargs["pk"]).select_related("course__sign_up_terms").first()
         if found is None:

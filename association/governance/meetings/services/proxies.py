@@ -53,7 +53,8 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
     _check(meeting, now, giver, holder)
     standing = giver.given.filter(ended_at=None).first()
     if standing is not None:
-        if standing.holder_id == (holder.pk if holder else None):
+        # A blank one that was entrusted is not the same as one given by name: it may be entrusted again.
+        if standing.holder_id == (holder.pk if holder else None) and not standing.assigned_at:
             if instruction not in (None, standing.instruction):
                 if via != Answer.Via.STAFF and _times_reworded(meeting, standing, via) >= MOST_PROXIES:
                     raise Refusal(TOO_OFTEN)

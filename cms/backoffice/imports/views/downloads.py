@@ -8,7 +8,7 @@ from cms.backoffice.exports import attachment
 from cms.backoffice.imports import spreadsheets
 from cms.backoffice.imports.views.base import BatchMixin, FormatMixin
 from cms.backoffice.on_date import PARAMETER, asked_date
-from cms.backoffice.security.export_counts import current_tally
+from cms.backoffice.security.export_counts import current_tally, name_columns
 
 
 def download(content, name, content_type):
@@ -61,7 +61,7 @@ class OriginalView(BatchMixin, View):
             raise Http404
         tally = current_tally()
         for cells in self.batch.rows.values_list("raw", flat=True).iterator():
-            tally.add(cells.values())
+            tally.add(list(cells.values()), name_columns(cells))
         tally.add_unread(max(self.batch.rows_total - tally.rows, 0))
         if self.format.streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
