@@ -12,7 +12,6 @@ from association.people.services.public_profiles import recognise
 from cms.outbox.rules import ASKED_A_DAY
 from tests import factories
 from tests.outbox.reading import link_in, mailed
-from tests.public_site import publish
 from tests.registration.writing import professional, signed_up
 from tests.training import making
 from training.catalogue.models import CataloguePage, CourseSession
@@ -192,8 +191,8 @@ def test_whom_a_member_names_is_not_flooded(session, course):
 
 
 @pytest.mark.parametrize("closed", ["restricted", "unpublished"])
-def test_a_closed_catalogue_is_not_read_nor_joined_from_mon_espace(client, site, session, closed):
-    page = publish(site.home, CataloguePage(title="Formations", slug="formations"))
+def test_a_closed_catalogue_is_not_read_nor_joined_from_mon_espace(client, session, closed):
+    page = CataloguePage.objects.get()
     if closed == "restricted":
         page.view_restrictions.create(restriction_type="groups")
     else:
