@@ -150,7 +150,7 @@ def _one_of(row, others, fill):
 def steps_for(sides, settled):
     """The steps of merged periods, in an order no constraint refuses: deletions first, then changes."""
     ours = {row.pk for row in sides.kept_rows}
-    drops = [Drop(row) for one in settled for row in one.dropped]
+    drops = [Drop(row, into=one.row) for one in settled for row in one.dropped]
     changed = [Change(one.row, one.changes) for one in settled if one.changes and one.row.pk in ours]
     plain = [one.row for one in settled if one.row.pk not in ours and not one.changes]
     moves = [Move([one.row], one.changes) for one in settled if one.row.pk not in ours and one.changes]

@@ -137,7 +137,14 @@ def addresses(sides):
             preferred = preferred or row.preferred
             continue
         drops.append(Drop(row, into=same))
-        if row in doubted or same in doubted:
+        if row in doubted or (same in doubted and row.awaits_proof):
+            continue
+        if same in doubted:  # the row that stays takes the place of the surer one
+            sure = {name: getattr(row, name) for name in to_prove} | {
+                "preferred": row.preferred and not preferred
+            }
+            changes = [one for one in changes if one.row != same] + [Change(same, sure)]
+            preferred = preferred or row.preferred
             continue
         # What somebody typed, of themselves or of another, takes nothing from what the network knew.
         known = [one for one in (same, row) if not (one.awaits_proof or one.is_hearsay)] or [same]

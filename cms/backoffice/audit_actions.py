@@ -5,6 +5,7 @@ from cms.backoffice import audit
 audit.register(
     {
         "backoffice.edit": "Modification",
+        "backoffice.edit_import": "Aperçu d’un import modifié",
         "backoffice.restore": "Retour de la corbeille",
         "backoffice.forget": "Suppression pour de bon",
     }

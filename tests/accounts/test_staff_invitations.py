@@ -10,7 +10,7 @@ from allauth.socialaccount.models import SocialAccount
 from django.test import Client
 from django.utils import timezone
 
-from association.people.models import Invitation, Person, User
+from association.people.models import Invitation, Person, PersonEmail, User
 from association.people.services import staff as team
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
@@ -122,7 +122,7 @@ def test_an_account_that_joins_keeps_no_way_in_that_a_predecessor_left(office):
     assert user.emailaddress_set.count() == 1
     assert not user.socialaccount_set.exists() and not user.authenticator_set.exists()
     assert his.get("/espace/").status_code == 302 and lea.get("/admin/").status_code == 200
-    assert mailed("ancien@ailleurs.invalid")[-1].subject == "Cette adresse n’ouvre plus votre compte"
+    assert mailed("ancien@ailleurs.invalid")[-1].subject == "Cette adresse a quitté votre compte"
 
 
 def test_somebody_else_signed_in_is_told_and_gets_nothing(office):
@@ -156,6 +156,9 @@ def test_two_passwords_that_differ_open_nothing(office):
 def test_a_former_address_of_an_account_that_joins_is_sent_no_more_personal_links(office):
     user, client = held_by_a_predecessor(), Client()
     person = factories.person(email=user.email, user=user)
+    person.emails.create(
+        address="sienne@ailleurs.invalid", source=PersonEmail.FROM_SPACE, verified_at=timezone.now()
+    )
     invite(office)
     sign_in(client, user)
     accept(client=client)

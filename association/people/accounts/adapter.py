@@ -212,6 +212,8 @@ class AccountAdapter(DefaultAccountAdapter):
 
         Nothing is done where another request, or a second click, has changed it since this one began.
         """
+        if user.pk and not user.is_active:  # by a link from before it was closed
+            raise ImmediateHttpResponse(redirect("account_inactive"))
         if user.pk and not User.objects.select_for_update().filter(pk=user.pk, password=user.password):
             messages.warning(
                 self.request, "Le mot de passe vient déjà d’être changé\u00a0: il reste tel quel."

@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.accounts.passwords import refuse_short_for_staff
-from association.people.models import Invitation, User
+from association.people.models import Invitation, PersonEmail, User
 from association.people.rules import staff_ranks
 from association.people.services import account_linking, account_names, staff
 from association.people.services.account_recovery import remove_addresses
@@ -153,7 +153,12 @@ def join_with_account(*, key, user, password):
         raise Refusal("Cette invitation a été envoyée à une autre adresse que celle de votre compte.")
     if user.email != invitation.email and is_main_address(invitation.email):
         raise Refusal("Un autre compte a été commencé à cette adresse\u00a0: faites-vous inviter à la vôtre.")
-    if others := sorted(sign_in_addresses(user) - {invitation.email}):
+    added = PersonEmail.objects.filter(person__user=user, source=PersonEmail.FROM_SPACE).exclude(
+        verified_at=None
+    )
+    if others := sorted(
+        {*sign_in_addresses(user), *added.values_list("address", flat=True)} - {invitation.email}
+    ):
         remove_addresses(user, others, main=invitation.email, by=user)
     for address in others:
         _tell(user, address, "account/address_left_by_invitation", invitation)
@@ -203,6 +208,7 @@ def _claimed(key):
     """The invitation, locked: two people who open its link at once do not both use it."""
     found = find_invitation(key)
     if found:
+        staff.lock_staff()  # first, as every act on the staff does
         found = Invitation.objects.select_for_update().get(pk=found.pk)
     if not found or found.accepted_at or found.revoked_at:
         raise Refusal("Cette invitation ne sert plus : demandez au réseau de vous en envoyer une autre.")

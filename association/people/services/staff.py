@@ -334,13 +334,18 @@ def _role_groups(user):
     return [name for name in user.groups.values_list("name", flat=True) if name in ROLE_BY_GROUP]
 
 
+def lock_staff():
+    """Wait until no other act on the staff is under way, and hold them back until the transaction ends."""
+    list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
+
+
 def locked_accounts(user, by):
     """The two accounts as they are now, once no other act on the staff is under way.
 
     Raises PermissionDenied where `by` has another password since it was read, or was demoted: it may be an
     intruder's request.
     """
-    list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
+    lock_staff()
     found = User.objects.select_for_update().order_by("pk").in_bulk([one.pk for one in (user, by) if one])
     if by and (by.password, by.is_superuser) != (found[by.pk].password, found[by.pk].is_superuser):
         raise PermissionDenied(ACCESS_CHANGED)

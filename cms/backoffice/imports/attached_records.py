@@ -13,7 +13,7 @@ def attached_since(model, pks, apart_from=()):
 
 def last_attached(model, pks, apart_from=()):
     """The same, each with the key of the last such row, as text: it tells whether another came since."""
-    for relation in model._meta.related_objects:
+    for relation in _relations_to(model):
         field = relation.field
         if relation.related_model in apart_from:
             continue
@@ -26,3 +26,10 @@ def last_attached(model, pks, apart_from=()):
             theirs = theirs.exclude(pk__in=pks)
         for pk, last in theirs.order_by().values_list(f"{name}_id").annotate(Max("pk")):
             yield pk, str(relation.related_model._meta.verbose_name), str(last)
+
+
+def _relations_to(model):
+    """Those without a name (related_name="+") too, but not the tables that Django makes by itself."""
+    every = model._meta.get_fields(include_hidden=True)
+    reverse = [one for one in every if one.auto_created and not one.concrete]
+    return [one for one in reverse if not one.related_model._meta.auto_created]

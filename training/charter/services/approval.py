@@ -15,7 +15,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.outbox.services import File, write
 from training.charter.documents import charter_pdf
-from training.charter.models import FundingCharter, IndependenceThresholds
+from training.charter.models import CharterText, FundingCharter, IndependenceThresholds
 from training.charter.rules import completeness
 from training.charter.rules.checksum import checksum
 from training.charter.rules.lifecycle import Act, State, Touched
@@ -223,6 +223,8 @@ def publish(*, charter, user=None):
     Refusal for a charter that is not signed, signed too long ago, or of a year to come: until then, that of
     this year says who pays.
     """
+    # One at a time, whatever its course: the share of companies is that of the whole year.
+    list(CharterText.objects.select_for_update(no_key=True).order_by("pk").values_list("pk"))
     charter = lock_charter(charter)
     check_possible(charter, Act.PUBLISH)
     if charter.valid_until <= today():

@@ -5,9 +5,10 @@ import re
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.answers import answer
 from cms.backoffice.imports.confirmation import confirm
+from cms.backoffice.imports.editors import refuse_unseen_edits
 from cms.backoffice.imports.sentences import what_was_done
 from cms.backoffice.imports.uploads import abandon, set_elsewhere_included, set_included
-from cms.backoffice.imports.views.base import ActView
+from cms.backoffice.imports.views.base import ActView, EditsPreview
 from cms.french import counted
 
 QUESTION = re.compile(r"reponse-(\d{1,9})-(\d{1,3})")
@@ -19,14 +20,14 @@ def _said_included(request):
     return request.POST["retenir"] == "oui"
 
 
-class TickView(ActView):
+class TickView(ActView, EditsPreview):
     """« Écarter » and « Reprendre », the buttons of a row."""
 
     def perform(self, request, line):
         set_included(batch=self.batch, line=line, included=_said_included(request))
 
 
-class ElsewhereView(ActView):
+class ElsewhereView(ActView, EditsPreview):
     """The same for all the rows that the network may have no use for."""
 
     def perform(self, request):
@@ -35,7 +36,7 @@ class ElsewhereView(ActView):
         return f"{counted(number, 'ligne reprise' if included else 'ligne écartée')}."
 
 
-class AnswerView(ActView):
+class AnswerView(ActView, EditsPreview):
     """The answers to what the rows of a page ask: one choice a question, named by its line and its rank."""
 
     def perform(self, request):
@@ -52,6 +53,7 @@ class AnswerView(ActView):
 
 class ConfirmView(ActView):
     def perform(self, request):
+        refuse_unseen_edits(batch=self.batch, user=request.user, seen=request.POST.get("vu", "0"))
         batch = confirm(batch=self.batch, user=request.user)
         return f"Import terminé : {what_was_done(self.format, batch)}."
 

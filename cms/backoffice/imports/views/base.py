@@ -9,6 +9,7 @@ from wagtail.admin import messages
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 
 from cms.backoffice.errors import Refusal
+from cms.backoffice.imports.editors import note_edit
 from cms.backoffice.imports.formats import formats_for, get_format
 from cms.backoffice.models import ImportBatch
 
@@ -52,6 +53,16 @@ class BatchMixin(FormatMixin):
     def to_batch(self, **query):
         url = reverse("imports:batch", args=[self.batch.pk])
         return redirect(f"{url}?{self.request.GET.urlencode()}" if self.request.GET else url)
+
+
+class EditsPreview(View):
+    """For a view whose form changes what an import will write; it comes after BatchMixin, which lets in."""
+
+    def dispatch(self, request, *args, **kwargs):
+        waits = self.batch.status in (ImportBatch.Status.READY, ImportBatch.Status.PAIRING)
+        if waits and request.method == "POST":  # before the change, so that none is ever nameless
+            note_edit(batch=self.batch, user=request.user)
+        return super().dispatch(request, *args, **kwargs)
 
 
 class ActView(BatchMixin, View):

@@ -7,10 +7,10 @@ from wagtail.admin import messages
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.cell_forms import ColumnsForm
 from cms.backoffice.imports.uploads import pair_columns
-from cms.backoffice.imports.views.base import BatchMixin, ImportPage
+from cms.backoffice.imports.views.base import BatchMixin, EditsPreview, ImportPage
 
 
-class ColumnsView(BatchMixin, ImportPage, TemplateView):
+class ColumnsView(BatchMixin, EditsPreview, ImportPage, TemplateView):
     template_name = "backoffice/imports/columns.html"
     page_title = "Les colonnes du fichier"
 

@@ -9,12 +9,13 @@ from wagtail.admin import messages
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.cell_forms import RowForm
 from cms.backoffice.imports.checking import MAX_COLUMNS, MAX_ROWS
+from cms.backoffice.imports.editors import editors_of, edits_by_others
 from cms.backoffice.imports.formats import get_format
 from cms.backoffice.imports.preview import Preview
 from cms.backoffice.imports.sentences import figure, what_was_done
 from cms.backoffice.imports.undo import Blocked
 from cms.backoffice.imports.uploads import correct_row, receive_file
-from cms.backoffice.imports.views.base import BatchMixin, FormatMixin, ImportPage, ImportsMixin
+from cms.backoffice.imports.views.base import BatchMixin, EditsPreview, FormatMixin, ImportPage, ImportsMixin
 from cms.backoffice.models import ImportBatch, ImportRow
 from cms.backoffice.tasks import begin_undo
 
@@ -96,6 +97,7 @@ class BatchView(BatchMixin, ImportPage, TemplateView):
         return super().get(request, *args, **kwargs)
 
     def get_context_data(self, **kwargs):
+        others_edits = edits_by_others(self.batch, self.request.user)  # counted before the lines are read
         preview = Preview(self.batch, self.request.GET.get("etat", ""), self.request.GET.get("p"))
         in_preview = self.batch.status == ImportBatch.Status.READY
         return super().get_context_data(**kwargs) | {
@@ -104,12 +106,14 @@ class BatchView(BatchMixin, ImportPage, TemplateView):
             "preview": preview,
             "page": None if self.batch.is_at_work else preview.page,
             "in_preview": in_preview,
+            "others_edits": others_edits,
+            "editors": editors_of(self.batch) if others_edits else [],
             "confirmed": self.batch.status == ImportBatch.Status.CONFIRMED,
             "query": self.request.GET.urlencode(),
         }
 
 
-class CorrectView(BatchMixin, ImportPage, TemplateView):
+class CorrectView(BatchMixin, EditsPreview, ImportPage, TemplateView):
     """Corrects the cells of one row, which is then read again."""
 
     template_name = "backoffice/imports/correct.html"
