@@ -156,8 +156,11 @@ def test_two_passwords_that_differ_open_nothing(office):
 def test_a_former_address_of_an_account_that_joins_is_sent_no_more_personal_links(office):
     user, client = held_by_a_predecessor(), Client()
     person = factories.person(email=user.email, user=user)
-    person.emails.create(
-        address="sienne@ailleurs.invalid", source=PersonEmail.FROM_SPACE, verified_at=timezone.now()
+    PersonEmail.objects.create(
+        person=person,
+        address="sienne@ailleurs.invalid",
+        source=PersonEmail.FROM_SPACE,
+        verified_at=timezone.now(),
     )
     invite(office)
     sign_in(client, user)

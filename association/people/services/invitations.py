@@ -153,12 +153,7 @@ def join_with_account(*, key, user, password):
         raise Refusal("Cette invitation a été envoyée à une autre adresse que celle de votre compte.")
     if user.email != invitation.email and is_main_address(invitation.email):
         raise Refusal("Un autre compte a été commencé à cette adresse\u00a0: faites-vous inviter à la vôtre.")
-    added = PersonEmail.objects.filter(person__user=user, source=PersonEmail.FROM_SPACE).exclude(
-        verified_at=None
-    )
-    if others := sorted(
-        {*sign_in_addresses(user), *added.values_list("address", flat=True)} - {invitation.email}
-    ):
+    if others := sorted(_own_addresses(user) - {invitation.email}):
         remove_addresses(user, others, main=invitation.email, by=user)
     for address in others:
         _tell(user, address, "account/address_left_by_invitation", invitation)
@@ -169,6 +164,12 @@ def join_with_account(*, key, user, password):
         journal.record(SecurityEvent.Kind.FACTOR_REMOVED, user=user)
     staff.revoke_access(user=user)
     return _take_roles(invitation, user)
+
+
+def _own_addresses(user):
+    """Those that open an account, and those that were proved on its record from Mon espace, as a set."""
+    added = PersonEmail.objects.filter(person__user=user, source=PersonEmail.FROM_SPACE)
+    return {*sign_in_addresses(user), *added.exclude(verified_at=None).values_list("address", flat=True)}
 
 
 def _set_password(user, password):
