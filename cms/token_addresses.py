@@ -48,6 +48,7 @@ _HOLDER = re.compile(f"{PATTERN}.", re.IGNORECASE)
 _END = r"\s\"'<>"
 #: A mail program that cuts a link may put a space, or a quote, before its key or in it.
 _HELD = re.compile(rf"({PATTERN})(?:[^{_END}]|[{_END}]{{1,3}}(?=[\w:-]{{20}}))+", re.IGNORECASE)
+_SIGNATURE = re.compile(r":[\w-]{43}(?![\w-])")
 
 
 def holds_token(path):
@@ -56,5 +57,5 @@ def holds_token(path):
 
 
 def without_tokens(text):
-    """The text, with nothing after what announces a key."""
-    return _HELD.sub(r"\1***", text)
+    """The text, with nothing after what announces a key, nor the signature of one that stands elsewhere."""
+    return _SIGNATURE.sub(":***", _HELD.sub(r"\1***", text))

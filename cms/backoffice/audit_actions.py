@@ -6,6 +6,7 @@ audit.register(
     {
         "backoffice.edit": "Modification",
         "backoffice.edit_import": "Aperçu d’un import modifié",
+        "backoffice.abandon_import": "Import abandonné",
         "backoffice.restore": "Retour de la corbeille",
         "backoffice.forget": "Suppression pour de bon",
     }

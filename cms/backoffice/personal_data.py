@@ -22,6 +22,10 @@ IN_PREPARATION = (Status.UPLOADED, Status.ANALYSING, Status.UNDOING)
 UNSTAGED = (Status.PAIRING, Status.ABANDONED, Status.FAILED)
 IMPORT_KEPT = "Douze mois après le dépôt du fichier"
 GIVEN_UP = "Ce fichier a été effacé avant d’être importé\u00a0: déposez-le de nouveau."
+OF_A_LINE = {
+    "Contenu": "raw", "Valeurs lues": "values", "Changements": "changes", "Remarques": "messages",
+    "Titre": "title", "Clés": "keys",
+}  # fmt: skip
 FINISHED = (TaskResultStatus.SUCCESSFUL, TaskResultStatus.FAILED)
 
 
@@ -45,6 +49,11 @@ def entries_of(subject):
         about |= Q(data__person=subject.person_id)
     named = Mentions(subject).rows(AuditEntry.objects.all(), "values", "label")
     still_worded = AuditEntry.objects.exclude(label=NAMELESS, values__isnull=True)
+    if subject.signed_in:  # it may have been undone because it wrote another's data there
+        undone = list(ImportBatch.objects.filter(status=Status.UNDONE).values_list("pk", flat=True))
+        still_worded = still_worded.exclude(
+            pk__in=AuditEntry.objects.filter(data__import__in=undone).values("pk")
+        )
     return still_worded.filter(about | Q(pk__in=named.values("pk")))
 
 
@@ -71,8 +80,6 @@ def lines_of(subject):
         if one := theirs.get(written.model):
             keys = written.model._default_manager.filter(one.is_theirs(subject)).values("pk")
             found |= Q(batch__format=written.name, object_id__in=keys) & ~Q(raw={})
-    if subject.signed_in:  # a line that nobody confirmed may be another's, under a mistyped reference
-        found &= Q(batch__status=Status.CONFIRMED)
     return ImportRow.objects.filter(found)
 
 
@@ -163,6 +170,9 @@ declare_table(
     kept=IMPORT_KEPT,
     erasure=Erasure.ANONYMISE,
     rows=lines_of,
+    # A line may be another's, under a mistyped reference, and its file may have columns about others.
+    describe={"Déposée le": "batch__created_at", **OF_A_LINE},
+    on_request=tuple(OF_A_LINE),
     erase=empty_lines,
 )
 declare_table(
@@ -172,6 +182,8 @@ declare_table(
     kept=IMPORT_KEPT,
     erasure=Erasure.DELETE,
     rows=lambda subject: ImportEffect.objects.filter(row__in=lines_of(subject).values("pk")),
+    describe={"Écrit le": "written_at", "Avant": "before", "Ajouté": "made"},
+    on_request=("Avant", "Ajouté"),
 )
 declare_table(
     "backoffice.ImportBatch",
@@ -189,6 +201,7 @@ declare_table(
         "Choix": "options",
         "Erreur": "error",
     },
+    on_request=("Fichier", "Remarques", "Colonnes", "Choix", "Erreur"),
     erase=forget_files,
 )
 declare_table(

@@ -3,10 +3,17 @@
 import pytest
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
 from association.organisations.models import Organisation
+from association.people.models import Person
+from cms.backoffice.imports import confirmation
+from cms.backoffice.imports.confirmation import Stale
 from cms.backoffice.imports.editors import edits_of
+from cms.backoffice.imports.undo import undo
 from cms.backoffice.roles import Role
+from tests import factories
+from tests.accounts.doing import reauthenticate
 from tests.backoffice.forms import shown
 from tests.imports.files import staged
 
@@ -24,7 +31,32 @@ def test_a_colleague_s_change_is_named_and_read_before_it_is_confirmed(secretary
 
     refused = secretary.post(confirm, {"vu": seen}, follow=True)
     assert "vient de modifier cet aperçu" in shown(refused) and not Organisation.objects.exists()
-    assert "modifiées ici par Karim Bousquet" in shown(refused)
+    assert "relues ici par Karim Bousquet" in shown(refused)
     done = secretary.post(confirm, {"vu": refused.context["others_edits"]}, follow=True)
     assert Organisation.objects.count() == 1 and "Karim Bousquet" in shown(done)
     assert edits_of(batch).get().user == colleague
+
+
+def test_lines_read_again_at_a_colleague_s_try_are_not_confirmed_unseen(secretary, staff):
+    one = factories.person()
+    batch = staged(
+        "people", {"Référence": one.reference, "Nom": one.last_name, "Téléphone": "05 61 00 00 01"}
+    )
+    Person.objects.filter(pk=one.pk).update(phone="05 61 00 00 02", updated_at=timezone.now())
+    with pytest.raises(Stale):
+        confirmation.confirm(batch=batch, user=staff(Role.NETWORK_ADMINISTRATOR))
+    refused = secretary.post(reverse("imports:confirm", args=[batch.pk]), {"vu": 0}, follow=True)
+    assert "vient de modifier cet aperçu" in shown(refused)
+
+
+def test_one_s_own_data_hold_no_imported_line_nor_what_an_undone_import_wrote(client, staff):
+    reader, by = factories.person(user=factories.UserFactory()), staff(Role.NETWORK_ADMINISTRATOR)
+    batch = staged(
+        "people",
+        {"Référence": reader.reference, "Nom": reader.last_name, "Notes": "Litige avec un tiers"},
+    )
+    undo(batch=confirmation.confirm(batch=batch, user=by), user=by)
+    client.force_login(reader.user)
+    reauthenticate(client)
+    copy = client.get("/espace/donnees/telecharger/").text
+    assert "Lignes de fichiers importés" in copy and "Litige" not in copy

@@ -61,7 +61,7 @@ def test_a_college_named_otherwise_is_asked_once_for_all_its_lines(secretary, pa
     page = reverse("imports:answer", args=[batch.pk])
     assert "1 ligne précisée" in shown(secretary.post(page, {"reponse-2-0": "Établissements"}, follow=True))
     assert states(batch) == {"new": 2}
-    assert "la dernière fois" in said_of(batch.rows.get(line=3))
+    assert "un import précédent" in said_of(batch.rows.get(line=3))
 
 
 def test_a_type_named_otherwise_and_an_untold_nature_are_asked_once_and_remembered(secretary):

@@ -88,7 +88,7 @@ class NamedOrganisations:
             keys = [record.pk, *(key for key in keys if key != record.pk)]
         if keys:
             finding.ask(
-                "Vous avez répondu la dernière fois." if record else "De quelle organisation s’agit-il ?",
+                "Réponse donnée à un import précédent." if record else "De quelle organisation s’agit-il ?",
                 self._headings["reference"],
                 self._known.choices(keys),
                 value=said,

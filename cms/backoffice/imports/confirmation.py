@@ -6,6 +6,7 @@ from django.utils import timezone
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.analysis import cells_of, read_again, reanalyse
 from cms.backoffice.imports.audit_entries import CONFIRM, Trace
+from cms.backoffice.imports.editors import note_edit, refuse_unseen_edits
 from cms.backoffice.imports.formats import get_format
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportEffect, ImportRow
 
@@ -28,16 +29,16 @@ class Stale(Refusal):
         )
 
 
-def confirm(*, batch, user):
+def confirm(*, batch, user, seen=None):
     """Import the ticked new and changed rows of a preview. Returns the confirmed ImportBatch.
 
     All or nothing. Raises Refusal if the import is not waiting for confirmation (a second click, a
     second person), if nothing is ticked, or if a record changed since the preview: those rows are
-    then read again, for the person to look at.
+    then read again, for the person to look at. seen: as for refuse_unseen_edits(); None checks nothing.
     """
     try:
         with transaction.atomic():
-            return _confirm(batch.pk, user)
+            return _confirm(batch.pk, user, seen)
     except IntegrityError:
         # Somebody may have taken the place of a record while it was written: its line then reads otherwise.
         stale = [row for rows in chunks(to_import(batch)) for row in read_again(batch, rows)]
@@ -51,14 +52,17 @@ def confirm(*, batch, user):
     with transaction.atomic():
         batch = locked(batch.pk)
         if batch.status == Status.READY:
+            note_edit(batch=batch, user=user)  # a colleague may have the former lines on screen
             reanalyse(batch, cells_of(batch, [row.line for row in stale]))
     raise Stale(stale)
 
 
-def _confirm(batch_id, user):
+def _confirm(batch_id, user, seen):
     batch = locked(batch_id)
     if batch.status != Status.READY:
         raise Refusal(_not_ready(batch))
+    if seen is not None:
+        refuse_unseen_edits(batch=batch, user=user, seen=seen)
     import_format = get_format(batch.format)
     trace = Trace(batch, user)
     counts = {State.NEW: 0, State.CHANGED: 0}

@@ -277,7 +277,7 @@ class LineReader:
         answer = self._answers[question]
         known = answer in dict(choices)
         finding.ask(
-            "Vous avez répondu la dernière fois." if known else str(unsure),
+            "Réponse donnée à un import précédent." if known else str(unsure),
             heading,
             sorted(choices, key=lambda choice: choice[0] != answer),
             value=cell,

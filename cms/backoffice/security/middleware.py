@@ -15,7 +15,7 @@ from cms.backoffice.security import export_counts, journal
 #: In Mon espace, one's own data and lists. A document of one's group is read there, not exported.
 LISTS = ("text/csv", "application/json", "application/vnd.openxmlformats")
 #: What somebody typed in a search may be a name: that they searched is kept, not the words.
-TYPED = ("q", "label", "next")
+TYPED = ("q", "label", "name", "next")
 #: Characters that are kept of the name of a filter, and of a value; filters, and values of each.
 LONGEST, MOST_FILTERS, MOST_VALUES = 60, 20, 10
 #: Outside the staff: each is a line of the journal, which anybody could otherwise fill.

@@ -2,10 +2,12 @@
 
 import re
 
+from django.db import transaction
+
+from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.answers import answer
 from cms.backoffice.imports.confirmation import confirm
-from cms.backoffice.imports.editors import refuse_unseen_edits
 from cms.backoffice.imports.sentences import what_was_done
 from cms.backoffice.imports.uploads import abandon, set_elsewhere_included, set_included
 from cms.backoffice.imports.views.base import ActView, EditsPreview
@@ -53,8 +55,7 @@ class AnswerView(ActView, EditsPreview):
 
 class ConfirmView(ActView):
     def perform(self, request):
-        refuse_unseen_edits(batch=self.batch, user=request.user, seen=request.POST.get("vu", "0"))
-        batch = confirm(batch=self.batch, user=request.user)
+        batch = confirm(batch=self.batch, user=request.user, seen=request.POST.get("vu", "0"))
         return f"Import terminé : {what_was_done(self.format, batch)}."
 
     def to_batch(self):
@@ -65,5 +66,7 @@ class ConfirmView(ActView):
 
 class AbandonView(ActView):
     def perform(self, request):
-        abandon(batch=self.batch)
+        with transaction.atomic():
+            abandon(batch=self.batch)
+            audit.record(self.batch, "backoffice.abandon_import", user=request.user)
         return "L’import est abandonné : rien n’a été importé."
