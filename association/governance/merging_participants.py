@@ -41,11 +41,8 @@ def joined(pairs):
 def _in_use(stays, goes, presences, proxies):
     """Until a meeting is over, what one member did with its vote does not become another's."""
     both = (stays.pk, goes.pk)
-    used = any(row.participant_id in both and row.left_at is None for row in presences)
-    used = (
-        used
-        or Elector.objects.filter(participant__in=both, ballot__state__in=Ballot.State.running()).exists()
-    )
+    voting = Elector.objects.filter(participant__in=both, ballot__state__in=Ballot.State.running())
+    used = any(row.participant_id in both and row.left_at is None for row in presences) or voting.exists()
     if (stays.guest and goes.guest) or _is_over(stays) or not (used or _standing_to_others(both, proxies)):
         return []
     return [

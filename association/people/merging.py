@@ -140,9 +140,8 @@ def addresses(sides):
         if row in doubted or (same in doubted and row.awaits_proof):
             continue
         if same in doubted:  # the row that stays takes the place of the surer one
-            sure = {name: getattr(row, name) for name in to_prove} | {
-                "preferred": row.preferred and not preferred
-            }
+            sure = {name: getattr(row, name) for name in to_prove}
+            sure["preferred"] = row.preferred and not preferred
             changes = [one for one in changes if one.row != same] + [Change(same, sure)]
             preferred = preferred or row.preferred
             continue

@@ -1,5 +1,7 @@
 """Two colleagues work on one import: what one changed is not confirmed unseen by the other."""
 
+from contextlib import suppress
+
 import pytest
 from django.test import Client
 from django.urls import reverse
@@ -7,15 +9,18 @@ from django.utils import timezone
 
 from association.organisations.models import Organisation
 from association.people.models import Person
+from cms.backoffice.errors import Refusal
 from cms.backoffice.imports import confirmation
 from cms.backoffice.imports.confirmation import Stale
 from cms.backoffice.imports.editors import edits_of
 from cms.backoffice.imports.undo import undo
 from cms.backoffice.roles import Role
+from steering.models import Participant
 from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.backoffice.forms import shown
 from tests.imports.files import staged
+from tests.steering.making import project
 
 pytestmark = pytest.mark.django_db
 
@@ -37,11 +42,13 @@ def test_a_colleague_s_change_is_named_and_read_before_it_is_confirmed(secretary
     assert edits_of(batch).get().user == colleague
 
 
+def line_of(person):
+    return {"Référence": person.reference, "Nom": person.last_name, "Prénom": person.first_name}
+
+
 def test_lines_read_again_at_a_colleague_s_try_are_not_confirmed_unseen(secretary, staff):
     one = factories.person()
-    batch = staged(
-        "people", {"Référence": one.reference, "Nom": one.last_name, "Téléphone": "05 61 00 00 01"}
-    )
+    batch = staged("people", line_of(one) | {"Téléphone": "05 61 00 00 01"})
     Person.objects.filter(pk=one.pk).update(phone="05 61 00 00 02", updated_at=timezone.now())
     with pytest.raises(Stale):
         confirmation.confirm(batch=batch, user=staff(Role.NETWORK_ADMINISTRATOR))
@@ -53,10 +60,18 @@ def test_one_s_own_data_hold_no_imported_line_nor_what_an_undone_import_wrote(cl
     reader, by = factories.person(user=factories.UserFactory()), staff(Role.NETWORK_ADMINISTRATOR)
     batch = staged(
         "people",
-        {"Référence": reader.reference, "Nom": reader.last_name, "Notes": "Litige avec un tiers"},
+        line_of(reader) | {"Notes internes": "Litige avec un tiers"},
     )
     undo(batch=confirmation.confirm(batch=batch, user=by), user=by)
     client.force_login(reader.user)
     reauthenticate(client)
     copy = client.get("/espace/donnees/telecharger/").text
     assert "Lignes de fichiers importés" in copy and "Litige" not in copy
+
+
+def test_undoing_an_import_does_not_take_somebody_out_of_a_project():
+    batch = confirmation.confirm(batch=staged("people", {"Nom": "Durand", "Prénom": "Éva"}), user=None)
+    Participant.objects.create(project=project(), person=Person.objects.get())
+    with suppress(Refusal):
+        undo(batch=batch, user=None)
+    assert Participant.objects.exists()

@@ -377,3 +377,10 @@ def test_undoing_does_not_bring_back_an_address_that_was_changed_or_removed_sinc
     kept.emails.all().delete()
     with pytest.raises(Blocked, match="n’existe plus"):
         undo(merge=done, user=None)
+
+
+def test_an_address_that_the_network_knew_stays_sure_beside_the_same_one_that_a_member_typed():
+    kept, absorbed = factories.person(), factories.person(email="sure@exemple.invalid")
+    PersonEmail.objects.create(person=kept, address="sure@exemple.invalid", source=PersonEmail.HEARSAY[0])
+    absorb(kept, absorbed)
+    assert PersonEmail.objects.sure().get().preferred
