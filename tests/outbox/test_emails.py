@@ -36,6 +36,7 @@ CONTEXT = {
     "email": "eva@chu.invalid",
     "added": "autre@chu.invalid",
     "closed": "autre@chu.invalid",
+    "invited": "autre@chu.invalid",
     "deleted_email": "eva@chu.invalid",
     "from_email": "ancienne@chu.invalid",
     "to_email": "nouvelle@chu.invalid",
