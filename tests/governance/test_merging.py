@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from association.governance.meetings.services import answers, attendance, convocation, proxies
 from association.governance.meetings.services.quorum import live
 from association.governance.models import Answer, Body, Participant, Presence, Proxy
-from association.governance.votes.services import ballots, interests
+from association.governance.votes.services import ballots, counting, interests
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
 from association.records.terms import Term
@@ -204,13 +204,16 @@ def test_votes_and_interests_of_both_are_of_the_line_that_stays():
     interests.declare_interest(participant=again, item=meeting.items.last(), reason="Je vends ce logiciel.")
     for one in (first, again):
         attendance.leave(participant=one)
+    with pytest.raises(Refusal, match="après la séance"):  # an undo would give one's vote to the other
+        merged(first, again)
+    counting.close_as_it_is(ballot=ballot)
     before = snapshot()
     made = merged(first, again)
     found = ballot.electors.filter(participant__in=[first, third]).order_by("participant")
     assert [(row.caster, row.choice) for row in found] == [(first, ["for"]), (first, ["against"])]
     assert first.interests.get().reason == "Je vends ce logiciel."
     undo(merge=made, user=None)
-    assert changed_tables(before) == {"membership.Membership"}
+    assert not changed_tables(before)
 
 
 def test_whoever_sat_for_either_organisation_sits_for_the_one_that_stays():
