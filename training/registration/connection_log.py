@@ -75,7 +75,7 @@ def _heading(table, words):
 
 
 def _people(registrations):
-    """({address: registration}, {words of the name: registration}); what two share is nobody's."""
+    """({address: registration}, {words of the name: registration}); shared ones are left out."""
     people = {row.person_id: row for row in registrations}
     addresses = PersonEmail.objects.trusted().filter(person__in=people).values_list("address", "person")
     by_name = defaultdict(list)

@@ -1,9 +1,11 @@
 """Rules for passwords, besides Django's (CNIL, délibération 2022-100; ASVS 6.2)."""
 
+from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
 
 from association.organisations.models import Department
 from association.records.names import folded
+from cms.backoffice.errors import Refusal
 from cms.typed_texts import LONGEST_PASSWORD
 
 STAFF_MINIMUM = 15
@@ -72,3 +74,12 @@ def refuse_short_for_staff(password):
     """Raise ValidationError for a password shorter than the staff's minimum."""
     if len(password) < STAFF_MINIMUM:
         raise ValidationError(f"Pour un membre de l’équipe, il faut au moins {STAFF_MINIMUM} caractères.")
+
+
+def refuse_weak_for_staff(password, user):
+    """Raise Refusal, with every reason, unless a password suits an account about to join the staff."""
+    try:
+        validate_password(password, user)
+        refuse_short_for_staff(password)
+    except ValidationError as error:
+        raise Refusal(" ".join(error.messages)) from None

@@ -3,14 +3,12 @@
 from allauth.account.models import EmailAddress
 from django.conf import settings
 from django.contrib.auth.models import Group
-from django.contrib.auth.password_validation import validate_password
 from django.core import signing
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 from wagtail.models import Page
 
-from association.people.accounts.passwords import refuse_short_for_staff
+from association.people.accounts.passwords import refuse_weak_for_staff
 from association.people.models import User
 from cms.backoffice.errors import Refusal
 
@@ -49,11 +47,7 @@ def create_first_administrator(*, key, email, password):
     email = User.objects.normalize_email(email)
     if User.objects.filter(email=email).exists():
         raise Refusal("Un compte porte déjà cette adresse.")
-    try:
-        validate_password(password, User(email=email))
-        refuse_short_for_staff(password)
-    except ValidationError as error:
-        raise Refusal(" ".join(error.messages)) from None
+    refuse_weak_for_staff(password, User(email=email))
     user = User.objects.create_superuser(email, password)
     # Whoever installs the product says whose address this is.
     EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)

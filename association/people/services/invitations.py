@@ -6,13 +6,11 @@ from datetime import timedelta
 
 from allauth.account.models import EmailAddress
 from django.conf import settings
-from django.contrib.auth.password_validation import validate_password
-from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.accounts.passwords import refuse_short_for_staff
+from association.people.accounts.passwords import refuse_weak_for_staff
 from association.people.models import Invitation, PersonEmail, User
 from association.people.rules import staff_ranks
 from association.people.services import account_linking, account_names, staff
@@ -34,7 +32,7 @@ def invite(*, email, first_name, last_name, roles, by, roles_end_on=None):
     """Invite somebody to the staff, in roles up to the inviter's rank. Returns the Invitation.
 
     Raises Refusal without a role, for a role above the inviter's rank, for an end in the past, for
-    one's own address or what is none, and while an invitation waits at this address.
+    one's own address, an invalid one, and while an invitation waits at this address.
     """
     email = User.objects.normalize_email(email)
     # One invitation at a time: the second at an address is refused in words, not by the database.
@@ -173,11 +171,7 @@ def _own_addresses(user):
 
 
 def _set_password(user, password):
-    try:
-        validate_password(password, user)
-        refuse_short_for_staff(password)
-    except ValidationError as error:
-        raise Refusal(" ".join(error.messages)) from None
+    refuse_weak_for_staff(password, user)
     user.set_password(password)
 
 

@@ -150,7 +150,7 @@ def end_role(*, holding, by, on=None):
 
 
 def revoke_received_invitations(*, user, role=None):
-    """Cancel those that wait at an address of an account, for one role or any: they give access again."""
+    """Cancel the waiting invitations sent to an account's addresses. role: only those that give it."""
     waiting = Invitation.objects.filter(
         email__in=user.emailaddress_set.filter(verified=True).values("email"),
         accepted_at=None,

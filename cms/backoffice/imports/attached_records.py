@@ -29,7 +29,7 @@ def last_attached(model, pks, apart_from=()):
 
 
 def _relations_to(model):
-    """Those without a name (related_name="+") too, but not the tables that Django makes by itself."""
+    """The relations that point to a model, hidden ones (related_name="+") included."""
     every = model._meta.get_fields(include_hidden=True)
     reverse = [one for one in every if one.auto_created and not one.concrete]
     return [one for one in reverse if not one.related_model._meta.auto_created]
