@@ -19,14 +19,14 @@ def mandates(sides):
     rows = [*sides.kept_rows, *sides.absorbed_rows]
     drops, cut, moved, adds, said = [], [], [], [], []
     for row in rows:
-        holders = [one.term for one in rows if one.seat_id == row.seat_id and one.kind == HOLDER]
-        pieces = [row.term] if row.kind == HOLDER else row.term.outside(holders)
+        holders = tuple(one for one in rows if one.seat_id == row.seat_id and one.kind == HOLDER)
+        pieces = [row.term] if row.kind == HOLDER else row.term.outside([one.term for one in holders])
         if pieces == [row.term]:
             moved += [] if row.pk in ours else [row]
             continue
         said.append(Collision(f"«\u00a0{row.seat}\u00a0»\u00a0: {HOLDER_AND_DEPUTY}"))
         if not pieces:
-            drops.append(Drop(row))
+            drops.append(Drop(row, covered_by=holders))
             continue
         # A row stays the mandate it was as long as some day of it is left.
         first, *others = pieces

@@ -12,6 +12,7 @@ from association.people.tasks import staff_roles
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
+from cms.outbox.models import Message
 from tests import factories
 from tests.accounts.doing import reauthenticate
 from tests.backoffice.forms import shown
@@ -41,6 +42,14 @@ def enters(user):
 
 
 class TestOnTheScreens:
+    def test_who_is_given_a_first_role_is_told_and_signs_in_again(self, office):
+        doctor, client = factories.UserFactory(), Client()
+        client.force_login(doctor)
+        client.get("/espace/")
+        office.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})
+        assert "Un rôle vous est confié" in Message.objects.get(address=doctor.email).subject
+        assert client.get("/admin/").status_code == 302
+
     def test_a_role_is_given(self, office, louis):
         page = office.post(
             f"/admin/equipe/{louis.pk}/role/",

@@ -20,6 +20,7 @@ from training.billing.models import BillingSettings
         ("30006000011234567890189", True),
         ("FR76 \N{CYRILLIC CAPITAL LETTER ZE}000 6000 0112 3456 7890 189", True),
         ("Hôpital Sacré-Cœur, bât. É2, SIRET n°26310012500016", False),
+        ("Nouvel IBAN : FR76 3000 6000 (en 2 fois) 0112 3456 7890 189", True),
         ("30006 00001 12345678901 88", False),
         ("SIRET 26310012500016, 31059 Toulouse, 05 61 77 22 33", False),
     ],

@@ -372,3 +372,17 @@ def test_whoever_is_named_for_a_former_member_reads_nothing_of_its_assemblies(he
     dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
     Representative.objects.filter(person=hers.person).update(end_on=None)
     assert not hers.meeting.participants.visible_to(user)
+
+
+def test_a_proxy_is_not_pressed_on_who_refused_it_twice_or_does_not_come():
+    meeting = assembly()
+    giver, unwilling, away = (line(meeting, f"Hôpitaux {number}") for number in (1, 2, 3))
+    for _ in range(2):
+        proxies.give(giver=giver, holder=unwilling, via="link")
+        proxies.decline(holder=unwilling, giver=giver)
+    with pytest.raises(Refusal, match="a déjà refusé"):
+        proxies.give(giver=giver, holder=unwilling, via="link")
+    answers.answer(participant=away, kind="absent", via="link")
+    with pytest.raises(Refusal, match="ne vient pas"):
+        proxies.give(giver=giver, holder=away, via="link")
+    assert proxies.give(giver=giver, holder=unwilling, via="staff").holder == unwilling

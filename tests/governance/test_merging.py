@@ -86,6 +86,16 @@ def test_nobody_is_holder_and_deputy_of_one_seat_on_one_day(deputy, left, swappe
     undone(made, before)
 
 
+def test_undoing_does_not_seat_again_as_deputy_whose_mandate_was_ended_since():
+    place, people = seat(bodies()[Body.Kind.BOARD], start_on=DAY), [factories.person(), factories.person()]
+    for person, kind in zip(people, ("deputy", "holder"), strict=True):
+        mandate(place, person, kind=kind, start_on=DAY, end_on=None)
+    made = absorb(*people)
+    place.mandates.update(end_on=DAY + timedelta(days=30))
+    with pytest.raises(Refusal, match="a changé depuis"):
+        undo(merge=made, user=None)
+
+
 def test_a_guest_in_the_room_does_not_become_a_member_who_votes_and_two_guests_are_there_once():
     meeting, guests = assembly(), [factories.person(), factories.person()]
     for person in guests:

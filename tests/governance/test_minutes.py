@@ -214,6 +214,18 @@ def test_notes_corrected_after_the_minutes_make_them_again_until_they_are_approv
     assert "n’est pas possible" in shown(secretary.get(act(meeting, "notes"), follow=True))
 
 
+def test_minutes_made_again_while_somebody_approves_them_are_read_again_first(secretary):
+    meeting = held()
+    secretary.post(act(meeting, "proces-verbal"))
+    opened = secretary.get(act(meeting, "approuver")).context["form"]["read_as"].value()
+    secretary.post(act(meeting, "notes"), notes(secretary, meeting, **{"Budget et cotisations": "Rejeté."}))
+    sent = {"on": f"{timezone.localdate():%d/%m/%Y}", "read_as": opened}
+    assert "vient d’être refait" in shown(secretary.post(act(meeting, "approuver"), sent))
+    sent["read_as"] = secretary.get(act(meeting, "approuver")).context["form"]["read_as"].value()
+    secretary.post(act(meeting, "approuver"), sent)
+    assert "Procès-verbal approuvé le" in paper(secretary, meeting)
+
+
 def test_the_signed_paper_takes_the_place_of_ours(secretary):
     meeting = held()
     secretary.post(act(meeting, "proces-verbal"))

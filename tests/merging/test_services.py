@@ -384,3 +384,16 @@ def test_an_address_that_the_network_knew_stays_sure_beside_the_same_one_that_a_
     PersonEmail.objects.create(person=kept, address="sure@exemple.invalid", source=PersonEmail.HEARSAY[0])
     absorb(kept, absorbed)
     assert PersonEmail.objects.sure().get().preferred
+
+
+def test_undoing_does_not_bring_back_a_representative_whose_term_was_ended_since():
+    kept, absorbed = organisations()
+    person = factories.person()
+    for organisation in (kept, absorbed):
+        Representative.objects.create(
+            organisation=organisation, person=person, kind="holder", start_on=date(2023, 1, 1)
+        )
+    made = absorb(kept, absorbed)
+    Representative.objects.filter(person=person).update(end_on=date(2025, 1, 1))
+    with pytest.raises(Blocked, match="a changé depuis"):
+        undo(merge=made, user=None)

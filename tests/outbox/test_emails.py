@@ -52,6 +52,8 @@ CONTEXT = {
     "today": date.today(),  # noqa: DTZ011
     "invitation": SimpleNamespace(first_name="Éva", last_name="Durand", invited_by="Hugo Petit"),
     "roles": ["Communication", "Formations"],
+    "role": "Communication",
+    "end_on": date(2027, 3, 2),
     "by": "Hugo Petit",
     "purpose": "Droit à l’image",
     "account": "autre@chu.invalid",

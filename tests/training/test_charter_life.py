@@ -35,6 +35,15 @@ def test_a_funder_signs_the_charter_before_it_pays_anything():
     assert not FundingLine.objects.exists()
 
 
+def test_a_text_changed_since_it_was_read_is_not_adopted():
+    making.adopted_text()
+    text = texts.prepare()
+    read = texts.fingerprint(text)
+    text.commitments.update(sentence="Le financeur choisit les orateurs.")
+    with pytest.raises(Refusal, match="vient d’être modifié"):
+        texts.adopt(text=text, on=today(), decision="CA, n° 9", read_as=read)
+
+
 def test_a_new_text_is_signed_anew():
     payer, course = making.funder(), making.course()
     text = texts.prepare()

@@ -13,22 +13,24 @@ def trainers(sides):
     if not sides.kept_rows:
         return [Move(sides.absorbed_rows)]
     stays, goes = sides.kept_rows[0], sides.absorbed_rows[0]
-    taken = set(CourseTrainer.objects.filter(trainer=stays).values_list("course", "role"))
+    taken = {(row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=stays)}
     steps = [
-        Drop(row) if (row.course_id, row.role) in taken else Change.only(row, trainer_id=stays.pk)
+        _given_to(stays, row, taken.get((row.course_id, row.role)))
         for row in CourseTrainer.objects.filter(trainer=goes)
     ]
     named = SessionSlot.trainers.through.objects
-    run = set(named.filter(trainer=stays).values_list("sessionslot", flat=True))
-    steps += [
-        Drop(row) if row.sessionslot_id in run else Change.only(row, trainer_id=stays.pk)
-        for row in named.filter(trainer=goes)
-    ]
+    run = {row.sessionslot_id: row for row in named.filter(trainer=stays)}
+    steps += [_given_to(stays, row, run.get(row.sessionslot_id)) for row in named.filter(trainer=goes)]
     steps += [Change.only(row, trainer_id=stays.pk) for row in goes.papers.all()]
     said = Collision(
         f"Les deux fiches sont celles d’un intervenant\u00a0: «\u00a0{stays.qualifications}\u00a0» reste."
     )
     return [*steps, Drop(goes), said]
+
+
+def _given_to(trainer, row, same):
+    """same: the row of that trainer which says the same, or None."""
+    return Drop(row, covered_by=(same,)) if same else Change.only(row, trainer_id=trainer.pk)
 
 
 registry.register_relations(

@@ -27,7 +27,9 @@ def representatives(sides):
     drops, shorter, longer, moves, adds = [Drop(row) for row in refused], [], [], [], []
     for key, row in rows.items():
         if not pieces[key]:
-            drops.append(Drop(row))
+            place = _place(row, merging_people)
+            beside = tuple(one for one in rows.values() if _place(one, merging_people) == place)
+            drops.append(Drop(row, covered_by=beside))
             continue
         # A row stays the term it was as long as some day of it is left.
         first, *others = sorted(pieces[key], key=lambda one: (one.role != row.kind, one.start_on))

@@ -17,6 +17,7 @@ class Journal:
     def __init__(self):
         self.entries = []
         self._watched = {}
+        self._covering = set()
 
     def change(self, rows, values, *, watched=None):
         """Give some columns of rows of one table new values, in one statement."""
@@ -31,9 +32,10 @@ class Journal:
             self._watched[model._meta.label_lower, row.pk] = watched
         model._base_manager.filter(pk__in=[row.pk for row in rows]).update(**values)
 
-    def drop(self, row, into=None):
-        """into: the row that stands for it from now on, for the links that lead to it."""
+    def drop(self, row, into=None, covered_by=()):
+        """Delete a row. into, covered_by: as in steps.Drop."""
         label = row._meta.label_lower
+        self._covering |= {(label, one.pk) for one in covered_by}
         entry = {"act": DROP, "model": label, "pk": row.pk, "before": values_of(row)}
         self.entries.append(entry | ({"into": into.pk} if into else {}))
         self._watched.pop((label, row.pk), None)
@@ -48,12 +50,11 @@ class Journal:
 
     def prints(self):
         """[[table, key, {column: print}]] of the rows as they stand in the database now."""
-        found = []
-        for label, keys in groupby(sorted(self._watched), lambda place: place[0]):
+        found, watched = [], self._watched | dict.fromkeys(self._covering)
+        for label, keys in groupby(sorted(watched), lambda place: place[0]):
             rows = apps.get_model(label)._base_manager.in_bulk([key for _, key in keys])
             found += [
-                [label, key, value_hashes(row, self._watched[label, key])]
-                for key, row in sorted(rows.items())
+                [label, key, value_hashes(row, watched[label, key])] for key, row in sorted(rows.items())
             ]
         return found
 

@@ -88,7 +88,7 @@ def write(plan, changes, ledger):
         elif isinstance(step, Change):
             ledger.change([step.row], step.changes, watched=step.watched)
         elif isinstance(step, Drop):
-            ledger.drop(step.row, step.into)
+            ledger.drop(step.row, step.into, step.covered_by)
         elif isinstance(step, Add):
             ledger.add(step.row)
     stop_if_something_is_left(plan.absorbed)

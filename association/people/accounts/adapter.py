@@ -7,7 +7,6 @@ from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.models import EmailAddress
 from allauth.account.utils import has_verified_email, passthrough_next_redirect_url
 from allauth.core.exceptions import ImmediateHttpResponse
-from allauth.mfa.models import Authenticator
 from allauth.socialaccount.models import SocialAccount
 from django.contrib import messages
 from django.contrib.auth import logout
@@ -21,12 +20,12 @@ from django.utils.encoding import iri_to_uri
 
 from association.people.accounts import password_attempts, second_factors
 from association.people.accounts.middleware import BEGAN, CLAIMED, LISTED, PROVED, SEEN
+from association.people.accounts.ways_in import other_ways_in
 from association.people.models import User
 from association.people.services import account_linking, staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
 from cms.cleaners import plain_address, untagged
-from cms.french import enumeration
 from cms.outbox.backend import KIND, UNCOUNTED
 from cms.outbox.rendering import render
 from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
@@ -80,17 +79,6 @@ def _was_just_proved(request, user):
     """Whether the password of an account, or its card, was given in this browser a moment ago."""
     proof, given_at = request.session.get(PROVED, (None, 0))
     return proof == _proof_of(user) and time.time() - given_at < PROVED_FOR
-
-
-def _other_ways_in(user):
-    """What opens an account beside its main address and password, in words: an intruder may have added it."""
-    others = EmailAddress.objects.filter(user=user, verified=True).exclude(email__iexact=user.email)
-    ways = [f"l’adresse {one.email}" for one in others]
-    if SocialAccount.objects.filter(user=user).exists():
-        ways.append("une carte Pro Santé Connect")
-    if second_factors.second_factors(user).filter(type=Authenticator.Type.WEBAUTHN).exists():
-        ways.append("une clé d’accès")
-    return enumeration(ways) if ways else ""
 
 
 class AccountAdapter(DefaultAccountAdapter):
@@ -186,7 +174,7 @@ class AccountAdapter(DefaultAccountAdapter):
 
     def send_notification_mail(self, template_prefix, user, context=None, email=None):
         if not is_over_limit_for(f"{user.pk}:{template_prefix}", "notices", limit=NOTICES_A_DAY, seconds=DAY):
-            about = {"user": user, "other_ways": partial(_other_ways_in, user)}
+            about = {"user": user, "other_ways": partial(other_ways_in, user)}
             super().send_notification_mail(template_prefix, user, about | (context or {}), email)
 
     def get_reauthentication_methods(self, user):

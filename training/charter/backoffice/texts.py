@@ -38,6 +38,7 @@ class AdoptForm(forms.Form):
     decision = forms.CharField(
         label="Décision", max_length=200, help_text="« CA du 12 mars 2026, n° 2026-08 »."
     )
+    read_as = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
 
 
 class AdoptView(TransitionView):
@@ -56,6 +57,9 @@ class AdoptView(TransitionView):
     @classmethod
     def possible(cls, text):
         return text.adopted_on is None
+
+    def get_initial(self):
+        return super().get_initial() | {"read_as": texts.fingerprint(self.object)}
 
 
 class TextEditView(RecordEditView):

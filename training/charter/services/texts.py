@@ -1,5 +1,7 @@
 """The text of the charter: prepared, then adopted by a decision, and unchanged from then on."""
 
+from hashlib import sha256
+
 from django.db import transaction
 
 from association.records.dated import today
@@ -24,17 +26,26 @@ def prepare(*, user=None):
     return text
 
 
+def fingerprint(text):
+    """A hash of what a version says: its text and its commitments."""
+    said = [text.body, *text.commitments.values_list("sentence", flat=True)]
+    return sha256(repr(said).encode()).hexdigest()[:16]
+
+
 @transaction.atomic
-def adopt(*, text, on, decision, user=None):
+def adopt(*, text, on, decision, read_as=None, user=None):
     """Note that a version was adopted on a day. Returns it.
 
     From then on, funders sign this one before they give anything, and new charters are made under it; those
     that are online stay there until they end. Raises Refusal without a text, a commitment or a decision, for
-    a day ahead or before the version in force, and for a text already adopted.
+    a day ahead or before the version in force, for a text already adopted, and for one that changed since
+    the person saw it (read_as: its fingerprint() then).
     """
     text = CharterText.objects.select_for_update().get(pk=text.pk)
     if text.adopted_on:
         raise Refusal("Cette version est déjà adoptée.")
+    if read_as not in (None, fingerprint(text)):
+        raise Refusal("Ce texte vient d’être modifié\u00a0: relisez-le, puis rouvrez cette page.")
     if not text.body.strip() or not text.commitments.exists():
         raise Refusal("Écrivez le texte et au moins un engagement avant de le faire adopter.")
     if not decision.strip():

@@ -111,6 +111,7 @@ class ApproveForm(forms.Form):
         required=False,
         help_text="Facultatif\u00a0: le PDF numérisé, gardé à la place du nôtre.",
     )
+    read_as = forms.CharField(widget=forms.HiddenInput, required=False, empty_value=None)
 
     def clean_signed(self):
         upload = self.cleaned_data["signed"]

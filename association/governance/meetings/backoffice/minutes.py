@@ -184,6 +184,9 @@ class ApproveView(OnMeeting):
     service = staticmethod(minutes.approve_minutes)
     done_message = "le procès-verbal est approuvé."
 
+    def get_initial(self):
+        return super().get_initial() | {"read_as": minutes.version(self.object)}
+
     def consequences(self):
         meeting = self.object
         said = ["La séance ne change plus\u00a0: ni ses notes, ni ses présences, ni son procès-verbal."]

@@ -32,6 +32,11 @@ def seen(text):
     return hashlib.sha256(text.encode()).hexdigest()[:16]
 
 
+def version(meeting):
+    """A text that changes each time the minutes of a meeting are made."""
+    return seen(str(meeting.minutes_at))
+
+
 @transaction.atomic
 def write_notes(*, meeting, notes, chair, secretary, user=None):
     """Write what was said of the items of an open or closed meeting, and who signs. Returns the Meeting.
@@ -86,14 +91,17 @@ def draft_minutes(*, meeting, user=None):
 
 
 @transaction.atomic
-def approve_minutes(*, meeting, on, signed=None, user=None):
+def approve_minutes(*, meeting, on, signed=None, read_as=None, user=None):
     """Note that the minutes were approved on a day: they enter the register, and the meeting does not change
     any more. Returns it.
 
     signed: the PDF of the signed paper, kept in the place of ours; without it ours is made a last time,
-    and says when it was approved. Raises Refusal for a day before the meeting or ahead.
+    and says when it was approved. read_as: version() when the person last saw the meeting. Raises Refusal
+    for a day before the meeting or ahead, and where the minutes were made again since.
     """
     meeting = locked(meeting, Act.APPROVE_MINUTES)
+    if read_as not in (None, version(meeting)):
+        raise Refusal("Le procès-verbal vient d’être refait\u00a0: relisez-le, puis rouvrez cette page.")
     if not timezone.localdate(meeting.starts_at) <= on <= timezone.localdate():
         raise Refusal("Les procès-verbaux s’approuvent après la séance, et pas à l’avance.")
     meeting.minutes_approved_on = on

@@ -21,6 +21,8 @@ from cms.french import counted
 
 #: Proxies of a member by one way, or wordings of one, beyond which staff alone note another: each is kept.
 MOST_PROXIES = 30
+#: A holder may refuse once by mistake, or answer that they do not come, then come.
+MOST_REFUSALS = 2
 TOO_OFTEN = "Votre pouvoir a changé trop souvent\u00a0: demandez au réseau de le noter."
 
 
@@ -32,8 +34,9 @@ def give(*, giver, holder=None, instruction=None, via, by=None, user=None):
     Answer.Via; by: the Person who gives it, None for staff: warn_of_act() says who is told. Given
     again to the same holder, it is the same proxy, whose instruction changes if there is a new one; to
     another, the former one ends. Before the meeting opens it is an answer too: who sent a proxy on paper is
-    not reminded. Raises Refusal for whatever the rules of the meeting forbid (rules.proxies.objection), and
-    for a member who is in the room.
+    not reminded. Raises Refusal for whatever the rules of the meeting forbid (rules.proxies.objection),
+    for a member who is in the room and, unless staff note it, for a holder who does not come or refused
+    twice.
     """
     meeting = locked(giver.meeting, Act.GIVE_PROXY)
     made = give_locked(meeting, giver, holder, instruction, via, user, by)
@@ -51,6 +54,8 @@ def give_locked(meeting, giver, holder, instruction, via, user, by=None):
     if giver.pk in now.present:
         raise Refusal(f"{giver} est dans la salle\u00a0: il vote lui-même.")
     _check(meeting, now, giver, holder)
+    if holder and via != Answer.Via.STAFF:
+        _check_willing(meeting, now, giver, holder)
     standing = giver.given.filter(ended_at=None).first()
     if standing is not None:
         # A blank one that was entrusted is not the same as one given by name: it may be entrusted again.
@@ -221,6 +226,14 @@ def _check(meeting, now, giver, holder):
         number = counted(rules.proxy_cap, "pouvoir")
         raise Refusal(f"{holder} a déjà reçu {number}, le maximum permis{article}.")
     raise Refusal(f"{why.label[:-1]}{article}.")
+
+
+def _check_willing(meeting, now, giver, holder):
+    """A member does not press a proxy on another; staff can still note what both agreed."""
+    if holder.pk not in now.present and last_answers(meeting).get(holder.pk) == Answer.Kind.ABSENT:
+        raise Refusal(f"{holder} ne vient pas à cette séance\u00a0: choisissez un autre membre.")
+    if giver.given.filter(holder=holder, end=Proxy.End.DECLINED).count() >= MOST_REFUSALS:
+        raise Refusal(f"{holder} a déjà refusé votre pouvoir\u00a0: choisissez un autre membre.")
 
 
 def _end(rows, why):

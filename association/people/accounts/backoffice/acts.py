@@ -11,6 +11,7 @@ from association.people.accounts.middleware import AsksWhoIsThere
 from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
 from association.people.services import account_recovery, address_proofs, invitations, staff
+from association.people.services.new_roles import grant_role_and_tell
 from cms.backoffice import sheet_buttons
 from cms.backoffice.days import DayField
 from cms.backoffice.roles import Role
@@ -100,6 +101,7 @@ class GrantRoleView(AsksWhoIsThere, OnAccount):
     label, icon = "Confier un rôle", "plus"
     form_class = GrantForm
     done_message = "Le rôle est confié."
+    outcome = ["Un message le dit à la personne. Si c’est son premier rôle, elle doit se reconnecter."]
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -107,7 +109,7 @@ class GrantRoleView(AsksWhoIsThere, OnAccount):
         return form
 
     def perform(self, data):
-        staff.grant_role(user=self.subject, role=data["role"], end_on=data["end_on"], by=self.request.user)
+        grant_role_and_tell(user=self.subject, role=data["role"], end_on=data["end_on"], by=self.request.user)
 
 
 class CloseAccountView(AsksWhoIsThere, OnAccount):
