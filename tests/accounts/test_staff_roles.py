@@ -14,7 +14,7 @@ from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from tests import factories
-from tests.accounts.doing import reauthenticate
+from tests.accounts.doing import reauthenticate, sign_in
 from tests.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -44,8 +44,7 @@ def enters(user):
 class TestOnTheScreens:
     def test_who_is_given_a_first_role_is_told_and_signs_in_again(self, office):
         doctor, client = factories.UserFactory(), Client()
-        client.force_login(doctor)
-        client.get("/espace/")
+        sign_in(client, doctor)
         office.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})
         assert "Un rôle vous est confié" in Message.objects.get(address=doctor.email).subject
         assert client.get("/admin/").status_code == 302
