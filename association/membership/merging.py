@@ -250,6 +250,7 @@ registry.register(
         credit=is_checked,
         remember=lambda kept, absorbed: terms_not_over([kept.pk, absorbed.pk]),
         afterwards=lambda kept, before: warn_holders(before, merged_into=kept.pk),
+        separated=lambda kept, absorbed, before, merged_at: warn_holders(before),
         told="Si l’une des deux est ou fut membre, son représentant titulaire est prévenu par e-mail.",
         select_related=("type", "parent", "department"),
     )

@@ -56,6 +56,7 @@ class Relation:
     watched: columns whose later change forbids undoing, all by default. kind_field: the column naming the
     kind of record where the table points at several kinds. plural: what the rows are called, « affiliations
     »; empty, nothing is said of them. related: what the sentences of the plan read beside the rows.
+    against_undoing(rows): a sentence where the rows of the kept record forbid undoing, else nothing.
     """
 
     model: str
@@ -66,6 +67,7 @@ class Relation:
     singular: str = ""
     plural: str = ""
     related: tuple[str, ...] = ()
+    against_undoing: Callable | None = None
 
     @property
     def model_class(self):

@@ -16,12 +16,20 @@ def requests(sides):
     return [Obstacle(WAITING)] if waits else follow(sides)
 
 
+def waiting_request(rows):
+    """Once the records are two again, nothing would tell whose request it is."""
+    if rows.filter(state=ErasureRequest.State.WAITING).exists():
+        return "Une demande d’effacement attend sur la fiche\u00a0: répondez-y d’abord."
+    return None
+
+
 registry.register_relations(
     "people.Person",
     Relation(
         "privacy.ErasureRequest",
         "person",
         requests,
+        against_undoing=waiting_request,
         singular="demande d’effacement",
         plural="demandes d’effacement",
     ),

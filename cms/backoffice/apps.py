@@ -20,12 +20,12 @@ class BackofficeConfig(AppConfig):
         from cms import discovery
         from cms.backoffice import bulk_actions, csp, days, exports, moved_files, typed_dates
         from cms.backoffice.imports import redirections
-        from cms.backoffice.security import denials, export_counts
+        from cms.backoffice.security import denials
         from cms.typed_texts import read_in_one_form
 
         discovery.import_all()
         SpreadsheetExportMixin.stream_csv = exports.stream_wagtail_csv
-        export_counts.count_wagtail_exports(SpreadsheetExportMixin)
+        SpreadsheetExportMixin.write_xlsx = exports.write_wagtail_xlsx
         csp.add_nonce_to_chooser(BaseChooser)
         redirections.read_by_our_reader(ImportForm, DEFAULT_FORMATS)
         denials.note_wagtail_denials(auth)

@@ -8,7 +8,9 @@ enough: the value stays as it is.
 import csv
 import io
 import re
+from datetime import date
 from decimal import Decimal
+from itertools import starmap
 
 from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.http import content_disposition_header
@@ -65,6 +67,19 @@ def _csv_cell(value):
 def write_csv(headings, rows):
     """The whole file as bytes; csv_lines() streams it instead."""
     return b"".join(csv_lines(headings, rows))
+
+
+def write_wagtail_xlsx(view, queryset, output):
+    """The same for SpreadsheetExportMixin.write_xlsx, which takes a heading for a formula."""
+
+    def cell(field, value):
+        return (
+            value if isinstance(value, date) else view.preprocess_field_value(field, value, view.FORMAT_XLSX)
+        )
+
+    headings = [view.get_heading(queryset, field) for field in view.list_export]
+    rows = (list(starmap(cell, view.to_row_dict(item).items())) for item in queryset)
+    output.write(write_xlsx(headings, rows))
 
 
 def write_xlsx(headings, rows, *, title="Feuille 1"):

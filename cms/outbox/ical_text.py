@@ -1,5 +1,7 @@
 """Texts of a calendar file, written as RFC 5545 §3.3.11 wants them."""
 
+import re
+
 from icalendar import vText
 
 
@@ -8,4 +10,4 @@ class Text(vText):
 
     def to_ical(self):
         text = str(self).replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,")
-        return text.replace("\r\n", "\n").replace("\n", "\\n").encode(self.encoding)
+        return re.sub(r"\r\n?|\n", r"\\n", text).encode(self.encoding)

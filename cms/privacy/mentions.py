@@ -43,11 +43,13 @@ class Mentions:
     """What names one person. An empty subject is mentioned nowhere.
 
     more: other texts that are theirs. only_searched: nothing will be blanked, so more counts: a last name
-    without a first one (half the region is called Martin), and a name inside a longer word.
+    without a first one (half the region is called Martin), a name inside a longer word, and each half of
+    a double last name.
     """
 
     def __init__(self, subject, more=(), *, only_searched=False):
-        names = [tuple(words(part) for part in name) for name in subject.names]
+        spelt = [*subject.names, *(_halves(subject.names) if only_searched else ())]
+        names = [tuple(words(part) for part in name) for name in spelt]
         self.is_bounded = subject.signed_in
         self.names = [(first, last) for first, last in names if last and (first or only_searched)]
         exact = [folded(text) for text in (*subject.emails, subject.rpps, *more) if text]
@@ -60,9 +62,7 @@ class Mentions:
         whole = [rf"(?<![^\W_])(?:{'|'.join(choices)})(?![^\W_])"]
         glued = [one for name in self.names for one in _glued(*name)] if only_searched else []
         self.pattern = re.compile("|".join(whole + glued)) if choices and subject.quoted else None
-        self.hints = exact + [
-            plain_run(last) for first, last in subject.names if last and (first or only_searched)
-        ]
+        self.hints = exact + [plain_run(last) for first, last in spelt if last and (first or only_searched)]
         for address in subject.emails:
             if not address.isascii():  # SQLite knows the capitals of ASCII only, and JSON may escape the rest
                 self.hints += [address, address.upper(), json.dumps(address)[1:-1]]
@@ -199,6 +199,11 @@ def _spelt(letter):
         return plain
     escapes = "|".join(f"{ord(one):04x}" for one in accented)
     return rf"(?:{plain}|[{''.join(accented)}]|\\{{1,4}}u(?:{escapes}))"
+
+
+def _halves(names):
+    """(first name, half) for each half of a last name written with a hyphen."""
+    return [(first, half) for first, last in names if first and "-" in last for half in last.split("-")]
 
 
 def json_in(value):

@@ -6,6 +6,7 @@ from functools import partial
 import pytest
 import time_machine
 from django.test import Client
+from django.urls import reverse
 
 from association.people.services import staff as team
 from association.people.tasks import staff_roles
@@ -44,10 +45,15 @@ def enters(user):
 class TestOnTheScreens:
     def test_who_is_given_a_first_role_is_told_and_signs_in_again(self, office):
         doctor, client = factories.UserFactory(), Client()
+        factories.person(user=doctor)
         sign_in(client, doctor)
         office.post(f"/admin/equipe/{doctor.pk}/role/", {"role": MANAGER})
         assert "Un rôle vous est confié" in Message.objects.get(address=doctor.email).subject
         assert client.get("/admin/").status_code == 302
+
+    def test_who_loses_a_role_is_told(self, office, louis):
+        office.post(reverse("staff_end_role", args=[louis.role_holdings.get().pk]))
+        assert Message.objects.get(address=louis.email).subject == "Un de vos rôles a pris fin"
 
     def test_a_role_is_given(self, office, louis):
         page = office.post(

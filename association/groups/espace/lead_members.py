@@ -15,6 +15,10 @@ from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 REQUESTS_A_DAY = 20
 
 
+#: People one lead adds to their groups in a day: each is written to.
+ADDED_A_DAY = 60
+
+
 class AddMemberView(LeadAct):
     form_class = forms.MemberForm
     name = "member"
@@ -23,6 +27,8 @@ class AddMemberView(LeadAct):
     def perform(self, data):
         if data["who"] == self.person:  # the role would outlast that of lead
             raise Refusal("Pour avoir vous-même un autre rôle, écrivez à la coordination.")
+        if account_is_over_limit(self.request, "members added", limit=ADDED_A_DAY, seconds=DAY):
+            raise Refusal("Vous avez ajouté beaucoup de monde aujourd’hui\u00a0: continuez demain.")
         row = roles.designate(
             group=self.group,
             person=data["who"],

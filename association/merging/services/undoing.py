@@ -117,7 +117,12 @@ def blockers(merge):
     if later := _later(merge):
         return later
     entries = merge.journal["entries"]
-    return [*_changed(merge), *_taken(entries, merge), *missing_targets(entries, merge)[0]]
+    return [*_changed(merge), *_taken(entries, merge), *missing_targets(entries, merge)[0], *_objected(merge)]
+
+
+def _objected(merge):
+    asked = [one for one in relations(merge.content_type.model_class()) if one.against_undoing]
+    return filter(None, (one.against_undoing(_rows_of(one, merge)) for one in asked))
 
 
 def _later(merge):

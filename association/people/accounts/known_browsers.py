@@ -33,8 +33,9 @@ def read(request):
 
 
 def knows(request, user):
-    """Whether the account was used in this browser since it last lost a factor, which may be a thief's."""
-    return _opened_since(request, user, [Kind.FACTOR_REMOVED])
+    """Whether the account was used in this browser since its factors last changed: a thief may have had one,
+    or the password alone."""
+    return _opened_since(request, user, [Kind.FACTOR_ADDED, Kind.FACTOR_REMOVED])
 
 
 def knows_present_password(request, user):
@@ -64,7 +65,7 @@ def remember(request, response, user):
 
 
 def keep_known(request, user, **kwargs):
-    """Note that this browser removed a factor: the others are forgotten, not it."""
+    """Note that this browser added or removed a factor: the others are forgotten, not it."""
     request.stays_known_to = user
 
 

@@ -129,6 +129,7 @@ LISTENERS = [
     (account.password_reset, known_browsers.note_new_password),
     (account.password_changed, known_browsers.note_new_password),
     (account.password_set, known_browsers.note_new_password),
+    (mfa.authenticator_added, known_browsers.keep_known),
     (mfa.authenticator_removed, known_browsers.keep_known),
     (social.social_account_added, provider_added),
     (social.social_account_removed, provider_removed),

@@ -104,9 +104,15 @@ class RecogniseView(OnPerson):
         work = (person.professions, person.specialties, person.affiliations.filter(unchecked))
         said = [person.formal_name, *(str(one) for rows in work for one in rows.all())]
         namesakes = Person.objects.filter(pk__in=duplicates.namesakes_of(person)[:3])
+        unproved = [one.address for one in person.emails.all() if one.is_hearsay]
         return [
             f"Voici ce que cette personne dit d’elle\u00a0: {', '.join(said)}. Vérifiez-le d’abord.",
             *([f"Vérifiez aussi que {person.user.email} est bien son adresse."] if person.user_id else []),
+            *(
+                f"L’adresse {address} a été donnée par un tiers. Vérifiez que c’est la sienne\u00a0: "
+                "qui lit cette boîte pourra ouvrir un compte à son nom."
+                for address in unproved
+            ),
             *(
                 f"La fiche {one.reference} est déjà celle de {one}\u00a0: n’importe qui peut prendre le nom "
                 "d’un collègue. Demandez-lui, à une adresse que le réseau connaît, si c’est bien son compte."

@@ -6,7 +6,7 @@ from django.shortcuts import redirect
 from django.views.generic import TemplateView
 
 from association.people.espace.pages import SpacePage, writes_own_record
-from association.people.models import Consent, ConsentPurpose, PublicProfile
+from association.people.models import Consent, ConsentPurpose
 from association.people.services.consents import consents_of, record_consent
 from cms.pages.rate_limits import DAY, account_is_over_limit, too_many_requests
 
@@ -44,7 +44,5 @@ class ConsentsView(SpacePage, TemplateView):
             source=Consent.Source.SPACE,
             user=request.user,
         )
-        if purpose == ConsentPurpose.PUBLIC_PROFILE and answer == "no":
-            PublicProfile.objects.filter(person=self.person).update(published=False)
         messages.success(request, "Votre réponse est enregistrée.")
         return redirect("espace_consents")

@@ -7,7 +7,7 @@ from association.people.imports.people_columns import PersonResource
 from association.people.imports.recorded_people import RecordedPeople, exported_lines
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.rules.imported_posts import Post, compare_post, same_time
-from association.people.rules.names import in_parts, name_key
+from association.people.rules.names import in_parts, name_key, reads_alike
 from association.people.rules.rpps_comparison import proposed
 from association.people.services.people_import import PersonPlan, related_records, write_people
 from association.people.services.people_import_undo import take_back
@@ -173,6 +173,8 @@ class PersonReader(LineReader):
         organisation = named.find(cells, finding) if any(map(cells.get, WHERE)) else None
         placed = organisation or not any(map(cells.get, WHERE))
         person = recorded.person(cells, organisation, finding, placed=placed)
+        if person and not reads_alike(person, Person(last_name=finding.title)):
+            finding.title = f"{finding.title} (fiche de {person})".strip()[-250:]
         if person and organisation and person.is_gone(cells.get("end_on")):
             finding.refuse(person.gone_in_words)
         if person and person.is_erased:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from django.db import transaction
 from django.utils import timezone
 
-from association.people.models import Consent, ConsentPurpose, ConsentText, Person
+from association.people.models import Consent, ConsentPurpose, ConsentText, Person, PublicProfile
 from association.records.dated import today
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -39,7 +39,7 @@ def record_consent(*, person, purpose, given, source, user=None, at=None):
     """Record an answer to the text in force. Returns the Consent; the same answer twice is written once.
 
     at: when it was given (aware datetime, now by default). Somebody for whom another account notes a « yes »
-    is written to. Raises Refusal for a time to come.
+    is written to; a « no » to the public profile unpublishes it. Raises Refusal for a time to come.
     """
     at = at or timezone.now()
     if at > timezone.now():
@@ -53,6 +53,8 @@ def record_consent(*, person, purpose, given, source, user=None, at=None):
         person=person, purpose=purpose, text=text, given=given, at=at, source=source, recorded_by=user
     )
     audit.record(person, "people.consent", user=user, data={"consent": consent.pk, "purpose": purpose})
+    if purpose == ConsentPurpose.PUBLIC_PROFILE and not person.consents.filter(purpose=purpose).first().given:
+        PublicProfile.objects.filter(person=person).update(published=False)
     if given and user and user.pk != person.user_id and (contact := person.preferred_contact):
         write(
             kind="people.consent_noted",

@@ -4,8 +4,8 @@ from django.db import transaction
 
 from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail
-from association.people.rules.names import name_key
 from association.people.rules.rpps import clean_rpps
+from association.records.names import folded
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.cleaners import NOT_A_NAME, is_no_name, one_line
@@ -33,12 +33,12 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     if any(map(is_no_name, typed)):
         raise Refusal(NOT_A_NAME)
     number = _clean_number(rpps) if rpps and not person.rpps else None
-    changes, known_as = {}, person.name_key
+    changes, known_as = {}, _names(person)
     for name in OWN_FIELDS:
         if name in fields and getattr(person, name) != fields[name]:
             changes[name] = [getattr(person, name), fields[name]]
             setattr(person, name, fields[name])
-    renamed = name_key(person.last_name, person.first_name) != known_as or _is_academic(changes)
+    renamed = _names(person) != known_as or _is_academic(changes)
     known = not person.is_unrecognised or person.source == PersonEmail.FROM_APPLICATION
     if renamed and (known or Organisation.objects.represented_by(user).exists()):
         raise Refusal("Le réseau vous connaît sous un autre nom ou titre\u00a0: écrivez-lui pour en changer.")
@@ -57,6 +57,11 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     if changes:
         audit.record(person, "people.edit_own_profile", user=user, changes=changes)
     return person
+
+
+def _names(person):
+    """Without accents, capitals or hyphens, which anybody may correct."""
+    return folded(person.last_name), folded(person.first_name)
 
 
 def _is_academic(changes):

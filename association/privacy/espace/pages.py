@@ -137,6 +137,7 @@ class ErasureView(DataPage, FormView):
         return redirect("espace_erasure")
 
 
+@confirmed
 class WithdrawView(SpacePage, View):
     """Taking the waiting request back."""
 

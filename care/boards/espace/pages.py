@@ -219,7 +219,8 @@ class ReviewView(BoardPage, RefusableForm):
 
     def get_context_data(self, **kwargs):
         lead = (
-            f"{self.board}. À remplir avec son médecin coordonnateur\u00a0; seule l’équipe du réseau le lit."
+            f"{self.board}. À remplir avec son médecin coordonnateur. Il n’est pas public\u00a0: "
+            "l’équipe du réseau le lit, ainsi que ceux qui tiennent la fiche de cette RCP."
         )
         return super().get_context_data(**kwargs) | {
             "page_title": f"Bilan de {reviews.reviewed_year()}",

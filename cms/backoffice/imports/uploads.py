@@ -10,6 +10,7 @@ from cms.backoffice.imports.analysis import BATCH, cells_of, reanalyse
 from cms.backoffice.imports.cell_texts import text_of
 from cms.backoffice.imports.checking import MAX_BYTES, MAX_CELL, check_file
 from cms.backoffice.imports.confirmation import locked
+from cms.backoffice.imports.editors import note_edit
 from cms.backoffice.imports.formats import get_format
 from cms.backoffice.imports.memory import remember
 from cms.backoffice.imports.pairing import question
@@ -71,7 +72,7 @@ def _have_analysed(batch, small):
     return batch
 
 
-def pair_columns(*, batch, columns, filled):
+def pair_columns(*, batch, columns, filled, user=None):
     """Say what the columns of a file are, and read it again from its beginning. Returns the import.
 
     columns: heading of the file → our column, "" for one that is not imported. filled: our column → its cell
@@ -84,6 +85,7 @@ def pair_columns(*, batch, columns, filled):
         chosen = [*filter(None, columns.values()), *filled]
         if twice := next((name for name in chosen if chosen.count(name) > 1), None):
             raise Refusal(f"« {twice} » est choisie deux fois : gardez-en une.")
+        note_edit(batch=batch, user=user)
         for heading, name in columns.items():
             remember(question(get_format(batch.format), heading), name)
         batch.rows.all().delete()

@@ -4,7 +4,6 @@ Whatever writes a spreadsheet passes its rows through counted(); the middleware 
 """
 
 from contextvars import ContextVar
-from functools import wraps
 
 from cms.logs import EMAIL
 
@@ -69,15 +68,3 @@ def _each(rows, tally, naming):
         cells = list(row)
         tally.add(cells, naming)
         yield cells
-
-
-def count_wagtail_exports(mixin):
-    """Count the rows of Wagtail's own workbooks too. mixin: its SpreadsheetExportMixin."""
-    write = mixin.generate_xlsx_row
-
-    @wraps(write)
-    def write_row(self, sheet, row, **kwargs):
-        current_tally().add(row.values())
-        return write(self, sheet, row, **kwargs)
-
-    mixin.generate_xlsx_row = write_row

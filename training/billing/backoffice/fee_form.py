@@ -12,7 +12,7 @@ from training.billing.services.fees import correct_fee
 
 
 class FeeForm(PayerFields):
-    price = field_of("price", required=True, localize=True)
+    price = field_of("price", required=True, min_value=0, localize=True)
     field_order = ("price",)
     complete = False
 

@@ -245,7 +245,13 @@ def publish(*, charter, user=None):
 
 @transaction.atomic
 def close(*, charter, note="", user=None):
-    """Take a course off the site, or give up a signed charter before it is online. Returns the charter."""
+    """Take a course off the site, or give up a signed charter before it is online. Returns the charter.
+
+    Raises Refusal where it went online since it was read: giving it up would take the course off the site.
+    """
+    read_as, charter = charter.state, lock_charter(charter)
+    if (read_as, charter.state) == (State.SIGNED, State.PUBLISHED):
+        raise Refusal("Cette version vient d’être mise en ligne.")
     return perform_act(
-        lock_charter(charter), Act.CLOSE, user=user, closed_at=timezone.now(), closing_note=note.strip()[:300]
+        charter, Act.CLOSE, user=user, closed_at=timezone.now(), closing_note=note.strip()[:300]
     )

@@ -11,7 +11,7 @@ from association.people.accounts.middleware import AsksWhoIsThere
 from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
 from association.people.services import account_recovery, address_proofs, invitations, staff
-from association.people.services.new_roles import grant_role_and_tell
+from association.people.services.role_notices import end_role_and_tell, grant_role_and_tell
 from cms.backoffice import sheet_buttons
 from cms.backoffice.days import DayField
 from cms.backoffice.roles import Role
@@ -210,7 +210,7 @@ class EndRoleView(AsksWhoIsThere, StaffAct):
     done_message = "Le rôle est terminé."
 
     def consequences(self):
-        return [f"{self.subject.user} perd dès maintenant les droits de ce rôle."]
+        return [f"{self.subject.user} perd dès maintenant les droits de ce rôle. Un message le lui dit."]
 
     def back_url(self):
         account = self.subject.user_id
@@ -219,7 +219,7 @@ class EndRoleView(AsksWhoIsThere, StaffAct):
         return reverse("staff_account", args=[account]) if still else super().back_url()
 
     def perform(self, data):
-        staff.end_role(holding=self.subject, by=self.request.user)
+        end_role_and_tell(holding=self.subject, by=self.request.user)
 
 
 class InviteAgainView(AsksWhoIsThere, StaffAct):

@@ -1,10 +1,12 @@
 """Wagtail's own screens of accounts and groups, kept in step with the roles and the journal."""
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.users.views import groups, users
 
+from association.people.accounts.passwords import refuse_short_for_staff
 from association.people.services import account_names, staff
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import alerts, journal
@@ -15,6 +17,13 @@ class WithItsHooks:
 
     @transaction.atomic
     def form_valid(self, form):
+        data = form.cleaned_data
+        if data.get("password1") and (data.get("is_superuser") or data.get("groups")):
+            try:
+                refuse_short_for_staff(data["password1"])
+            except ValidationError as error:
+                form.add_error("password1", error)
+                return self.form_invalid(form)
         administered = alerts.administrators().filter(pk=form.instance.pk).exists()
         was_staff = form.instance.was_staff
         response = super().form_valid(form)

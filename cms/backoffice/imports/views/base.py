@@ -1,6 +1,7 @@
 """What the import screens share: permissions, the import of the address, the breadcrumb."""
 
 from django.core.exceptions import PermissionDenied
+from django.db import transaction
 from django.http import Http404
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -60,9 +61,11 @@ class EditsPreview(View):
 
     def dispatch(self, request, *args, **kwargs):
         waits = self.batch.status in (ImportBatch.Status.READY, ImportBatch.Status.PAIRING)
-        if waits and request.method == "POST":  # before the change, so that none is ever nameless
+        if not waits or request.method != "POST":
+            return super().dispatch(request, *args, **kwargs)
+        with transaction.atomic():  # nobody reads the new count of edits with the former lines
             note_edit(batch=self.batch, user=request.user)
-        return super().dispatch(request, *args, **kwargs)
+            return super().dispatch(request, *args, **kwargs)
 
 
 class ActView(BatchMixin, View):

@@ -7,10 +7,10 @@ from wagtail.admin import messages
 from cms.backoffice.errors import Refusal
 from cms.backoffice.imports.cell_forms import ColumnsForm
 from cms.backoffice.imports.uploads import pair_columns
-from cms.backoffice.imports.views.base import BatchMixin, EditsPreview, ImportPage
+from cms.backoffice.imports.views.base import BatchMixin, ImportPage
 
 
-class ColumnsView(BatchMixin, EditsPreview, ImportPage, TemplateView):
+class ColumnsView(BatchMixin, ImportPage, TemplateView):
     template_name = "backoffice/imports/columns.html"
     page_title = "Les colonnes du fichier"
 
@@ -33,7 +33,7 @@ class ColumnsView(BatchMixin, EditsPreview, ImportPage, TemplateView):
         if form.is_valid():
             columns, filled = form.chosen()
             try:
-                pair_columns(batch=self.batch, columns=columns, filled=filled)
+                pair_columns(batch=self.batch, columns=columns, filled=filled, user=request.user)
             except Refusal as refusal:
                 form.add_error(None, str(refusal))
             else:

@@ -1,4 +1,4 @@
-"""« Confier un rôle »: a role given to an account that exists, without an invitation."""
+"""« Confier un rôle », « Terminer le rôle »: the act, and a message to whose account it is."""
 
 from django.db import transaction
 
@@ -28,3 +28,17 @@ def grant_role_and_tell(*, user, role, by, end_on=None):
         recipient=user,
     )
     return holding
+
+
+@transaction.atomic
+def end_role_and_tell(*, holding, by):
+    """End a role today, and write to who held it. Raises as staff.end_role() does."""
+    user = staff.end_role(holding=holding, by=by)
+    said = {"by": by, "role": Role(holding.role).label}
+    write(
+        kind="people.account_notice",
+        to=user.email,
+        template="account/role_ended",
+        context=said,
+        recipient=user,
+    )
