@@ -36,3 +36,18 @@ def test_a_superuser_opens_an_account_in_a_role(client):
     user = User.objects.get(email="nouvelle@exemple.invalid")
     client.force_login(user)
     assert "Bonjour Nadia" in client.get("/admin/").content.decode()
+
+
+@pytest.mark.django_db
+def test_a_superuser_is_not_made_with_a_password_too_short_for_the_staff(client):
+    client.force_login(UserFactory(is_superuser=True))
+    reauthenticate(client)
+    typed = {
+        "email": "nadia@exemple.invalid",
+        "first_name": "Nadia",
+        "last_name": "Faure",
+        "is_superuser": "on",
+    }
+    page = client.post("/admin/users/new/", typed | dict.fromkeys(("password1", "password2"), "kiwi-zebre-1"))
+    assert "au moins 15 caractères" in page.text
+    assert not User.objects.filter(email=typed["email"]).exists()

@@ -4,12 +4,14 @@ import csv
 import io
 from datetime import UTC, date, datetime
 from decimal import Decimal
+from types import SimpleNamespace
 
 import openpyxl
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
+from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
 from cms.backoffice import exports
 
@@ -84,3 +86,11 @@ def test_a_workbook_keeps_dates_as_dates_and_leading_zeros_as_text():
 
 def test_a_negative_number_stays_a_number():
     assert read_csv(exports.write_csv(["a"], [[-5]]))[1] == ["-5"]
+
+
+def test_a_heading_of_wagtail_s_workbooks_is_no_formula_and_their_hours_are_those_of_paris():
+    view, written = SpreadsheetExportMixin(), io.BytesIO()
+    view.list_export, view.export_headings = ["sent"], {"sent": "=1+1"}
+    view.write_xlsx([SimpleNamespace(sent=datetime(2026, 7, 1, 8, tzinfo=UTC))], written)
+    (heading,), (cell,) = read_xlsx(written.getvalue())
+    assert (heading.value, heading.data_type, cell.value.hour) == ("=1+1", "s", 10)

@@ -128,3 +128,10 @@ def test_the_lead_gives_herself_no_role_that_would_outlast_hers(lead, room):
     page = lead.post(f"{SCREEN}membres/", {"who": room.anne.preferred_email, "role": "expert"}, follow=True)
     assert "écrivez à la coordination" in shown(page)
     assert not GroupRole.objects.filter(person=room.anne, role="expert").exists()
+
+
+def test_a_lead_adds_only_so_many_people_a_day(lead, room, monkeypatch):
+    monkeypatch.setattr("association.groups.espace.lead_members.ADDED_A_DAY", 1)
+    for said in ("fait partie du groupe", "continuez demain"):
+        page = lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "expert"}, follow=True)
+        assert said in shown(page)

@@ -7,11 +7,21 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.organisations.models import Department
-from association.people.models import Consent, Person, PersonEmail, Profession, Specialty
+from association.people.models import (
+    Consent,
+    ConsentPurpose,
+    Person,
+    PersonEmail,
+    Profession,
+    PublicProfile,
+    Specialty,
+)
 from association.people.services.consents import has_given, record_consent
 from association.people.services.declarations import declare_interests
+from association.people.services.own_record import edit_own_profile
 from association.records.dated import today
 from association.reference.loading import load_all
+from cms.backoffice.errors import Refusal
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.outbox.reading import mailed
@@ -185,3 +195,30 @@ def test_she_is_told_of_a_yes_that_staff_note_for_her(staff, given):
     person, by = factories.person(email="eva@chu.invalid"), staff(Role.MEMBERSHIP_ADMINISTRATOR)
     record_consent(person=person, purpose="image", given=given, source="paper", user=by)
     assert [one.subject for one in mailed("eva@chu.invalid")] == ["Un accord est noté à votre nom"] * given
+
+
+def test_a_no_to_the_public_profile_noted_by_staff_unpublishes_it(staffer):
+    load_all()
+    profile = PublicProfile.objects.create(person=factories.person(), published=True)
+    data = {
+        "purpose": ConsentPurpose.PUBLIC_PROFILE,
+        "given": "no",
+        "source": "paper",
+        "on": f"{today():%d/%m/%Y}",
+    }
+    staffer.post(f"/admin/person/consentement/{profile.person_id}/", data)
+    assert not PublicProfile.objects.get().published
+
+
+def test_who_confirms_an_identity_is_shown_the_address_that_somebody_else_gave(staffer):
+    person = factories.person(to_confirm=Person.ToConfirm.IDENTITY)
+    PersonEmail.objects.create(person=person, address="tiers@chu.invalid", source=PersonEmail.FROM_TRAINING)
+    page = staffer.get(f"/admin/person/reconnaitre/{person.pk}/")
+    assert "tiers@chu.invalid a été donnée par un tiers" in page.text
+
+
+def test_somebody_recognised_corrects_an_accent_of_their_name_and_does_not_reorder_it():
+    person = factories.person(first_name="Jean-Remi", last_name="Mazars", user=factories.UserFactory())
+    edit_own_profile(person=person, user=person.user, first_name="Jean-Rémi")
+    with pytest.raises(Refusal, match="sous un autre nom"):
+        edit_own_profile(person=person, user=person.user, first_name="Mazars", last_name="Rémi Jean")

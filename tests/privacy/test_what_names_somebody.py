@@ -72,3 +72,9 @@ def test_a_former_telephone_is_looked_for_too():
     audit.record(person, "wagtail.edit", changes={"phone": ["06 98 76 54 32", person.phone]})
     factories.OrganisationFactory(notes="Rappeler au 06.98.76.54.32")
     assert "organisations.Organisation" in leftovers_of(subject_of(person=person), numbers_of(person))
+
+
+def test_half_of_a_double_name_is_found_afterwards_and_not_blanked():
+    hortense = Subject(names=(("Hortense", "Valbrun-Quillac"),))
+    assert Mentions(hortense, only_searched=True).found_in("Voir Hortense Valbrun")
+    assert not Mentions(hortense).found_in("Voir Hortense Valbrun")

@@ -215,3 +215,10 @@ def test_two_years_are_not_prepared_at_once():
     open_version(course=course, year=today().year + 1)
     with pytest.raises(Refusal, match="est en préparation"):
         open_version(course=course, year=today().year)
+
+
+def test_a_version_that_went_online_meanwhile_is_not_given_up():
+    read = making.signed(making.course())
+    approval.publish(charter=FundingCharter.objects.get(pk=read.pk))
+    with pytest.raises(Refusal, match="vient d’être mise en ligne"):
+        approval.close(charter=read)

@@ -15,15 +15,18 @@ from cms.backoffice.security import alerts, journal
 class WithItsHooks:
     """Saves an account, its journal and its warnings together: Wagtail commits before it runs the hooks."""
 
-    @transaction.atomic
-    def form_valid(self, form):
-        data = form.cleaned_data
+    def is_valid(self, form):
+        """The validators of passwords cannot know that the account is about to join the staff."""
+        data = form.cleaned_data if form.is_valid() else {}
         if data.get("password1") and (data.get("is_superuser") or data.get("groups")):
             try:
                 refuse_short_for_staff(data["password1"])
             except ValidationError as error:
                 form.add_error("password1", error)
-                return self.form_invalid(form)
+        return super().is_valid(form)
+
+    @transaction.atomic
+    def form_valid(self, form):
         administered = alerts.administrators().filter(pk=form.instance.pk).exists()
         was_staff = form.instance.was_staff
         response = super().form_valid(form)
