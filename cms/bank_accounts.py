@@ -71,6 +71,11 @@ def _length_in(country):
     return parts and 4 + sum(map(int, re.findall(r"\d+", parts)))
 
 
+def unless_iban(text, instead=""):
+    """What a paper prints of a text that no form checked."""
+    return instead if holds_iban(text) else text
+
+
 def refuse_iban(text):
     """Raise ValidationError for a text that holds the number of a bank account."""
     if holds_iban(text):

@@ -1,7 +1,6 @@
 """The papers of the members: the call a due is paid from, its receipt, the proof of a signature."""
 
 from association.membership.models import DuesSettings
-from cms.bank_accounts import holds_iban
 from cms.documents import pdf
 from cms.french import euros, french_date
 
@@ -9,14 +8,13 @@ from cms.french import euros, french_date
 def dues_call(due):
     """The call of a due as PDF bytes. Needs with_account(), the membership's organisation, the college."""
     organisation = due.membership.organisation
-    name = organisation.reference if holds_iban(str(organisation)) else str(organisation)
     rate = due.college.rates.filter(year=due.year).first()
     return pdf.compile(
         "dues_call",
         {
             "title": f"Appel de cotisation {due.year}",
             "reference": f"Réf. {due.call_number}",
-            "payer": [name, *organisation.address_lines],
+            "payer": organisation.billing_lines,
             "called_on": due.called_on,
             "due_on": due.due_on,
             "college": str(due.college),

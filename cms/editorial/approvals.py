@@ -5,6 +5,7 @@ correction beside the text that was submitted, approves the latter, and asks for
 """
 
 from django.db.models.signals import pre_save
+from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.models import Page, TaskState
 
@@ -23,6 +24,19 @@ def follow_correction(sender, instance, raw=False, **kwargs):
     latest = instance.workflow_state.content_object.get_latest_revision()
     if latest is not None and latest.user_id == instance.finished_by_id:
         instance.revision = latest
+
+
+def refuse_unseen_text(request, page):
+    """Before « Approuver »: the response that opens the editor again if the page was saved since, or None."""
+    shown = request.POST.get("overwrite_revision_id") or request.POST.get("loaded_revision_id")
+    if request.POST.get("workflow-action-name") != "approve" or shown in (
+        None,
+        "",
+        str(page.latest_revision_id),
+    ):
+        return None
+    messages.error(request, "Rien n’est approuvé\u00a0: la page a changé depuis son ouverture. Relisez-la.")
+    return redirect("wagtailadmin_pages:edit", page.pk)
 
 
 def say_what_became_of(request, page):

@@ -3,7 +3,7 @@
 from wagtail import hooks
 
 from cms.backoffice import home_cards
-from cms.editorial.approvals import say_what_became_of
+from cms.editorial.approvals import refuse_unseen_text, say_what_became_of
 from cms.editorial.backoffice import cards as cards
 from cms.editorial.backoffice import publishing as publishing
 from cms.editorial.backoffice.crises import crises
@@ -21,6 +21,7 @@ home_cards.register_quick_link(
 )
 
 
+hooks.register("before_edit_page", refuse_unseen_text)
 hooks.register("after_edit_page", say_what_became_of)
 
 

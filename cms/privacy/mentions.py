@@ -202,8 +202,14 @@ def _spelt(letter):
 
 
 def _halves(names):
-    """(first name, half) for each half of a last name written with a hyphen."""
-    return [(first, half) for first, last in names if first and "-" in last for half in last.split("-")]
+    """(first name, half) for each half of a double last name; « de », « van » are none."""
+    return [
+        (first, half)
+        for first, last in names
+        if first
+        for half in re.split("[- ]", last)
+        if len(half) > 3 and half != last
+    ]
 
 
 def json_in(value):

@@ -14,6 +14,7 @@ from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
 from wagtail.admin.views.mixins import SpreadsheetExportMixin
 
 from cms.backoffice import exports
+from cms.backoffice.security.export_counts import Tally
 
 LIVE_STARTS = ["=", "+", "-", "@", "\t", "\r", "\n", "\x00", "＝", "＋", "－", "＠"]
 BEFORE = ["", " ", "\u00a0", "\u202f", "\ufeff", "'", "   '"]
@@ -94,3 +95,10 @@ def test_a_heading_of_wagtail_s_workbooks_is_no_formula_and_their_hours_are_thos
     view.write_xlsx([SimpleNamespace(sent=datetime(2026, 7, 1, 8, tzinfo=UTC))], written)
     (heading,), (cell,) = read_xlsx(written.getvalue())
     assert (heading.value, heading.data_type, cell.value.hour) == ("=1+1", "s", 10)
+
+
+def test_one_address_on_every_row_does_not_make_one_person_of_all():
+    tally = Tally()
+    for name in ("Éva Durand", "Hugo Petit"):
+        tally.add([name, "Annonce (info@reseau.invalid)"], naming=[0])
+    assert tally.people == 2

@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from association.membership.models import College, DuesRate
+from association.organisations.models import Organisation
 from cms.bank_accounts import holds_iban
 from training.billing.models import BillingSettings
 
@@ -46,3 +47,8 @@ def test_nor_does_the_name_of_who_signs_agreements():
 
 def test_letters_that_read_as_figures_hide_no_account():
     assert holds_iban("FR76 3OOO 6OOO Ol12 3456 789O I89")
+
+
+def test_a_paper_prints_the_reference_of_an_organisation_whose_name_holds_an_account():
+    named = Organisation(pk=7, display_name="CH Ax, régler sur FR7630006000011234567890189")
+    assert named.billing_lines == [named.reference]

@@ -140,6 +140,20 @@ def test_approved_from_the_editor_nothing_is_saved_again(client, officer, editor
     assert len(mailed("aline@reseau.invalid")) == 1, "asked once"
 
 
+def test_a_page_saved_since_its_editor_was_opened_is_not_approved_unseen(client, officer, editor, draft):
+    opened = draft.save_revision()
+    client.force_login(officer)
+    submit(client, draft)
+    client.force_login(editor)
+    answer = approve(client, draft, loaded_revision_id=opened.pk)
+    draft.refresh_from_db()
+    assert not draft.live
+    assert any("Rien n’est approuvé" in said for said in said_after(answer))
+    approve(client, draft, loaded_revision_id=draft.latest_revision_id)
+    draft.refresh_from_db()
+    assert draft.live
+
+
 def test_approved_for_later_the_editor_is_told_the_day(client, officer, editor, draft):
     later = {"go_live_at": "2030-01-02 09:30"}
     client.force_login(officer)

@@ -214,13 +214,13 @@ def test_notes_corrected_after_the_minutes_make_them_again_until_they_are_approv
     assert "n’est pas possible" in shown(secretary.get(act(meeting, "notes"), follow=True))
 
 
-def test_minutes_made_again_while_somebody_approves_them_are_read_again_first(secretary):
+def test_minutes_that_change_while_somebody_approves_them_are_read_again_first(secretary):
     meeting = held()
     secretary.post(act(meeting, "proces-verbal"))
     opened = secretary.get(act(meeting, "approuver")).context["form"]["read_as"].value()
-    secretary.post(act(meeting, "notes"), notes(secretary, meeting, **{"Budget et cotisations": "Rejeté."}))
+    opening_and_closing.note(item=meeting.items.get(title="Budget et cotisations"), said="Rejeté.")
     sent = {"on": f"{timezone.localdate():%d/%m/%Y}", "read_as": opened}
-    assert "vient d’être refait" in shown(secretary.post(act(meeting, "approuver"), sent))
+    assert "vient de changer" in shown(secretary.post(act(meeting, "approuver"), sent))
     sent["read_as"] = secretary.get(act(meeting, "approuver")).context["form"]["read_as"].value()
     secretary.post(act(meeting, "approuver"), sent)
     assert "Procès-verbal approuvé le" in paper(secretary, meeting)

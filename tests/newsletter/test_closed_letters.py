@@ -3,6 +3,8 @@
 import pytest
 from django.urls import reverse
 
+from association.merging.services.merging import merge
+from association.people.models import PersonEmail
 from newsletter.audiences.models import Contact, Segment, Wish
 from newsletter.audiences.services import links
 from newsletter.audiences.services.recipients import UNCONFIRMED, recipients
@@ -71,6 +73,15 @@ def test_staff_take_out_even_who_had_unticked_it_a_moment_before(client, site, c
     for wants, source in ((True, "staff"), (False, "link"), (False, "staff"), (True, "link")):
         record_wish(who=person, letter=closed, wants=wants, source=source)
     assert outcome(closed) == []
+
+
+def test_a_link_sent_to_an_address_that_a_member_gave_chooses_nothing_after_a_merge(letter):
+    typed, real = factories.person(), factories.person(email="eva@chu.invalid")
+    PersonEmail.objects.create(person=typed, address="autre@chu.invalid", source=PersonEmail.FROM_TRAINING)
+    token = links.token_of(typed, letter)
+    assert links.reader_of(token) == (typed, letter)
+    merge(model="people.Person", kept_id=typed.pk, absorbed_id=real.pk, user=None)
+    assert links.reader_of(token) is None
 
 
 def test_the_link_of_a_contact_ends_with_its_address(letter):

@@ -220,5 +220,6 @@ def test_who_confirms_an_identity_is_shown_the_address_that_somebody_else_gave(s
 def test_somebody_recognised_corrects_an_accent_of_their_name_and_does_not_reorder_it():
     person = factories.person(first_name="Jean-Remi", last_name="Mazars", user=factories.UserFactory())
     edit_own_profile(person=person, user=person.user, first_name="Jean-Rémi")
-    with pytest.raises(Refusal, match="sous un autre nom"):
-        edit_own_profile(person=person, user=person.user, first_name="Mazars", last_name="Rémi Jean")
+    for names in ({"first_name": "Mazars", "last_name": "Rémi Jean"}, {"last_name": "Mazars !!!"}):
+        with pytest.raises(Refusal, match="sous un autre nom"):
+            edit_own_profile(person=person, user=person.user, **names)

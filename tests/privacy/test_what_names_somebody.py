@@ -74,7 +74,8 @@ def test_a_former_telephone_is_looked_for_too():
     assert "organisations.Organisation" in leftovers_of(subject_of(person=person), numbers_of(person))
 
 
-def test_half_of_a_double_name_is_found_afterwards_and_not_blanked():
-    hortense = Subject(names=(("Hortense", "Valbrun-Quillac"),))
+@pytest.mark.parametrize("name", ["Valbrun-Quillac", "Valbrun de Quillac"])
+def test_half_of_a_double_name_is_found_afterwards_and_not_blanked(name):
+    hortense = Subject(names=(("Hortense", name),))
     assert Mentions(hortense, only_searched=True).found_in("Voir Hortense Valbrun")
     assert not Mentions(hortense).found_in("Voir Hortense Valbrun")

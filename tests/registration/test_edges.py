@@ -70,6 +70,15 @@ def test_a_member_does_not_learn_what_somebody_else_s_staff_follow(session):
     assert Registration.objects.not_over().filter(person=theirs.person).count() == 1
 
 
+def test_her_own_registration_stays_even_where_the_record_that_a_member_typed_is_kept(session):
+    [hers] = signed_up(session, professional(last_name="Martin", first_name="Anne", user=None))
+    typed = anne("autre@exemple.invalid")
+    organisation = factories.OrganisationFactory()
+    [planted] = colleagues.sign_up(session=session, organisation=organisation, newcomer=typed, user=None).new
+    merge(model="people.Person", kept_id=planted.person_id, absorbed_id=hers.person_id, user=None)
+    assert Registration.objects.not_over().get() == hers
+
+
 def test_a_member_names_so_many_strangers_a_day(session, monkeypatch):
     monkeypatch.setattr(colleagues, "NEWCOMERS_A_DAY", 2)
     organisation, user = factories.OrganisationFactory(), factories.UserFactory()

@@ -1,5 +1,6 @@
 """What a paper says beside its lines, as plain data: frozen the day it is issued."""
 
+from cms.bank_accounts import unless_iban
 from cms.french import enumeration, french_date, french_hour
 from cms.pages.models import NetworkSettings
 from training.billing.rules.amounts import MENTIONS, RATES, Vat
@@ -39,14 +40,14 @@ def content_of(session, payer, settings):
 
 def _when_and_where(timetable):
     """« jeudi 28 janvier 2027, de 9 h à 17 h, Salle Garonne, Albi »."""
-    return ", ".join(filter(None, (enumeration(timetable.days), timetable.place)))
+    return ", ".join(filter(None, (enumeration(timetable.days), unless_iban(timetable.place))))
 
 
 def _programme(course):
     """What the law wants in an agreement (Code du travail, L6353-1 and L6353-4), as it is taught that day."""
     team = course.team.running()
     return {
-        "title": course.public_title(),
+        "title": unless_iban(course.public_title(), "Formation"),
         "objectives": [line.strip() for line in course.objectives.splitlines() if line.strip()],
         "programme": as_text(course.programme),
         "prerequisites": course.prerequisites,

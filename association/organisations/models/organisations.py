@@ -13,7 +13,7 @@ from association.organisations.querysets import OrganisationQuerySet
 from association.organisations.rules.places import clean_postcode
 from association.organisations.towns import known_town, official_spelling
 from association.records.names import folded, slug_for
-from cms.bank_accounts import holds_iban
+from cms.bank_accounts import holds_iban, unless_iban
 from cms.cleaners import clean_phone, clean_rna
 from cms.typed_texts import CleanedField
 
@@ -247,6 +247,11 @@ class Organisation(ClusterableModel):
         town = " ".join(part for part in (self.postcode, self.town) if part)
         street = [line for line in (self.street, self.address_extra) if line]
         return ([] if holds_iban(" ".join(street)) else street) + ([town] if town else [])
+
+    @property
+    def billing_lines(self):
+        """Its name and address, as calls, receipts and invoices print them."""
+        return [unless_iban(str(self), self.reference), *self.address_lines]
 
     def held_in_words(self):
         """« Adresse, Position »: what staff hold by hand."""

@@ -1,5 +1,7 @@
 """What people change in their own record."""
 
+import re
+
 from django.db import transaction
 
 from association.organisations.models import Organisation
@@ -11,6 +13,7 @@ from cms.backoffice.errors import Refusal
 from cms.cleaners import NOT_A_NAME, is_no_name, one_line
 
 OWN_FIELDS = ("title", "last_name", "first_name", "gender", "phone", "palliative_care")
+SIGNS = re.compile(r"[^\w\s'’.-]|_")
 
 
 @transaction.atomic
@@ -60,8 +63,8 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
 
 
 def _names(person):
-    """Without accents, capitals or hyphens, which anybody may correct."""
-    return folded(person.last_name), folded(person.first_name)
+    """Without accents, capitals, hyphens or apostrophes, which anybody may correct; with any other sign."""
+    return [(folded(name), SIGNS.findall(name)) for name in (person.last_name, person.first_name)]
 
 
 def _is_academic(changes):

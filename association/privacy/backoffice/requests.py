@@ -136,6 +136,7 @@ class RequestInspectView(RecordInspectView):
             rows.append([what, links, ", ".join(line.fields), line.reason or "À relire, et à corriger"])
         nowhere = (
             "Nulle part\u00a0: son nom, ses adresses et ses numéros ont été cherchés dans toute la base. "
+            "Une adresse partagée avec quelqu’un d’autre ne l’est pas. "
             "Des initiales, un nom seul ou mal écrit et le contenu des fichiers échappent à cette recherche."
         )
         headings = ["Quoi", "Où", "Dans", "Que faire"]

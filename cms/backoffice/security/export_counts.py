@@ -14,21 +14,23 @@ current = ContextVar("tally", default=None)
 class Tally:
     """People are told apart by their e-mail address; in a row without one, by their name.
 
-    Who is named in one table of an archive and has an address in another counts twice.
+    Who is named in one table of an archive and has an address in another counts twice. They are never fewer
+    than the names: one address may stand on every row.
     """
 
     def __init__(self):
         self.rows = self.unread = 0
-        self.seen = set()
+        self.seen, self.named = set(), set()
 
     def add(self, cells, naming=()):
         """naming: the places of the cells that hold a name."""
         self.rows += 1
         texts = (cell for cell in cells if isinstance(cell, str) and "@" in cell)
-        if addresses := {address.lower() for text in texts for address in _addresses_in(text)}:
-            self.seen |= addresses
-        elif any(name := [cells[place] for place in naming if place < len(cells)]):
-            self.seen.add(tuple(map(str, name)))
+        addresses = {address.lower() for text in texts for address in _addresses_in(text)}
+        name = [cells[place] for place in naming if place < len(cells)]
+        names = {tuple(map(str, name))} if any(name) else set()
+        self.seen |= addresses or names
+        self.named |= names
 
     def add_unread(self, rows):
         """Rows whose cells are not at hand: each may be somebody."""
@@ -37,7 +39,7 @@ class Tally:
 
     @property
     def people(self):
-        return len(self.seen) + self.unread
+        return max(len(self.seen), len(self.named)) + self.unread
 
 
 def _addresses_in(text):

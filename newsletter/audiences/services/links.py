@@ -61,7 +61,9 @@ def reader_of(token, *, to_stop=False):
     who = merged_records.find_by_link(
         Person.objects.not_erased() if kind == "p" else Contact.objects.all(), key
     )
-    is_doubtful = who and (kind == "c" or who.handed_back_at or (who.pk != key and not to_stop))
+    is_doubtful = who and (
+        kind == "c" or who.handed_back_at or (not to_stop and merged_records.former_keys(who))
+    )
     if is_doubtful and prints and not _reads(who, prints[0]):
         return None
     about = Letter.objects.filter(pk=letter).first()

@@ -161,7 +161,7 @@ def _payer(fee, known):
         named = typed if says_who else [person.formal_name, *typed]
         return Payer(f"person {person.pk}", fee.payer, named, person=person, order_number=fee.order_number)
     organisation = employer_of(fee, known)
-    employer = typed or ([str(organisation), *organisation.address_lines] if organisation else [])
+    employer = typed or (organisation.billing_lines if organisation else [])
     siret = fee.siret or (organisation and organisation.siret) or ""
     who = {"organisation": organisation, "order_number": fee.order_number, "email": fee.billing_email}
     printed = [employer, lines_of(fee.fund)]

@@ -1,12 +1,13 @@
 """The minutes of a meeting: notes, PDF and approval."""
 
 import hashlib
+import json
 
 from django.core.files.base import ContentFile
 from django.db import transaction
 from django.utils import timezone
 
-from association.governance.meetings.minutes_document import minutes_pdf
+from association.governance.meetings.minutes_document import minutes_data, minutes_pdf
 from association.governance.meetings.rules.meetings import Act
 from association.governance.meetings.services.meeting_state import change_state, check_possible, locked, log
 from association.governance.meetings.services.officers import signers
@@ -33,8 +34,8 @@ def seen(text):
 
 
 def version(meeting):
-    """A text that changes each time the minutes of a meeting are made."""
-    return seen(str(meeting.minutes_at))
+    """A hash of what the minutes of a meeting would say now: notes, names and results."""
+    return seen(json.dumps(minutes_data(meeting), default=str))
 
 
 @transaction.atomic
@@ -97,11 +98,13 @@ def approve_minutes(*, meeting, on, signed=None, read_as=None, user=None):
 
     signed: the PDF of the signed paper, kept in the place of ours; without it ours is made a last time,
     and says when it was approved. read_as: version() when the person last saw the meeting. Raises Refusal
-    for a day before the meeting or ahead, and where the minutes were made again since.
+    for a day before the meeting or ahead, and where what the minutes say changed since.
     """
     meeting = locked(meeting, Act.APPROVE_MINUTES)
     if read_as not in (None, version(meeting)):
-        raise Refusal("Le procès-verbal vient d’être refait\u00a0: relisez-le, puis rouvrez cette page.")
+        raise Refusal(
+            "Le procès-verbal vient de changer\u00a0: refaites-le, relisez-le, puis rouvrez cette page."
+        )
     if not timezone.localdate(meeting.starts_at) <= on <= timezone.localdate():
         raise Refusal("Les procès-verbaux s’approuvent après la séance, et pas à l’avance.")
     meeting.minutes_approved_on = on

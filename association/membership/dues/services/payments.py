@@ -91,7 +91,7 @@ def _issue_receipt(payment, day):
         book=book,
         number=book.receipts.count() + 1,
         issued_on=day,
-        payer="\n".join([str(organisation), *organisation.address_lines]),
+        payer="\n".join(organisation.billing_lines),
     )
 
 
