@@ -23,21 +23,21 @@ RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d[\dA-Z]{9}\d)\D{0,20}
 RIB_LETTERS = str.maketrans(ascii_uppercase, "12345678912345678923456789")
 #: A letter or a figure of another script beside a figure: some are printed like ours.
 FOREIGN_BESIDE_FIGURE = re.compile(r"\d[^\x00-\x7f\W]|[^\x00-\x7f\W]\d")
-#: A word that announces an account, and the rest of the text.
-ANNOUNCED = re.compile(r"\b(?:IBAN|RIB)\b(.*)", re.DOTALL)
+#: A word that announces an account, and how one begins. Iban is a first name too.
+ANNOUNCED = re.compile(r"\b(?:IBAN|RIB)\b\W{0,5}(?:[A-Z]{2} ?)?(?:\d[ .-]?){10}")
 FEWEST_FIGURES = 12
 
 
 def holds_iban(text):
     """Whether a text holds an IBAN, whatever stands between its characters, or a RIB.
 
-    A long number with characters of another script among its figures is taken for one, and so is one after
+    A long number with characters of another script among its figures is taken for one, and so is one just after
     the word « IBAN » or « RIB », whatever its key.
     """
     plain = normalized("NFKD", text).upper().translate(LOOK_ALIKES)
     if FOREIGN_BESIDE_FIGURE.search(plain) and sum(map(str.isdigit, plain)) >= FEWEST_FIGURES:
         return True
-    if (said := ANNOUNCED.search(plain)) and sum(map(str.isdigit, said[1])) >= FEWEST_FIGURES:
+    if ANNOUNCED.search(plain):
         return True
     return any(map(_holds_account, {plain, plain.translate(READ_AS_FIGURES)}))
 

@@ -9,6 +9,7 @@ from django.shortcuts import redirect
 from wagtail.admin import messages
 from wagtail.models import Page, TaskState
 
+from cms.backoffice.record_numbers import record_number
 from cms.french import french_date
 
 
@@ -27,13 +28,12 @@ def follow_correction(sender, instance, raw=False, **kwargs):
 
 
 def refuse_unseen_text(request, page):
-    """Before « Approuver »: the response that opens the editor again if the page was saved since, or None."""
-    shown = request.POST.get("overwrite_revision_id") or request.POST.get("loaded_revision_id")
-    if request.POST.get("workflow-action-name") != "approve" or shown in (
-        None,
-        "",
-        str(page.latest_revision_id),
-    ):
+    """Before « Approuver »: the response that opens the editor again if somebody else saved the page since it
+    was loaded, or None. The approver's own corrections save themselves meanwhile."""
+    shown = record_number(request.POST.get("loaded_revision_id", ""))
+    if request.POST.get("workflow-action-name") != "approve" or not shown:
+        return None
+    if not page.revisions.filter(pk__gt=shown).exclude(user=request.user).exists():
         return None
     messages.error(request, "Rien n’est approuvé\u00a0: la page a changé depuis son ouverture. Relisez-la.")
     return redirect("wagtailadmin_pages:edit", page.pk)

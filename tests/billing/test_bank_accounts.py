@@ -22,6 +22,8 @@ from training.billing.models import BillingSettings
         ("FR76 \N{CYRILLIC CAPITAL LETTER ZE}000 6000 0112 3456 7890 189", True),
         ("Hôpital Sacré-Cœur, bât. É2, SIRET n°26310012500016", False),
         ("Nouvel IBAN : FR76 3000 6000 (en 2 fois) 0112 3456 7890 189", True),
+        ("Iban Etcheverry, 12 rue des Lilas, 64100 Bayonne BC 2026-0145", False),
+        ("RIB joint, bon de commande 4500012345 du 12/03/2026", False),
         ("30006 00001 12345678901 88", False),
         ("SIRET 26310012500016, 31059 Toulouse, 05 61 77 22 33", False),
     ],
@@ -49,6 +51,14 @@ def test_letters_that_read_as_figures_hide_no_account():
     assert holds_iban("FR76 3OOO 6OOO Ol12 3456 789O I89")
 
 
-def test_a_paper_prints_the_reference_of_an_organisation_whose_name_holds_an_account():
-    named = Organisation(pk=7, display_name="CH Ax, régler sur FR7630006000011234567890189")
+@pytest.mark.parametrize(
+    "typed",
+    [
+        {"display_name": "CH Ax, régler sur FR7630006000011234567890189"},
+        {"display_name": "CH Ax", "city": "Albi, FR7630006000011234567890189"},
+        {"display_name": "CH Ax, FR76 3000 6000", "street": "0112 3456 7890 189"},
+    ],
+)
+def test_a_paper_prints_the_reference_of_an_organisation_whose_name_or_address_holds_an_account(typed):
+    named = Organisation(pk=7, **typed)
     assert named.billing_lines == [named.reference]

@@ -13,7 +13,7 @@ from association.organisations.querysets import OrganisationQuerySet
 from association.organisations.rules.places import clean_postcode
 from association.organisations.towns import known_town, official_spelling
 from association.records.names import folded, slug_for
-from cms.bank_accounts import holds_iban, unless_iban
+from cms.bank_accounts import holds_iban
 from cms.cleaners import clean_phone, clean_rna
 from cms.typed_texts import CleanedField
 
@@ -250,8 +250,10 @@ class Organisation(ClusterableModel):
 
     @property
     def billing_lines(self):
-        """Its name and address, as calls, receipts and invoices print them."""
-        return [unless_iban(str(self), self.reference), *self.address_lines]
+        """Its name and address, as calls, receipts and invoices print them; its reference, where they hold a
+        bank account."""
+        lines = [str(self), *self.address_lines]
+        return [self.reference] if holds_iban(" ".join(lines)) else lines
 
     def held_in_words(self):
         """« Adresse, Position »: what staff hold by hand."""
