@@ -31,8 +31,8 @@ FEWEST_FIGURES = 12
 def holds_iban(text):
     """Whether a text holds an IBAN, whatever stands between its characters, or a RIB.
 
-    A long number with characters of another script among its figures is taken for one, and so is one just after
-    the word « IBAN » or « RIB », whatever its key.
+    A long number with characters of another script among its figures is taken for one, and so is one just
+    after the word « IBAN » or « RIB », whatever its key.
     """
     plain = normalized("NFKD", text).upper().translate(LOOK_ALIKES)
     if FOREIGN_BESIDE_FIGURE.search(plain) and sum(map(str.isdigit, plain)) >= FEWEST_FIGURES:

@@ -2,6 +2,7 @@
 
 import io
 
+from botocore.config import Config
 from storages.backends.s3 import S3Storage
 
 from cms.object_reader import ObjectReader
@@ -12,6 +13,9 @@ BUFFER = 256 * 1024
 
 class ObjectStore(UniqueFileNames, S3Storage):
     """Files are read as they come: django-storages fetches the whole of one before its first byte is read."""
+
+    #: A store that hangs would otherwise hold each thread of the site for minutes.
+    client_config = Config(connect_timeout=3, read_timeout=10, retries={"total_max_attempts": 2})
 
     def _open(self, name, mode="rb"):
         file = super()._open(name, mode)

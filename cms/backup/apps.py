@@ -8,5 +8,6 @@ class BackupConfig(AppConfig):
 
     def ready(self):
         # They join by being imported.
+        from cms.backup import bucket as bucket
         from cms.backup import database_log as database_log
         from cms.backup import exposed_files as exposed_files

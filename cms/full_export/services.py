@@ -12,6 +12,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from cms.backoffice.errors import Refusal
+from cms.backup.bucket import remove_former_versions
 from cms.full_export.archive import write_everything
 from cms.full_export.models import FOLDER, KEPT_FOR, FullExport
 
@@ -70,3 +71,4 @@ def remove_old():
         for name in storages["private"].listdir(FOLDER)[1]:
             if f"{FOLDER}/{name}" not in kept:
                 storages["private"].delete(f"{FOLDER}/{name}")
+    remove_former_versions(FOLDER)
