@@ -1,12 +1,16 @@
 """The files of several machines, in an S3-compatible store (S3_BUCKET). Needs django-storages[s3]."""
 
 import io
+import logging
 
 from botocore.config import Config
+from botocore.exceptions import BotoCoreError, ClientError
 from storages.backends.s3 import S3Storage
 
 from cms.object_reader import ObjectReader
 from cms.unique_file_names import UniqueFileNames
+
+logger = logging.getLogger(__name__)
 
 BUFFER = 256 * 1024
 
@@ -22,3 +26,10 @@ class ObjectStore(UniqueFileNames, S3Storage):
         if mode == "rb":
             file.file = io.BufferedReader(ObjectReader(file.obj), BUFFER)
         return file
+
+    def delete(self, name):
+        """A store that fails stops no erasure: cms/backup/stray_files.py deletes the file later."""
+        try:
+            super().delete(name)
+        except (BotoCoreError, ClientError) as error:
+            logger.error("A file could not be deleted", extra={"error": type(error).__name__})

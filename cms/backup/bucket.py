@@ -14,6 +14,7 @@ from django.core.files.storage import storages
 LONGEST_KEPT = 31
 HINT = "See “Files in an object store” in docs/operations.md."
 KEPT_TOO_LONG = f"The bucket keeps removed files, erased ones included, for more than {LONGEST_KEPT} days."
+NO_VERSIONS = "The bucket keeps no versions: its files have no backup."
 OPEN = "Anybody can read the files of the bucket by its own address."
 NOT_ENCRYPTED = "The object store is reached without HTTPS."
 
@@ -46,7 +47,9 @@ def bucket_is_private(app_configs, **kwargs):
 def _faults(bucket):
     if not bucket.meta.client.meta.endpoint_url.startswith("https://"):
         yield NOT_ENCRYPTED
-    if bucket.Versioning().status and not versions_expire(_lifecycle_rules(bucket)):
+    if bucket.Versioning().status != "Enabled":
+        yield NO_VERSIONS
+    if not versions_expire(_lifecycle_rules(bucket)):
         yield KEPT_TOO_LONG
     samples = (
         one for alias in ("default", "private") for one in _first_file(bucket, storages[alias].location)

@@ -1,10 +1,11 @@
-"""The nightly backup, when BACKUP_DIR names a folder."""
+"""The nightly backup, when BACKUP_DIR names a folder; the deletion of stray files."""
 
 from datetime import timedelta
 
 from django.conf import settings
 from django.utils import timezone
 
+from cms.backup import stray_files
 from cms.backup.services import back_up, keep_last
 from cms.jobs.models import PeriodicJob
 from cms.jobs.registry import periodic
@@ -15,6 +16,11 @@ NAME = "backup"
 def daily_backup():
     back_up(to=settings.BACKUP_DIR)
     keep_last(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
+
+
+@periodic("remove_stray_files", label="Effacement des fichiers orphelins", every=timedelta(hours=24))
+def remove_stray_files():
+    stray_files.remove()
 
 
 def note_backup():

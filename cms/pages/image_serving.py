@@ -4,6 +4,7 @@ import re
 from pathlib import PurePath
 
 from django.core.files.storage import default_storage
+from django.db.models import Exists
 from django.http import FileResponse, Http404, HttpResponse
 from django.utils.cache import get_conditional_response
 from django.utils.http import http_date
@@ -56,15 +57,14 @@ def page_image(request, path):
 def _held_back(name):
     """(restrictions on the image of this file, the image); one query where the site restricts nothing.
 
-    Raises Http404 for a file nobody knows on a site that does: whose it was cannot be told.
+    Raises Http404 for a file that no image has: it was deleted, or added after the backup that was restored.
     """
-    every = list(CollectionViewRestriction.objects.select_related("collection"))
-    if not every:
-        return [], None
-    renditions = get_image_model().get_rendition_model().objects.filter(file=name)
-    rendition = renditions.select_related("image__collection").first()
+    restrictions = CollectionViewRestriction.objects.select_related("collection")
+    renditions = get_image_model().get_rendition_model().objects.select_related("image__collection")
+    rendition = renditions.filter(file=name).annotate(any_restriction=Exists(restrictions)).first()
     if rendition is None:
         raise Http404
+    every = restrictions if rendition.any_restriction else []
     place = rendition.image.collection.path
     return [each for each in every if place.startswith(each.collection.path)], rendition.image
 

@@ -38,6 +38,14 @@ def test_everybody_is_shown_the_image_of_a_page(client, site):
     assert answer["X-Content-Type-Options"] == "nosniff"
 
 
+def test_the_file_of_an_image_that_was_deleted_is_not_shown_even_if_it_stayed(client, site):
+    image = picture()
+    path, name = address(image), image.renditions.get().file.name
+    image.delete()
+    assert default_storage.exists(name)
+    assert fetch(client, path).status_code == 404
+
+
 def test_a_browser_that_has_the_image_does_not_fetch_it_again(client, site):
     path = address(picture())
     day = fetch(client, path)["Last-Modified"]

@@ -99,3 +99,10 @@ def fuller_first(mergeable, first, second):
         return (mergeable.credit(record), getattr(record, "user_id", None) is not None, filled, -record.pk)
 
     return (first, second) if weight(first) >= weight(second) else (second, first)
+
+
+def texts_to_give_back():
+    """Yield every text that undoing a merge would write again: the names of files are among them."""
+    for journal in Merge.objects.values_list("journal", flat=True).iterator():
+        for entry in (journal or {}).get("entries", ()):
+            yield from (value for value in entry.get("before", {}).values() if isinstance(value, str))
