@@ -17,8 +17,8 @@ def requests(sides):
 
 
 def waiting_request(rows):
-    """Once the records are two again, nothing would tell whose request it is."""
-    if rows.filter(state=ErasureRequest.State.WAITING).exists():
+    """Once the records are two again, nothing would tell whose request it is, unless it names an account."""
+    if rows.filter(state=ErasureRequest.State.WAITING, user=None).exists():
         return "Une demande d’effacement attend sur la fiche\u00a0: répondez-y d’abord."
     return None
 

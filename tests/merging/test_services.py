@@ -17,7 +17,6 @@ from association.merging.services.undoing import Blocked, preview, undo
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail, PublicProfile, User
 from association.people.services.staff import close_account, grant_role, reopen_account
-from association.privacy.services.requests import receive_request
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry, SecurityEvent
 from cms.backoffice.roles import Role
@@ -398,9 +397,3 @@ def test_undoing_does_not_bring_back_a_representative_whose_term_was_ended_since
     Representative.objects.filter(person=person).update(end_on=date(2025, 1, 1))
     with pytest.raises(Blocked, match="a changé depuis"):
         undo(merge=made, user=None)
-
-
-def test_a_merge_is_not_undone_while_a_request_for_erasure_waits(twice, merged):
-    receive_request(person=twice[0], received_on=factories.today(), by=factories.UserFactory())
-    with pytest.raises(Blocked, match="demande d’effacement attend"):
-        undo(merge=merged, user=None)

@@ -137,7 +137,7 @@ class ErasureView(DataPage, FormView):
         return redirect("espace_erasure")
 
 
-@confirmed
+@confirmed_to_write
 class WithdrawView(SpacePage, View):
     """Taking the waiting request back."""
 
