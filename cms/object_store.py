@@ -22,7 +22,10 @@ class ObjectStore(UniqueFileNames, S3Storage):
     client_config = Config(connect_timeout=3, read_timeout=10, retries={"total_max_attempts": 2})
 
     def _open(self, name, mode="rb"):
-        file = super()._open(name, mode)
+        try:
+            file = super()._open(name, mode)
+        except (BotoCoreError, ClientError) as error:  # as a disk that fails would
+            raise OSError(type(error).__name__) from None
         if mode == "rb":
             file.file = io.BufferedReader(ObjectReader(file.obj), BUFFER)
         return file

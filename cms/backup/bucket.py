@@ -9,12 +9,16 @@ from urllib.request import urlopen
 
 from django.core.checks import Error, Tags, register
 from django.core.files.storage import storages
+from django.db import connection
 
 #: Days that a removed file may stay among the versions.
 LONGEST_KEPT = 31
+#: The private file that says which database the bucket goes with.
+OWNER = "database"
 HINT = "See “Files in an object store” in docs/operations.md."
 KEPT_TOO_LONG = f"The bucket keeps removed files, erased ones included, for more than {LONGEST_KEPT} days."
 NO_VERSIONS = "The bucket keeps no versions: its files have no backup."
+FILES_EXPIRE = "A rule of the bucket deletes files that the site still needs."
 OPEN = "Anybody can read the files of the bucket by its own address."
 NOT_ENCRYPTED = "The object store is reached without HTTPS."
 
@@ -22,6 +26,20 @@ NOT_ENCRYPTED = "The object store is reached without HTTPS."
 def bucket_in_use():
     """The boto3 Bucket that holds the files, or None where they are on this machine."""
     return getattr(storages["private"], "bucket", None)
+
+
+def is_of_this_database(*, claim=False):
+    """Whether the bucket, if there is one, goes with this database and not with another: a copy restored for
+    a rehearsal knows nothing of the latest files. The first to ask has it; claim: take it from another."""
+    if not bucket_in_use():
+        return True
+    ours = ":".join(str(connection.settings_dict[name]) for name in ("HOST", "PORT", "NAME")).encode()
+    storage = storages["private"]
+    if claim or not storage.exists(OWNER):
+        bucket_in_use().put_object(Key=f"{storage.location}/{OWNER}", Body=ours)
+        return True
+    with storage.open(OWNER) as mark:
+        return mark.read() == ours
 
 
 def remove_former_versions(folder):
@@ -49,8 +67,13 @@ def _faults(bucket):
         yield NOT_ENCRYPTED
     if bucket.Versioning().status != "Enabled":
         yield NO_VERSIONS
-    if not versions_expire(_lifecycle_rules(bucket)):
+    rules = _lifecycle_rules(bucket)
+    if not versions_expire(rules):
         yield KEPT_TOO_LONG
+    if any(
+        rule["Status"] == "Enabled" and {"Days", "Date"} & set(rule.get("Expiration", ())) for rule in rules
+    ):
+        yield FILES_EXPIRE
     samples = (
         one for alias in ("default", "private") for one in _first_file(bucket, storages[alias].location)
     )

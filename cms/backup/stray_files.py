@@ -11,6 +11,7 @@ from django.core.files.storage import storages
 from django.db.models import FileField
 from django.utils import timezone
 
+from cms.backup.bucket import is_of_this_database
 from cms.backup.errors import Refused
 from cms.backup.storages import files_under, folders
 
@@ -21,6 +22,10 @@ IMAGE_FOLDERS = ("images", "original_images")
 TOO_MANY = (
     "La plupart des fichiers sont inconnus de cette base\u00a0: est-ce la bonne\u00a0? Rien n’est supprimé. "
     "Voyez « manage.py stray_files »."
+)
+ANOTHER_DATABASE = (
+    "Ces fichiers sont ceux d’une autre base\u00a0: rien n’est supprimé. Si le site a changé de base, voyez "
+    "« manage.py stray_files »."
 )
 
 _keepers = []
@@ -37,11 +42,10 @@ def find():
     Only the folders that rows write to are read, and only the files of more than a day.
     """
     fields = _file_fields()
-    before = timezone.now() - YOUNGEST
     old = [
         (alias, name)
         for alias, its_fields in fields.items()
-        for name in _written_before(alias, _folders_of(its_fields), before)
+        for name in _old_files(alias, _folders_of(its_fields))
     ]
     # Read after the files: one that is given a row meanwhile is known.
     known = {name for keeper in _keepers for name in keeper()}
@@ -53,17 +57,26 @@ def find():
 def remove(*, however_many=False):
     """Delete the stray files. Returns how many.
 
-    Raises Refused where they are most of the files, as with a wrong or an empty database, and where some
-    could not be deleted.
+    Raises Refused where they are most of the files, as with a wrong or an empty database, or where the
+    bucket is another database's (however_many lifts both); and where some could not be deleted.
     """
+    if not is_of_this_database(claim=however_many):
+        raise Refused(ANOTHER_DATABASE)
     strays, seen = find()
     if len(strays) * 2 > seen and not however_many:
         raise Refused(TOO_MANY)
+    strays = [one for one in strays if _is_still_old(*one)]
     for alias, name in strays:
         storages[alias].delete(name)
     if left := sum(storages[alias].exists(name) for alias, name in strays):
         raise Refused(f"Fichiers qui n’ont pas pu être supprimés\u00a0: {left}.")
     return len(strays)
+
+
+def _is_still_old(alias, name):
+    """A file that comes back from the bin is written again under its former name."""
+    storage = storages[alias]
+    return storage.exists(name) and storage.get_modified_time(name) < timezone.now() - YOUNGEST
 
 
 def _file_fields():
@@ -82,11 +95,11 @@ def _folders_of(fields):
     return tuple(f"{folder}/" for folder in (*named, *IMAGE_FOLDERS) if folder)
 
 
-def _written_before(alias, prefixes, moment):
-    storage = storages[alias]
+def _old_files(alias, prefixes):
+    storage, moment = storages[alias], timezone.now() - YOUNGEST
     if folder := folders()[alias]:
         names = [name for path in files_under(folder) if (name := path.as_posix()).startswith(prefixes)]
-        return [name for name in names if storage.exists(name) and storage.get_modified_time(name) < moment]
+        return [name for name in names if _is_still_old(alias, name)]
     root = f"{storage.location}/"
     old = (one.key for one in storage.bucket.objects.filter(Prefix=root) if one.last_modified < moment)
     return [name for key in old if (name := key.removeprefix(root)).startswith(prefixes)]

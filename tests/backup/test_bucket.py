@@ -1,11 +1,13 @@
 """The versions of a bucket do not keep for ever what was erased, nor a full export."""
 
+from io import BytesIO
 from types import SimpleNamespace
 from unittest.mock import MagicMock
 
 import pytest
 
-from cms.backup import bucket
+from cms.backup import bucket, stray_files
+from cms.backup.errors import Refused
 from cms.full_export.services import remove_old
 
 FORTNIGHT = {"Status": "Enabled", "Filter": {}, "NoncurrentVersionExpiration": {"NoncurrentDays": 14}}
@@ -44,6 +46,9 @@ def test_the_deployment_check_wants_versions_to_expire_and_https(store):
     assert faults() == [bucket.KEPT_TOO_LONG]
     store.LifecycleConfiguration().rules = [FORTNIGHT]
     assert faults() == []
+    store.LifecycleConfiguration().rules = [FORTNIGHT | {"Expiration": {"Days": 14}}]
+    assert faults() == [bucket.FILES_EXPIRE]
+    store.LifecycleConfiguration().rules = [FORTNIGHT]
     store.meta.client.meta.endpoint_url = "http://s3.example"
     assert faults() == [bucket.NOT_ENCRYPTED]
 
@@ -63,3 +68,11 @@ def test_a_full_export_that_was_removed_leaves_no_version(db, store):
 
 def test_files_on_this_machine_need_no_such_check():
     assert faults() == []
+
+
+def test_a_copy_restored_for_a_rehearsal_deletes_no_file_of_the_site(store):
+    storage = bucket.storages["private"]
+    storage.exists, storage.open = lambda name: True, lambda name: BytesIO(b"db1:5432:maillage")
+    with pytest.raises(Refused, match="d’une autre base"):
+        stray_files.remove()
+    assert not store.put_object.called

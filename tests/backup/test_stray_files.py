@@ -74,3 +74,8 @@ def test_a_store_that_deletes_nothing_fails_the_job(monkeypatch):
     monkeypatch.setattr(storages["default"], "delete", lambda name: None)
     with in_two_days(), pytest.raises(Refused, match="pas pu être supprimés"):
         stray_files.remove(however_many=True)
+
+
+def test_the_name_of_a_file_fits_in_the_address_that_the_search_keeps():
+    name = default_storage.generate_filename(f"documents/{'漢' * 75}.pdf")
+    assert name.endswith(f"/{'漢' * 44}.pdf")
