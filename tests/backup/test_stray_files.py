@@ -6,7 +6,7 @@ from io import StringIO
 import pytest
 import time_machine
 from django.core.files.base import ContentFile
-from django.core.files.storage import default_storage, storages
+from django.core.files.storage import FileSystemStorage, default_storage, storages
 from django.core.management import call_command
 from django.utils import timezone
 
@@ -14,6 +14,7 @@ from association.merging.models import Merge
 from association.merging.services.merging import merge
 from cms.backup import stray_files
 from cms.backup.errors import Refused
+from cms.unique_file_names import UniqueFileNames
 from tests import factories
 from tests.public_site import picture
 
@@ -23,8 +24,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture(autouse=True)
 def _folders_of_its_own(settings, tmp_path, monkeypatch):
     settings.MEDIA_ROOT = tmp_path / "media"
-    for name in ("base_location", "location"):
-        monkeypatch.setattr(storages["private"], name, str(tmp_path / "private"))
+    monkeypatch.setattr(storages["private"], "location", str(tmp_path / "private"))
 
 
 def written(name, storage=default_storage):
@@ -77,5 +77,8 @@ def test_a_store_that_deletes_nothing_fails_the_job(monkeypatch):
 
 
 def test_the_name_of_a_file_fits_in_the_address_that_the_search_keeps():
-    name = default_storage.generate_filename(f"documents/{'漢' * 75}.pdf")
+    class Storage(UniqueFileNames, FileSystemStorage):
+        pass
+
+    name = Storage().generate_filename(f"documents/{'漢' * 75}.pdf")
     assert name.endswith(f"/{'漢' * 44}.pdf")
