@@ -1,12 +1,8 @@
 """Gives each uploaded file a path that no other file will ever have."""
 
 from pathlib import PurePosixPath
-from urllib.parse import quote
 
 from django.utils.crypto import get_random_string
-
-#: Characters of a name once it is in an address, which the search keeps in 600: « 漢 » takes nine.
-LONGEST_IN_ADDRESS = 400
 
 
 class UniqueFileNames:
@@ -18,6 +14,4 @@ class UniqueFileNames:
 
     def generate_filename(self, filename):
         path = PurePosixPath(super().generate_filename(filename))
-        while len(quote(path.stem)) > LONGEST_IN_ADDRESS:
-            path = path.with_stem(path.stem[:-1])
         return str(path.parent / get_random_string(8) / path.name)

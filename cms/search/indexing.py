@@ -118,7 +118,7 @@ def _row(source, entry, themes):
         folded_title=" ".join(title_words)[:300],
         text=text,
         words=" ".join([*title_words, *words_of(" ".join([text, entry.keywords, *about.values()]))]),
-        url=entry.url,
+        url=entry.url[:600],  # a longer one would stop the whole index
         audience=entry.audience,
         themes=about,
         date=entry.date,

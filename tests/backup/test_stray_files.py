@@ -6,7 +6,7 @@ from io import StringIO
 import pytest
 import time_machine
 from django.core.files.base import ContentFile
-from django.core.files.storage import FileSystemStorage, default_storage, storages
+from django.core.files.storage import default_storage, storages
 from django.core.management import call_command
 from django.utils import timezone
 
@@ -14,7 +14,6 @@ from association.merging.models import Merge
 from association.merging.services.merging import merge
 from cms.backup import stray_files
 from cms.backup.errors import Refused
-from cms.unique_file_names import UniqueFileNames
 from tests import factories
 from tests.public_site import picture
 
@@ -74,11 +73,3 @@ def test_a_store_that_deletes_nothing_fails_the_job(monkeypatch):
     monkeypatch.setattr(storages["default"], "delete", lambda name: None)
     with in_two_days(), pytest.raises(Refused, match="pas pu être supprimés"):
         stray_files.remove(however_many=True)
-
-
-def test_the_name_of_a_file_fits_in_the_address_that_the_search_keeps():
-    class Storage(UniqueFileNames, FileSystemStorage):
-        pass
-
-    name = Storage().generate_filename(f"documents/{'漢' * 75}.pdf")
-    assert name.endswith(f"/{'漢' * 44}.pdf")
