@@ -31,7 +31,7 @@ class ObjectStore(UniqueFileNames, S3Storage):
         return file
 
     def delete(self, name):
-        """A store that fails stops no erasure: cms/backup/stray_files.py deletes the file later."""
+        """A failure is logged, not raised: cms/backup/stray_files.py deletes the file later."""
         try:
             super().delete(name)
         except (BotoCoreError, ClientError) as error:
