@@ -12,7 +12,7 @@ from cms.pages.models import Theme
 from cms.search import indexing, vocabulary
 from cms.search.models import SearchEntry, SearchWord
 from tests.examples import few_examples
-from tests.public_site import add_news
+from tests.public_site import add_news, document
 from tests.queries import Questions
 
 
@@ -153,3 +153,9 @@ def test_what_an_abandoned_transaction_left_is_forgotten(site, django_capture_on
             pass
         add_news(site, 2)
     assert SearchEntry.objects.filter(kind="actualites").count() == 2
+
+
+def test_a_document_whose_address_is_too_long_does_not_stop_the_index(site, index):
+    document(title="Bilan", name=f"{'漢' * 70}.pdf")
+    index()
+    assert len(SearchEntry.objects.get(title="Bilan").url) <= SearchEntry._meta.get_field("url").max_length
