@@ -1,5 +1,6 @@
 """Writes the search index: the entries of some objects, or of a whole source."""
 
+import logging
 import re
 from collections import Counter
 from contextlib import contextmanager
@@ -14,6 +15,8 @@ from cms.pages.models import Theme
 from cms.search import vocabulary
 from cms.search.models import SearchEntry
 from cms.search.words import words_of
+
+logger = logging.getLogger(__name__)
 
 #: Objects read, compared and written in one transaction.
 LOT = 200
@@ -31,7 +34,7 @@ def refresh(source, ids):
     """Update the entries of these objects of a source. Returns a Counter of what was done."""
     ids, done = sorted(set(ids)), Counter()
     for start in range(0, len(ids), LOT):
-        done += _refresh_lot(source, ids[start : start + LOT])
+        done += _refresh_or_leave_out(source, ids[start : start + LOT])
     return done
 
 
@@ -47,6 +50,21 @@ def remove_unknown(sources):
     with _writing():
         _write([], list(SearchEntry.objects.exclude(source__in=sources)), [])
         vocabulary.recount()
+
+
+def _refresh_or_leave_out(source, ids):
+    """An object that cannot be indexed loses its entry, and stops no other: an erased name would stay."""
+    try:
+        return _refresh_lot(source, ids)
+    except Exception as error:  # noqa: BLE001  (whatever an editor's text makes a parser or the database raise)
+        if len(ids) > 1:
+            return sum((_refresh_or_leave_out(source, [key]) for key in ids), Counter())
+        about = {"source": source.name, "object": ids[0], "error": type(error).__name__}
+    with _writing():
+        removed = list(SearchEntry.objects.filter(source=source.name, object_id__in=ids))
+        _write([], removed, [])
+    logger.error("Left out of the search", extra=about)
+    return Counter(removed=len(removed))
 
 
 def _refresh_lot(source, ids):
@@ -118,7 +136,7 @@ def _row(source, entry, themes):
         folded_title=" ".join(title_words)[:300],
         text=text,
         words=" ".join([*title_words, *words_of(" ".join([text, entry.keywords, *about.values()]))]),
-        url=entry.url[:600],  # a longer one would stop the whole index
+        url=entry.url[:600],
         audience=entry.audience,
         themes=about,
         date=entry.date,

@@ -5,6 +5,7 @@ from django.core.management import call_command
 from django.db import transaction
 from hypothesis import given
 from hypothesis import strategies as st
+from wagtail.models import Page
 from wagtail.search.models import IndexEntry
 
 from cms.jobs.registry import jobs
@@ -159,3 +160,16 @@ def test_a_document_whose_address_is_too_long_does_not_stop_the_index(site, inde
     document(title="Bilan", name=f"{'漢' * 70}.pdf")
     index()
     assert len(SearchEntry.objects.get(title="Bilan").url) <= SearchEntry._meta.get_field("url").max_length
+
+
+def test_a_page_that_cannot_be_read_leaves_the_search_and_stops_no_other(site, index, caplog):
+    add_news(site, 2)
+    index()
+    entries = SearchEntry.objects.filter(kind="actualites")
+    unreadable, other = (Page.objects.get(pk=one.object_id).specific for one in entries)
+    pages = type(other).objects
+    pages.filter(pk=unreadable.pk).update(summary="<" * 60 + "a>" * 60)
+    pages.filter(pk=other.pk).update(summary="Menée par [effacé]")
+    index()
+    assert "Menée par [effacé]" in entries.get().text
+    assert "Left out of the search" in caplog.text
