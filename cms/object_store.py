@@ -35,4 +35,4 @@ class ObjectStore(UniqueFileNames, S3Storage):
         try:
             super().delete(name)
         except (BotoCoreError, ClientError) as error:
-            logger.error("A file could not be deleted", extra={"error": type(error).__name__})
+            logger.error("A file could not be deleted (%s)", type(error).__name__)

@@ -59,11 +59,11 @@ def _refresh_or_leave_out(source, ids):
     except Exception as error:  # noqa: BLE001  (whatever an editor's text makes a parser or the database raise)
         if len(ids) > 1:
             return sum((_refresh_or_leave_out(source, [key]) for key in ids), Counter())
-        about = {"source": source.name, "object": ids[0], "error": type(error).__name__}
+        why = type(error).__name__
     with _writing():
         removed = list(SearchEntry.objects.filter(source=source.name, object_id__in=ids))
         _write([], removed, [])
-    logger.error("Left out of the search", extra=about)
+    logger.error("Left out of the search: %s %s (%s)", source.name, ids[0], why)
     return Counter(removed=len(removed))
 
 
