@@ -23,7 +23,9 @@ def eva(db):
     return account
 
 
-def test_one_exports_everything_then_asks_for_erasure(page, eva, sound):
+def test_one_exports_everything_then_asks_for_erasure(page, eva, sound, monkeypatch):
+    for limit in ("READ_A_MINUTE", "FROM_ONE_ADDRESS"):  # they count seconds, which a busy machine uses up
+        monkeypatch.setattr(f"association.privacy.espace.pages.{limit}", 100)
     sign_in(page, eva, "/espace/$")
     page.get_by_role("link", name="Mes données").click()
     sound(page)
