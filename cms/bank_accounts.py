@@ -72,7 +72,7 @@ def _length_in(country):
 
 
 def unless_iban(text, instead=""):
-    """What a paper prints of a text that no form checked."""
+    """The text, or `instead` where it holds a bank account: for what a paper prints unchecked."""
     return instead if holds_iban(text) else text
 
 

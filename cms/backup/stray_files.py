@@ -74,7 +74,7 @@ def remove(*, however_many=False):
 
 
 def _is_still_old(alias, name):
-    """A file that comes back from the bin is written again under its former name."""
+    """Whether a file is there, and more than a day old: one that comes back from the bin is new again."""
     storage = storages[alias]
     return storage.exists(name) and storage.get_modified_time(name) < timezone.now() - YOUNGEST
 

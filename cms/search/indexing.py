@@ -53,7 +53,7 @@ def remove_unknown(sources):
 
 
 def _refresh_or_leave_out(source, ids):
-    """An object that cannot be indexed loses its entry, and stops no other: an erased name would stay."""
+    """Refresh a lot; if that fails, each of its objects. One that still fails loses its entry."""
     try:
         return _refresh_lot(source, ids)
     except Exception as error:  # noqa: BLE001  (whatever an editor's text makes a parser or the database raise)

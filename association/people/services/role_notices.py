@@ -20,13 +20,7 @@ def grant_role_and_tell(*, user, role, by, end_on=None):
     if enters:
         staff.end_sessions(user=user)
     said = {"by": by, "role": Role(role).label, "end_on": end_on, "other_ways": other_ways_in(user)}
-    write(
-        kind="people.account_notice",
-        to=user.email,
-        template="account/role_given",
-        context=said,
-        recipient=user,
-    )
+    _tell(user, "account/role_given", said)
     return holding
 
 
@@ -35,10 +29,8 @@ def end_role_and_tell(*, holding, by):
     """End a role today, and write to who held it. Raises as staff.end_role() does."""
     user = staff.end_role(holding=holding, by=by)
     said = {"by": by, "role": Role(holding.role).label}
-    write(
-        kind="people.account_notice",
-        to=user.email,
-        template="account/role_ended",
-        context=said,
-        recipient=user,
-    )
+    _tell(user, "account/role_ended", said)
+
+
+def _tell(user, template, context):
+    write(kind="people.account_notice", to=user.email, template=template, context=context, recipient=user)
