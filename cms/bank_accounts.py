@@ -16,7 +16,7 @@ IBAN_BEGINS = re.compile(r"[A-Z]{2}\d{2}")
 WITHOUT_COUNTRY = re.compile(r"(?<!\d)76(?:[ .-]?\d){23}")
 #: How a foreign account begins, and how many characters further its figures are looked for.
 COUNTRY_AND_KEY, FURTHEST = re.compile(r"\b[A-Z]{2} ?\d{2}"), 200
-READ_AS_FIGURES = str.maketrans("OIL", "011")
+WORD, READ_AS_FIGURES = re.compile(r"\w+"), str.maketrans("OIL", "011")
 #: A French account as a RIB writes it: bank, branch, account, key.
 RIB = re.compile(r"(?<!\d)(\d{5})\D{0,20}(\d{5})\D{0,20}(\d[\dA-Z]{9}\d)\D{0,20}(\d{2})(?!\d)")
 #: What the letters of an account count for in its key.
@@ -39,7 +39,14 @@ def holds_iban(text):
         return True
     if ANNOUNCED.search(plain):
         return True
-    return any(map(_holds_account, {plain, plain.translate(READ_AS_FIGURES)}))
+    return any(map(_holds_account, {plain, WORD.sub(_as_figures, plain)}))
+
+
+def _as_figures(found):
+    """A word with 0 and 1 for its O, I and L, unless it has other letters and no figure (« Bellissen »)."""
+    word = found[0]
+    read = word.translate(READ_AS_FIGURES)
+    return read if read.isdigit() or not word.isalpha() else word
 
 
 def _holds_account(plain):
@@ -60,8 +67,11 @@ def _holds_account(plain):
 
 
 def _begins_with_iban(text):
+    """Half of it must be figures: once in 97, the key is right for the words of a postal address too."""
     length = _length_in(text[:2])
-    return bool(length) and len(text) >= length and iban.is_valid(text[:length], check_country=False)
+    if not length or len(text) < length or 2 * sum(map(str.isdigit, text[:length])) < length:
+        return False
+    return iban.is_valid(text[:length], check_country=False)
 
 
 @cache

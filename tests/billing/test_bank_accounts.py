@@ -24,6 +24,8 @@ from training.billing.models import BillingSettings
         ("Nouvel IBAN : FR76 3000 6000 (en 2 fois) 0112 3456 7890 189", True),
         ("Iban Etcheverry, 12 rue des Lilas, 64100 Bayonne BC 2026-0145", False),
         ("RIB joint, bon de commande 4500012345 du 12/03/2026", False),
+        ("GB29 NWBK 6016 1331 9268 19", True),
+        ("MT84 MALT 0110 0001 2345 MTLC AST0 01S", True),
         ("30006 00001 12345678901 88", False),
         ("SIRET 26310012500016, 31059 Toulouse, 05 61 77 22 33", False),
     ],
@@ -62,3 +64,15 @@ def test_letters_that_read_as_figures_hide_no_account():
 def test_a_paper_prints_the_reference_of_an_organisation_whose_name_or_address_holds_an_account(typed):
     named = Organisation(pk=7, **typed)
     assert named.billing_lines == [named.reference]
+
+
+@pytest.mark.parametrize(
+    "address",
+    [
+        "Centre hospitalier d’essai {} 2 rue des Soins 81000 Albi",
+        "USLD Bellissen CHIVAL {} avenue Jean Monnet 09000 Foix",
+        "CHU, 2 rue Viguerie, TSA 40{:03} 31059 Toulouse cedex 9",
+    ],
+)
+def test_a_postal_address_is_not_an_account_whatever_its_number(address):
+    assert [number for number in range(1000) if holds_iban(address.format(number))] == []
