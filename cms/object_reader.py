@@ -5,10 +5,11 @@ import io
 
 class ObjectReader(io.RawIOBase):
     """What is not read is never fetched: a browser that asks for two bytes of a film brings a buffer into the
-    memory of the site, and not the film. stored: an object of boto3 that was loaded."""
+    memory of the site, and not the film. stored: an object of boto3 that was loaded; failures: the
+    exceptions of the store, which are raised as OSError, like those of a disk."""
 
-    def __init__(self, stored):
-        self.stored, self.size = stored, stored.content_length
+    def __init__(self, stored, failures=()):
+        self.stored, self.size, self.failures = stored, stored.content_length, failures
         self.place, self.body = 0, None
 
     def readable(self):
@@ -27,9 +28,12 @@ class ObjectReader(io.RawIOBase):
     def readinto(self, buffer):
         if self.place >= self.size:
             return 0
-        if self.body is None:
-            self.body = self.stored.get(Range=f"bytes={self.place}-")["Body"]
-        piece = self.body.read(len(buffer))
+        try:
+            if self.body is None:
+                self.body = self.stored.get(Range=f"bytes={self.place}-")["Body"]
+            piece = self.body.read(len(buffer))
+        except self.failures as error:
+            raise OSError(type(error).__name__) from None
         buffer[: len(piece)] = piece
         self.place += len(piece)
         return len(piece)

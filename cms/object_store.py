@@ -13,6 +13,7 @@ from cms.unique_file_names import UniqueFileNames
 logger = logging.getLogger(__name__)
 
 BUFFER = 256 * 1024
+FAILURES = (BotoCoreError, ClientError)
 
 
 class ObjectStore(UniqueFileNames, S3Storage):
@@ -24,15 +25,15 @@ class ObjectStore(UniqueFileNames, S3Storage):
     def _open(self, name, mode="rb"):
         try:
             file = super()._open(name, mode)
-        except (BotoCoreError, ClientError) as error:  # as a disk that fails would
+        except FAILURES as error:  # as a disk that fails would
             raise OSError(type(error).__name__) from None
         if mode == "rb":
-            file.file = io.BufferedReader(ObjectReader(file.obj), BUFFER)
+            file.file = io.BufferedReader(ObjectReader(file.obj, FAILURES), BUFFER)
         return file
 
     def delete(self, name):
         """A failure is logged, not raised: cms/backup/stray_files.py deletes the file later."""
         try:
             super().delete(name)
-        except (BotoCoreError, ClientError) as error:
+        except FAILURES as error:
             logger.error("A file could not be deleted (%s)", type(error).__name__)

@@ -54,16 +54,17 @@ def find():
     return [(alias, name) for alias, name in old if name not in known], len(old)
 
 
-def remove(*, however_many=False):
+def remove(*, force=False):
     """Delete the stray files. Returns how many.
 
     Raises Refused where they are most of the files, as with a wrong or an empty database, or where the
-    bucket is another database's (however_many lifts both); and where some could not be deleted.
+    bucket is another database's; and where some could not be deleted. force: delete them however many they
+    are, and mark the bucket as that of this database.
     """
-    if not is_of_this_database(claim=however_many):
+    if not is_of_this_database(claim=force):
         raise Refused(ANOTHER_DATABASE)
     strays, seen = find()
-    if len(strays) * 2 > seen and not however_many:
+    if len(strays) * 2 > seen and not force:
         raise Refused(TOO_MANY)
     strays = [one for one in strays if _is_still_old(*one)]
     for alias, name in strays:

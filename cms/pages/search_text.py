@@ -1,5 +1,6 @@
 """What a page says, as words to be searched: the fields its readers see, and no other."""
 
+from django.core.exceptions import SuspiciousOperation
 from wagtail.blocks import StreamValue
 from wagtail.rich_text import get_text_for_indexing
 
@@ -26,4 +27,7 @@ def _texts(value):
     if hasattr(value, "all"):
         return [text for row in value.all() for text in _words(row, row.searched_fields)]
     text = str(value or "")
-    return [get_text_for_indexing(text) if "<" in text else text]
+    try:
+        return [get_text_for_indexing(text) if "<" in text else text]
+    except (SuspiciousOperation, ValueError):  # typed in a plain field: it only looks like markup
+        return [text]

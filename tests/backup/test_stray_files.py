@@ -72,4 +72,4 @@ def test_a_store_that_deletes_nothing_fails_the_job(monkeypatch):
     written("documents/statuts.pdf")
     monkeypatch.setattr(storages["default"], "delete", lambda name: None)
     with in_two_days(), pytest.raises(Refused, match="pas pu être supprimés"):
-        stray_files.remove(however_many=True)
+        stray_files.remove(force=True)

@@ -1,6 +1,9 @@
 """A file of an object store is read piece by piece: no visitor makes the site hold a whole film."""
 
 import io
+from unittest.mock import Mock
+
+import pytest
 
 from cms.object_reader import ObjectReader
 
@@ -45,3 +48,10 @@ def test_the_whole_is_read_once():
     with io.BufferedReader(ObjectReader(stored), BUFFER) as film:
         assert film.read() == FILM
     assert stored.fetched == len(FILM)
+
+
+def test_a_store_that_fails_in_the_middle_does_as_a_disk_would():
+    stored = Stored()
+    stored.get = Mock(side_effect=LookupError("documents/bilan-de-mme-martin.pdf"))
+    with pytest.raises(OSError, match=r"^LookupError$"):
+        ObjectReader(stored, (LookupError,)).read(2)

@@ -1,5 +1,7 @@
 """The index says what is true, whatever happened while it was written."""
 
+from unittest.mock import Mock
+
 import pytest
 from django.core.management import call_command
 from django.db import transaction
@@ -8,6 +10,7 @@ from hypothesis import strategies as st
 from wagtail.models import Page
 from wagtail.search.models import IndexEntry
 
+from cms.backoffice.roles import Role
 from cms.jobs.registry import jobs
 from cms.pages.models import Theme
 from cms.search import indexing, vocabulary
@@ -162,14 +165,30 @@ def test_a_document_whose_address_is_too_long_does_not_stop_the_index(site, inde
     assert len(SearchEntry.objects.get(title="Bilan").url) <= SearchEntry._meta.get_field("url").max_length
 
 
-def test_a_page_that_cannot_be_read_leaves_the_search_and_stops_no_other(site, index, caplog):
+def test_a_page_that_cannot_be_read_leaves_the_search_and_stops_no_other(site, index, caplog, monkeypatch):
+    monkeypatch.setattr("cms.pages.search_text.get_text_for_indexing", Mock(side_effect=RecursionError))
     add_news(site, 2)
     index()
     entries = SearchEntry.objects.filter(kind="actualites")
     unreadable, other = (Page.objects.get(pk=one.object_id).specific for one in entries)
     pages = type(other).objects
-    pages.filter(pk=unreadable.pk).update(summary="<" * 60 + "a>" * 60)
+    pages.filter(pk=unreadable.pk).update(summary="<p>Illisible</p>")
     pages.filter(pk=other.pk).update(summary="Menée par [effacé]")
     index()
     assert "Menée par [effacé]" in entries.get().text
     assert "Left out of the search" in caplog.text
+
+
+@pytest.mark.parametrize("summary", ["<" * 60 + "a>" * 60, "<&#" + "9" * 5000 + ";"], ids=["tags", "number"])
+def test_a_summary_that_only_looks_like_markup_is_found_and_can_be_corrected(
+    site, index, staff_client, summary
+):
+    add_news(site, 1)
+    index()
+    entry = SearchEntry.objects.get(kind="actualites")
+    page = Page.objects.get(pk=entry.object_id).specific
+    page.summary = summary
+    page.save_revision(clean=False).publish()
+    index()
+    assert summary in SearchEntry.objects.get(kind="actualites").text
+    assert staff_client(Role.COMMUNICATION_OFFICER).get(f"/admin/pages/{page.pk}/edit/").status_code == 200

@@ -16,6 +16,6 @@ class Command(BaseCommand):
                 self.stdout.write(f"{alias}: {name}")
             return
         try:
-            self.stdout.write(f"Fichiers supprimés : {stray_files.remove(however_many=True)}.")
+            self.stdout.write(f"Fichiers supprimés : {stray_files.remove(force=True)}.")
         except Refused as refusal:
             raise CommandError(str(refusal)) from None
