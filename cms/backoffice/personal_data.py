@@ -7,8 +7,8 @@ from django_tasks_db.models import DBTaskResult
 
 from cms.backoffice import merged_records
 from cms.backoffice.errors import Refusal
-from cms.backoffice.imports.formats import all_formats
-from cms.backoffice.imports.reading import kind_of_content, read_table
+from cms.backoffice.imports.formats import all_formats, get_format
+from cms.backoffice.imports.reading import has_row
 from cms.backoffice.models import AuditEntry, ImportBatch, ImportEffect, ImportRow
 from cms.backoffice.models.audit import NAMELESS
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, handlings
@@ -18,8 +18,7 @@ from cms.privacy.subjects import Subject
 
 Status = ImportBatch.Status
 IN_PREPARATION = (Status.UPLOADED, Status.ANALYSING, Status.UNDOING)
-#: No more than a few of their lines are in the database.
-UNSTAGED = (Status.PAIRING, Status.ABANDONED, Status.FAILED)
+FORGOTTEN = "Fichier effacé"
 IMPORT_KEPT = "Douze mois après le dépôt du fichier"
 GIVEN_UP = "Ce fichier a été effacé avant d’être importé\u00a0: déposez-le de nouveau."
 OF_A_LINE = {
@@ -40,10 +39,8 @@ def entries_of(subject):
         whole = subject.quoted or "pk" in one.person or not one.describe
         if kind.pk in logged and one.erasure != Erasure.KEEP and whole:
             keys = [str(pk) for pk in one.rows_of(whose).values_list("pk", flat=True)]
+            keys += map(str, absorbed_keys(one.model_class, subject))
             about |= Q(content_type=kind, object_id__in=keys)
-            if kind.model == "person" and subject.person_id and not subject.signed_in:
-                absorbed = merged_records.former_keys(one.model_class(pk=subject.person_id))
-                about |= Q(content_type=kind, object_id__in=[str(pk) for pk in absorbed])
     if subject.person_id and subject.quoted and not subject.signed_in:
         # The label of an office has their name, even one that nobody checked.
         about |= Q(data__person=subject.person_id)
@@ -55,6 +52,13 @@ def entries_of(subject):
             pk__in=AuditEntry.objects.filter(data__import__in=undone).values("pk")
         )
     return still_worded.filter(about | Q(pk__in=named.values("pk")))
+
+
+def absorbed_keys(model, subject):
+    """Among people, the keys of the records merged into theirs; none for who reads their own data."""
+    if model._meta.model_name != "person" or not subject.person_id or subject.signed_in:
+        return []
+    return merged_records.former_keys(model(pk=subject.person_id))
 
 
 def tables_of_people():
@@ -79,7 +83,9 @@ def lines_of(subject):
     for written in all_formats():
         if one := theirs.get(written.model):
             keys = written.model._default_manager.filter(one.is_theirs(subject)).values("pk")
-            found |= Q(batch__format=written.name, object_id__in=keys) & ~Q(raw={})
+            about = Q(object_id__in=keys) | Q(object_id__in=absorbed_keys(written.model, subject))
+            made = ImportEffect.objects.filter(about).values("row")  # a line that made one has not its key
+            found |= Q(batch__format=written.name) & (about | Q(pk__in=made)) & ~Q(raw={})
     return ImportRow.objects.filter(found)
 
 
@@ -89,28 +95,25 @@ def empty_lines(rows, subject):
 
 
 def batches_of(subject):
-    """Files whose lines name the person, once analysed, and files called after them."""
-    lines = lines_of(subject).values("batch")
-    called = Mentions(subject).rows(
-        ImportBatch.objects.all(), "file_name", "notes", "error", "headings", "options"
-    )
-    unstaged = ImportBatch.objects.filter(status__in=UNSTAGED).exclude(file="")
-    naming = [] if subject.signed_in else [one.pk for one in unstaged if may_name(one, Mentions(subject))]
-    about = ImportBatch.objects.filter(Q(pk__in=lines) | Q(pk__in=called.values("pk")) | Q(pk__in=naming))
-    return about.exclude(file="").exclude(status__in=IN_PREPARATION)
+    """Imports, once analysed, of which a line or the file names the person, and those called after them."""
+    mentions, analysed = Mentions(subject), ImportBatch.objects.exclude(status__in=IN_PREPARATION)
+    called = mentions.rows(analysed, "file_name", "notes", "error", "headings", "options")
+    found = Q(pk__in=lines_of(subject).values("batch")) | Q(pk__in=called.values("pk"))
+    if not subject.signed_in:
+        unsure = analysed.exclude(file="").exclude(found)
+        found |= Q(pk__in=[one.pk for one in unsure if may_name(one, mentions)])
+    return analysed.filter(found)
 
 
 def may_name(batch, mentions):
-    """Whether a line of its file names the person; one that cannot be read may."""
-    if batch.status != Status.PAIRING:  # left by a crash, or by an earlier version
-        return True
+    """Whether anything in its file names the person; one that cannot be read may."""
+    if get_format(batch.format).streamed:  # a national register, of up to 200 MB
+        return False
     try:
         with batch.file.open("rb") as file:
-            content = file.read()
-        table = read_table(kind_of_content(content), content)
+            return has_row(file.read(), lambda cells: mentions.found_in(cells, apart=True))
     except (Refusal, OSError):
         return True
-    return any(mentions.found_in(line.cells, apart=True) for line in table.lines)
 
 
 def forget_files(rows, subject=None):
@@ -121,7 +124,7 @@ def forget_files(rows, subject=None):
     for batch in rows:
         if batch.file:
             batch.file.delete(save=False)
-        batch.file_name = f"Fichier effacé (import n° {batch.pk})"
+        batch.file_name = f"{FORGOTTEN} (import n° {batch.pk})"
         batch.notes, batch.headings, batch.options, batch.error = [], [], {}, ""
         if batch.status in (Status.PAIRING, Status.READY):
             batch.status, batch.error = Status.ABANDONED, GIVEN_UP
@@ -130,9 +133,9 @@ def forget_files(rows, subject=None):
 
 
 def old_batches(cutoff):
-    """Imports over whose file or lines are still there."""
+    """Imports over whose file, name or lines are still there."""
     over = ImportBatch.objects.filter(created_at__lt=cutoff).exclude(status__in=IN_PREPARATION)
-    return over.filter(~Q(file="") | Q(rows__isnull=False)).distinct()
+    return over.filter(~Q(file_name__startswith=FORGOTTEN) | ~Q(file="") | Q(rows__isnull=False)).distinct()
 
 
 def purge_batches(rows):

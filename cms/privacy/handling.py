@@ -91,6 +91,11 @@ class Handling:
     def model_class(self):
         return apps.get_model(self.model)
 
+    @property
+    def table(self):
+        """All its rows, even those taken away by hand, which may come back (cms.backoffice.removed_rows)."""
+        return getattr(self.model_class, "with_removed", self.model_class._default_manager).all()
+
     def is_handled_by(self, subject):
         """Whether the account of a subject only worked on the rows that lead to it.
 
@@ -104,8 +109,7 @@ class Handling:
         """The rows of a person."""
         if self.rows:
             return self.rows(subject)
-        # What was taken away by hand may come back (cms.backoffice.removed_rows): it is theirs too.
-        table = getattr(self.model_class, "with_removed", self.model_class._default_manager).all()
+        table = self.table
         found = Q(pk__in=table.filter(self.is_theirs(subject)).values("pk"))
         if self.texts:
             found |= Q(pk__in=Mentions(subject).rows(table, *self.texts).values("pk"))

@@ -119,10 +119,11 @@ def test_an_employer_pays_for_the_colleague_who_comes_instead(session):
     assert (colleague.fee.price, colleague.fee.payer, colleague.fee.siret) == (150, "employer", SIRET)
 
 
-def test_the_payer_typed_by_an_unknown_account_is_not_that_of_who_comes_instead(session):
+@pytest.mark.parametrize("to_confirm", ["identity", "work"])
+def test_the_payer_typed_by_an_unknown_account_is_not_that_of_who_comes_instead(session, to_confirm):
     organisation, _ = employer()
     (first,) = sent_by(organisation, session)
-    Person.objects.filter(pk=first.person_id).update(to_confirm="identity")
+    Person.objects.filter(pk=first.person_id).update(to_confirm=to_confirm)
     Fee.objects.update(billed_to="Un inconnu\n81000 Albi")
     first = Registration.objects.get(pk=first.pk)
     assert replace(registration=first, person=professional(2), organisation=organisation).fee.billed_to == ""

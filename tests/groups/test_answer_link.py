@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -136,3 +137,8 @@ def test_another_site_cannot_answer_in_somebody_s_place(durand):
 def test_the_page_asks_few_things_of_the_database(client, durand, django_assert_max_num_queries):
     with django_assert_max_num_queries(12):
         client.get(link(durand))
+
+
+def test_two_days_after_the_meeting_the_link_shows_nothing(client, meeting, durand):
+    with time_machine.travel(meeting.ends_at + timedelta(days=2)):
+        assert "Ce lien ne sert plus" in client.get(link(durand)).text

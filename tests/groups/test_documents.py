@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from association.groups.models import GroupDocument
 from association.groups.services import documents, groups
+from association.privacy.services.erasure import erase_person
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
@@ -177,3 +178,9 @@ def test_staff_read_every_group_s_files_with_their_second_factor_alone(
 def test_a_lead_adds_so_many_a_day(lead, room, monkeypatch):
     monkeypatch.setattr("association.groups.espace.lead_work.DOCUMENTS_A_DAY", 1)
     assert [upload(lead, PDF).status_code for _ in range(2)] == [200, 429]
+
+
+def test_an_erased_name_leaves_the_title_of_a_document_that_was_taken_away(document):
+    GroupDocument.objects.update(title="Note de Xaviera Canari", removed_at=timezone.now())
+    erase_person(person=factories.person(first_name="Xaviera", last_name="Canari"))
+    assert GroupDocument.with_removed.get().title == "Note de [effacé]"

@@ -140,6 +140,12 @@ def test_what_is_no_register_is_refused(content, said):
         load_rpps(stream=io.BytesIO(content), departments=["31"], file_date=date(2026, 1, 1))
 
 
+def test_an_archive_of_thousands_of_entries_is_not_opened():
+    content = zipped(content=text(line(**ANNE)), **{str(number): b"" for number in range(5001)})
+    with pytest.raises(Refusal, match="abîmée"):
+        load_rpps(stream=io.BytesIO(content), departments=["31"], file_date=date(2026, 1, 1))
+
+
 def test_an_archive_that_would_be_unfolded_whole_is_not_opened():
     bomb = files.bomb("PS_LibreAcces_Personne_activite.txt", zipfile.ZIP_BZIP2)
     tracemalloc.start()

@@ -71,6 +71,7 @@ WANTED = {
     "key_hash": SECRET,
     "account.EmailConfirmation.key": SECRET,
     "backoffice.ImportBatch.format": "organisations",
+    "backoffice.ImportBatch.file": ContentFile(b"Nom;Ville", name="essai.csv"),
     "backoffice.ImportBatch.status": ImportBatch.Status.CONFIRMED,
     "billing.Paper.reason": "",
     "billing.PaperPayment.cancelled_because": "",

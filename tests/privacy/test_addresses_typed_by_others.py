@@ -33,3 +33,10 @@ def test_the_link_of_an_application_ends_when_its_contact_is_erased():
     assert applications.find(token) == application
     erase_person(person=contact)
     assert applications.find(token) is None
+
+
+def test_erasing_a_record_made_up_with_the_address_of_a_superuser_leaves_their_alerts():
+    superuser = factories.UserFactory(is_superuser=True)
+    outbox.store(kind="outbox.other", to=superuser.email, subject="Alerte", text="…")
+    erase_person(person=factories.person(email=superuser.email))
+    assert Message.objects.get(address=superuser.email).subject == "Alerte"

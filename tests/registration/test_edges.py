@@ -9,6 +9,7 @@ from django.urls import reverse
 from association.merging.services.merging import merge
 from association.people.models import Person, Profession
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.registration.writing import professional, signed_up
@@ -119,6 +120,7 @@ def test_a_person_says_later_what_they_need(session, client):
     client.post(page, {"act": "say", "needs": "Boucle magnétique"})
     registration.refresh_from_db()
     assert registration.needs == "Boucle magnétique"
+    assert AuditEntry.objects.get(action="registration.say").values is None
 
 
 def test_only_those_who_agreed_are_named_to_the_others(site, course, client):

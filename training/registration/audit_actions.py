@@ -9,6 +9,7 @@ audit.register(
         "registration.add_place": "Place ajoutée pour une personne en attente",
         "registration.walk_in": "Venu sans inscription",
         "registration.offer_to_all": "Place libre proposée à toute la liste d’attente",
+        "registration.say": "Accueil précisé",
         "registration.told": "Personne prévenue",
         "registration.correct": "Présence corrigée",
         "registration.keep_paper": "Document signé joint",

@@ -1,10 +1,12 @@
 """E-mails about a meeting of a group, with the appointment and a link to answer."""
 
+from datetime import timedelta
 from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.core import signing
 from django.urls import reverse
+from django.utils import timezone
 
 from association.groups.models import GroupMeeting, Invitee
 from association.groups.rules.meetings import ANSWERS, points
@@ -16,6 +18,8 @@ from cms.outbox.calendar import appointment
 from cms.outbox.services import write
 
 SALT = "groups.answer"
+#: How long after the meeting a link still shows it: a group often keeps the address of its videoconference.
+OPENS_AFTER = timedelta(days=1)
 
 
 def token_of(invitee):
@@ -29,7 +33,9 @@ def invitee_of(token):
     pk, *prints = carried if isinstance(carried, list) else [carried]
     rows = Invitee.objects.standing().select_related("meeting__group", "person")
     found = merged_records.find_by_link(rows, pk) if pk else None
-    return found if found and opens_still(found.person, prints) else None
+    if found is None or found.meeting.ends_at + OPENS_AFTER < timezone.now():
+        return None
+    return found if opens_still(found.person, prints) else None
 
 
 def send_emails(meeting, invitees, kind, *, occasion, off=False, **context):

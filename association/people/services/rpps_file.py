@@ -22,6 +22,7 @@ from association.people.rules.rpps_file import Activity, grouped, positions, rea
 from association.records.dated import today
 from association.records.names import folded
 from cms.backoffice.errors import Refusal
+from cms.backoffice.file_kinds import MAX_PARTS, ZIP_ENTRY, times_in
 from cms.backoffice.imports.checking import READ_BY_STEPS
 
 BATCH = 1000
@@ -86,6 +87,8 @@ def opened(stream):
         stream.seek(0)
         return stream
     try:
+        if times_in(stream, ZIP_ENTRY) > MAX_PARTS:
+            raise zipfile.BadZipFile("opening it would make an object of each entry")
         archive = zipfile.ZipFile(stream)
         entry = _register_in(archive)
         if entry.flag_bits & 0x1:

@@ -84,7 +84,7 @@ def _erase_rows(subject):
     found = [(one, list(one.rows_of(subject).values_list("pk", flat=True))) for one in ones]
     outcome = {}
     for one, keys in found:
-        one.carry_out(one.model_class._default_manager.filter(pk__in=keys), subject)
+        one.carry_out(one.table.filter(pk__in=keys), subject)
         if keys:
             outcome[one.model] = [Erasure(one.erasure).value, len(keys)]
     return outcome

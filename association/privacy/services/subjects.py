@@ -70,8 +70,9 @@ def _shared(addresses, person, user):
     sure = PersonEmail.objects.sure()
     theirs = {*confirmed_addresses(user), *sure.filter(person=person).values_list("address", flat=True)}
     others = others.filter(~Q(address__in=theirs) | Q(pk__in=sure.values("pk")))
-    # Whoever has no account may well own one not linked yet: it is not somebody else's.
-    accounts = EmailAddress.objects.filter(email__in=addresses if user else (), verified=True)
+    accounts = EmailAddress.objects.filter(email__in=addresses, verified=True)
+    if user is None:  # they may well own one not linked yet; but no erasure reaches the staff that way
+        accounts = accounts.filter(Q(user__is_superuser=True) | Q(user__groups__isnull=False))
     if person is not None:
         others = others.exclude(person=person)
         accounts = accounts.exclude(user__in=former_accounts(person.pk))

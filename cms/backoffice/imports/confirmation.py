@@ -84,6 +84,7 @@ def _confirm(batch_id, user, seen):
     batch.confirmed_by, batch.confirmed_at = user, timezone.now()
     batch.counts = {"created": counts[State.NEW], "changed": counts[State.CHANGED]}
     batch.save(update_fields=["status", "confirmed_by", "confirmed_at", "counts"])
+    batch.drop_file()
     AuditEntry.objects.bulk_create([trace.summary(CONFIRM, batch.counts)])
     return batch
 

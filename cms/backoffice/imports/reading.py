@@ -21,7 +21,7 @@ from cms.backoffice.imports.checking import (
 )
 from cms.backoffice.imports.csv_files import csv_rows
 from cms.backoffice.imports.printed_tables import names_columns, of_first_table
-from cms.backoffice.imports.workbooks import workbook_rows
+from cms.backoffice.imports.workbooks import rows_of_every_sheet, workbook_rows
 
 #: Lines among which the headings are looked for.
 TITLES = 6
@@ -69,6 +69,13 @@ def read_table(kind, content, names=frozenset(), *, room=FOR_AN_IMPORT, most_lin
     Raises Refusal (French) for a file no table can be read from, naming the line where there is one.
     """
     return read_within(room, lambda: _table(kind, content, names, most_lines, most_text))
+
+
+def has_row(content, is_wanted):
+    """Whether is_wanted(texts of its cells) for any row of a checked file, even one that no import reads: a
+    title, a second table, another sheet. Raises Refusal for a file that cannot be read."""
+    rows = csv_rows if kind_of_content(content) == "csv" else rows_of_every_sheet
+    return read_within(FOR_AN_IMPORT, lambda: any(is_wanted([*map(text_of, row)]) for row in rows(content)))
 
 
 def _table(kind, content, names, most_lines, most_text):

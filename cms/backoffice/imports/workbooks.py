@@ -14,6 +14,8 @@ from cms.french import enumeration
 
 #: Sheets opened to find the one that holds a table; together they span no more than one may (MAX_GRID).
 MAX_SHEETS = 60
+DAMAGED = (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOFError)
+UNREADABLE = "Ce classeur .xlsx est abîmé ou incomplet\u00a0: enregistrez-le à nouveau."
 
 
 def workbook_rows(content, notes):
@@ -27,8 +29,18 @@ def workbook_rows(content, notes):
         if sheet.total_width > MAX_COLUMNS:
             raise too_many_columns(sheet.total_width)
         yield from _as_seen(sheet, *hidden_in(content, rank), notes)
-    except (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOFError):
-        raise Refusal("Ce classeur .xlsx est abîmé ou incomplet\u00a0: enregistrez-le à nouveau.") from None
+    except DAMAGED:
+        raise Refusal(UNREADABLE) from None
+
+
+def rows_of_every_sheet(content):
+    """All that a workbook holds in its cells, hidden or not. Raises Refusal where it cannot be read."""
+    try:
+        workbook = CalamineWorkbook.from_filelike(measured_parts(content))
+        for rank in range(len(workbook.sheet_names)):
+            yield from workbook.get_sheet_by_index(rank).iter_rows()
+    except DAMAGED:
+        raise Refusal(UNREADABLE) from None
 
 
 def _first_table(workbook, notes):

@@ -57,11 +57,11 @@ class ImportBatch(models.Model):
         return self.file_name
 
     def drop_file(self):
-        """For an import whose lines are not kept: an erasure could not tell whom its file names."""
+        """Once it is confirmed, refused or given up: its file may name people whom no kept line names."""
         if name := self.file.name:
             transaction.on_commit(partial(self.file.storage.delete, name))
             self.file = ""
-            self.save(update_fields=["file"])
+            ImportBatch.objects.filter(pk=self.pk).update(file="")
 
     @property
     def has_columns_to_pair(self):

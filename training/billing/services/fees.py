@@ -27,14 +27,16 @@ def write_fee(*, registration, price, said=None):
 def fee_of_replaced(registration):
     """What was agreed for somebody, for the colleague who takes their place: (price, what was said).
 
-    Only the employer that sent them pays for another, at its price, unless an unknown account named it. A
-    free place, like what a fund or another employer pays, was granted to one person.
+    Only the employer that sent them pays for another, at its price, unless it was named by an account
+    whose identity or post is still to confirm. A free place, like what a fund or another employer pays, was
+    granted to one person.
     """
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
         return None, None
     usual = registration.session.course.price
-    if fee.payer != Fee.Payer.EMPLOYER or registration.person.has_unrecognised_account:
+    person = registration.person
+    if fee.payer != Fee.Payer.EMPLOYER or (person.user_id and person.awaits_recognition):
         return usual, None
     if fee.siret and is_paid_by_another(fee, Organisation.objects.filter(siret=fee.siret).first()):
         return usual, None

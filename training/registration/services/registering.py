@@ -139,10 +139,12 @@ def _what_is_given(session, terms, by_staff, there):
     return State.CONFIRMED, places.next_place(session, seats)
 
 
+@transaction.atomic
 def say(*, registration, **said):
     """Note what somebody needs to come: needs, diet, shares_name. Nothing changes once it is over."""
     ahead = Registration.objects.filter(pk=registration.pk, state__in=State.ahead())
-    ahead.update(**said)
+    if ahead.update(**said):
+        audit.record(registration, "registration.say")  # not what was said: it is confidential
 
 
 @transaction.atomic
