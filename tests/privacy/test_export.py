@@ -83,6 +83,7 @@ def test_an_account_without_a_person_has_its_export_too():
 
 def test_the_queries_do_not_grow_with_the_rows():
     person = factories.person(email="a@chu.invalid", user=factories.UserFactory())
+    export.sections_of(subject_of(user=person.user))  # content types are read once for the process
     counts = []
     for number in (2, 18):
         for _ in range(number):
