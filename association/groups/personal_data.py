@@ -4,10 +4,13 @@ What a group did stays when somebody is erased: their roles and presences are th
 names nobody, so that figures of past years stay true.
 """
 
-from association.groups.models import GroupDocument, GroupMeeting
+from django.db.models import Q
+
+from association.groups.models import Action, GroupDocument, GroupMeeting, Invitee
 from association.records.dated import ends_after, today
 from cms.backoffice.removed_rows import declare_removable
 from cms.privacy.handling import Erasure, declare_table, until
+from cms.privacy.mentions import Mentions
 
 WHY = "Animer les groupes de travail et rendre compte de leur activité"
 OF_GROUP = {"why": WHY, "kept": "Aussi longtemps que le groupe", "erasure": Erasure.ANONYMISE}
@@ -18,6 +21,18 @@ MINUTES = {
     "reason": "Les comptes rendus et les décisions d’un groupe sont les archives de l’association\u00a0; un "
     "compte rendu qui cite la personne à tort est corrigé à la main.",
 }
+
+
+def meetings_of(subject):
+    """Those they prepared, those whose texts name them, and those whose published minutes do."""
+    texts = ("title", "place", "agenda", "summary", "cancelled_because")
+    named = Mentions(subject).rows(GroupMeeting.objects.all(), *texts)
+    found = Q(created_by=subject.user_id or 0) | Q(pk__in=named.values("pk"))
+    if subject.person_id and subject.quoted:  # being on its list does not make its texts theirs
+        listed = Invitee.objects.filter(person=subject.person_id).values("meeting")
+        in_charge = Action.objects.filter(owner=subject.person_id).values("meeting")
+        found |= (Q(pk__in=listed) | Q(pk__in=in_charge)) & ~Q(minutes="")
+    return GroupMeeting.objects.filter(found)
 
 
 def end_roles(rows, subject):
@@ -68,7 +83,7 @@ declare_table(
     **MINUTES,
     account=("created_by",),
     handled=True,
-    texts=("title", "place", "agenda", "summary", "cancelled_because"),
+    rows=meetings_of,
     describe={"Réunion": str, "Le": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
     related=("group",),
 )

@@ -34,3 +34,4 @@ kinds.register(
 kinds.register(
     "membership.representatives_changed", "Changement des représentants d’un adhérent", warning=True
 )
+kinds.register("membership.suspended", "Suspension d’une adhésion", warning=True)

@@ -4,6 +4,7 @@ from django.db.models import Q
 
 from association.merging.models import Merge, Suspicion
 from cms.privacy.handling import Erasure, declare_table
+from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 
 PERSON = {"content_type__app_label": "people", "content_type__model": "person"}
@@ -30,17 +31,18 @@ def former_accounts(person_id):
     return [key for entry in entries if (key := entry.get("before", {}).get("user_id"))]
 
 
+def own_merges(subject):
+    """The condition on the merges of a person’s record, and of those it absorbed."""
+    keys = records_of(subject.person_id) if subject.person_id else ()
+    return Q(Q(kept_id__in=keys) | Q(absorbed_id__in=keys), **PERSON)
+
+
 def merges_of(subject):
-    """The merges whose journal may speak of a person: of their record, of those it absorbed, and of
-    organisations whose joined rows named them."""
-    if not subject.person_id:
-        return Merge.objects.none()
-    keys = records_of(subject.person_id)
+    """Their own merges, and those whose journal has a row of theirs, or a text that names them."""
     others = Merge.objects.filter(journal__isnull=False).exclude(**PERSON).only("pk", "journal")
-    speaking = [merge.pk for merge in others if names(merge.journal, subject.person_id)]
-    return Merge.objects.filter(
-        Q(Q(kept_id__in=keys) | Q(absorbed_id__in=keys), **PERSON) | Q(pk__in=speaking)
-    )
+    speaking = [one.pk for one in others if subject.person_id and names(one.journal, subject.person_id)]
+    naming = Mentions(subject).rows(Merge.objects.all(), "journal")
+    return Merge.objects.filter(own_merges(subject) | Q(pk__in=speaking) | Q(pk__in=naming.values("pk")))
 
 
 def names(journal, person_id):
@@ -53,9 +55,11 @@ def empty(rows):
 
 
 def erase(rows, subject):
-    """The same; a merge of organisations keeps which row replaced which, for the links sent to others."""
-    empty(rows.filter(**PERSON))
-    for merge in rows.exclude(journal=None).select_for_update(of=("self",)):
+    """Empty their own merges, and blank their name in those of other people, whose own erasure needs the
+    rest. A merge of organisations keeps which row replaced which, for the links sent to others."""
+    empty(rows.filter(own_merges(subject)))
+    Mentions(subject).blank(rows.filter(**PERSON).exclude(journal=None), "journal")
+    for merge in rows.exclude(**PERSON).exclude(journal=None).select_for_update(of=("self",)):
         replaced = [
             entry | {"before": {"link_key": entry["before"].get("link_key")}}
             for entry in merge.journal["entries"]

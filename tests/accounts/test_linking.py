@@ -6,6 +6,7 @@ from allauth.socialaccount.models import SocialAccount
 
 from association.people.models import Person, Profession
 from association.people.services import account_linking, emails, own_record
+from association.privacy.services.inactivity import delete_accounts
 from cms.backoffice.models import AuditEntry
 from tests import factories
 from tests.accounts.fake_psc import claims
@@ -129,3 +130,10 @@ class TestRegisterNumber:
         assert not account_linking.rpps_is_trusted(known)
         by_staff = factories.person(rpps="10000000006", user=account("autre@chu.invalid"))
         assert account_linking.rpps_is_trusted(by_staff)
+
+    def test_nor_does_it_become_one_when_the_idle_account_is_deleted(self):
+        known = factories.person(user=account())
+        own_record.edit_own_profile(person=known, user=known.user, rpps=self.NUMBER)
+        delete_accounts(type(known.user).objects.filter(pk=known.user_id))
+        known.refresh_from_db()
+        assert (known.user, known.rpps) == (None, None)

@@ -1,11 +1,14 @@
 """A bank account is not written where it would be taken for the network's."""
 
+from types import SimpleNamespace
+
 import pytest
 from django.core.exceptions import ValidationError
 
 from association.membership.models import College, DuesRate
 from association.organisations.models import Organisation
 from cms.bank_accounts import holds_iban
+from training.billing.content import _when_and_where
 from training.billing.models import BillingSettings
 
 
@@ -76,3 +79,10 @@ def test_a_paper_prints_the_reference_of_an_organisation_whose_name_or_address_h
 )
 def test_a_postal_address_is_not_an_account_whatever_its_number(address):
     assert [number for number in range(1000) if holds_iban(address.format(number))] == []
+
+
+def test_nor_does_the_place_of_one_day_of_a_session():
+    timetable = SimpleNamespace(
+        days=["jeudi, à Albi", "vendredi, IBAN FR7630006000011234567890189"], place=""
+    )
+    assert _when_and_where(timetable) == "aux dates de la session"

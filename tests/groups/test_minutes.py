@@ -10,6 +10,7 @@ from association.groups.services import actions, meetings
 from association.groups.services.attendance import take_attendance
 from association.groups.services.decisions import record_decisions, write_summary
 from association.groups.services.minutes import publish_minutes
+from association.privacy.services.erasure import erase_person
 from association.records.dated import today
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
@@ -175,3 +176,13 @@ def test_nobody_waits_for_the_typesetting_and_what_changes_meanwhile_is_not_left
     with pytest.raises(Refusal, match="vient d’être modifiée"):
         publish_minutes(meeting=meeting)
     assert publish_minutes(meeting=meeting).minutes_version == 1
+
+
+def test_who_is_erased_is_told_that_published_minutes_keep_their_name_until_they_are_corrected():
+    meeting = held("Durand", "Petit")
+    publish_minutes(meeting=meeting)
+    held("Abel")
+    durand = meeting.invitees.get(person__last_name="Durand").person
+    assert erase_person(person=durand)["groups.GroupMeeting"] == ["keep", 1]
+    publish_minutes(meeting=meeting, correction="Un nom est effacé")
+    assert "Durand" not in words(meeting).words

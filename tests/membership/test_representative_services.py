@@ -8,10 +8,12 @@ from django.test import TransactionTestCase
 
 from association.membership.representatives.models import Representative
 from association.membership.representatives.services.representatives import representatives
+from association.membership.services.memberships import suspend
 from association.organisations.models import Organisation
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from tests import factories
+from tests.outbox.reading import mailed
 from tests.racing import together
 
 pytestmark = pytest.mark.django_db
@@ -177,3 +179,12 @@ class TestTwoStaffAtOnce(TransactionTestCase):
         assert together(*acts) == ["done", "refused"]
         organisation = Organisation.objects.get(pk=self.hospital.pk)
         assert len(speaking(organisation, MAY)) == 1
+
+
+def test_the_holder_of_a_suspended_member_is_told_but_not_why(hospital):
+    membership = factories.member(hospital)
+    designate(hospital, factories.person(email="direction@essais.invalid"))
+    suspend(membership=membership, on=JULY, reason="Cotisation impayée")
+    told = mailed("direction@essais.invalid")[-1]
+    assert "suspendue depuis le 1" in " ".join(told.text.split())
+    assert "impayée" not in told.text

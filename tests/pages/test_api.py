@@ -231,3 +231,8 @@ def test_a_subscriber_of_ipv6_is_one_address(site, client, monkeypatch):
 
 def test_a_search_of_very_many_words_is_answered(client, site):
     assert client.get("/api/v2/pages/", {"search": "a b " * 75}).status_code == 200
+
+
+def test_who_asks_does_not_choose_the_layout_of_an_answer_that_is_kept_for_everybody(client, site):
+    wide = client.get("/api/v2/pages/", headers={"Accept": "application/json; indent=8"})
+    assert wide.text.startswith('{\n    "meta"')

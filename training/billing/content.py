@@ -40,7 +40,8 @@ def content_of(session, payer, settings):
 
 def _when_and_where(timetable):
     """« jeudi 28 janvier 2027, de 9 h à 17 h, Salle Garonne, Albi »."""
-    return ", ".join(filter(None, (enumeration(timetable.days), unless_iban(timetable.place))))
+    days = unless_iban(enumeration(timetable.days), "aux dates de la session")  # each may have its place
+    return ", ".join(filter(None, (days, unless_iban(timetable.place))))
 
 
 def _programme(course):

@@ -9,6 +9,7 @@ from training.registration.personal_data import LABOUR_CODE
 
 #: What was said of who pays.
 SAID = {"billed_to": "", "billing_email": "", "fund": "", "order_number": ""}
+TYPED = ("billed_to", "fund", "order_number")
 KEPT = {
     "why": "Vendre une formation et en être payé",
     "kept": "Dix ans",
@@ -20,7 +21,7 @@ KEPT = {
 
 def erase_from_fees(rows, subject):
     """Who only receives the invoices of others leaves what was said of their places."""
-    Mentions(subject).blank(rows, "billed_to")
+    Mentions(subject).blank(rows, *TYPED)
     rows.filter(registration__person__in=[subject.person_id]).update(**SAID)
     rows.filter(billing_email__in=subject.emails).update(billing_email="")
 
@@ -32,7 +33,7 @@ declare_table(
     kept="Cinq ans",
     erasure=Erasure.ANONYMISE,
     person=("registration__person",),
-    texts=("billed_to",),
+    texts=TYPED,
     address=("billing_email",),
     erase=erase_from_fees,
     first=True,  # while the registration still says whose it is

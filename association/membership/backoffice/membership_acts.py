@@ -163,6 +163,7 @@ class SuspendView(MembershipTransition):
         return [
             "L’organisation ne compte plus parmi les membres, jusqu’à la levée de la suspension.",
             "Elle disparaît de la liste et de la carte publiques ; le motif n’est jamais montré.",
+            "Qui la représente en est prévenu, sans le motif, si le réseau a son adresse.",
         ]
 
 

@@ -4,6 +4,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from association.membership.models import College, CollegePeriod, Membership, MembershipEvent, Signature
+from association.membership.representatives.services.holder_warnings import warn_of_suspension
 from association.membership.representatives.services.representatives import representatives
 from association.membership.rules.lifecycle import ENDINGS, SOURCES, EventKind
 from association.membership.services.standings import set_standings
@@ -90,9 +91,12 @@ def refuse(*, membership, on, reason, decision="", user=None):
     return _happen(membership, EventKind.REFUSAL, on, reason=reason, decision=decision, user=user)
 
 
+@transaction.atomic
 def suspend(*, membership, on, reason, decision="", user=None):
-    """Suspend an active membership from a day on, for a reason."""
-    return _happen(membership, EventKind.SUSPENSION, on, reason=reason, decision=decision, user=user)
+    """Suspend an active membership from a day on, for a reason. Its holder is written to."""
+    membership = _happen(membership, EventKind.SUSPENSION, on, reason=reason, decision=decision, user=user)
+    warn_of_suspension(membership.organisation, on)
+    return membership
 
 
 def reinstate(*, membership, on, reason="", decision="", user=None):

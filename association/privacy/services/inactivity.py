@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from association.people.models import PersonEmail, RoleHolding, User
+from association.people.services.account_linking import rpps_is_trusted
 from association.privacy.models import InactivityWarning
 from association.privacy.services.erasure import erase_subject
 from association.privacy.services.periods import lengths
@@ -51,6 +52,10 @@ def delete_accounts(rows):
     """Delete accounts and what goes with them; the person's record stays. Returns their number."""
     users = list(rows)
     for user in users:
+        # With the account goes what says that its RPPS number was only typed.
+        if (person := getattr(user, "person", None)) and not rpps_is_trusted(person):
+            person.rpps = None
+            person.save(update_fields=["rpps", "search_text"])
         # An address that was never confirmed may be that of somebody who reads the letters.
         proved = user.emailaddress_set.filter(email__iexact=user.email, verified=True).exists()
         known = PersonEmail.objects.filter(address=user.email).exists()

@@ -8,6 +8,7 @@ from django.db import DataError
 from django.db.models import prefetch_related_objects
 from django.utils.crypto import salted_hmac
 from django.utils.functional import cached_property
+from rest_framework.renderers import JSONRenderer
 from rest_framework.throttling import AnonRateThrottle
 from wagtail.api import APIField
 from wagtail.api.v2.utils import BadRequestError
@@ -56,11 +57,19 @@ class AddressThrottle(AnonRateThrottle):
         return salted_hmac("cms.pages.api", network_of(super().get_ident(request), WIDEST_PREFIX)).hexdigest()
 
 
+class OneLayout(JSONRenderer):
+    """Ignores the « indent » of who asks: the answer is kept for everybody."""
+
+    def get_indent(self, accepted_media_type, renderer_context):
+        return renderer_context.get("indent")
+
+
 class Public(BaseAPIViewSet):
     """What the three endpoints share: nobody is signed in, and a bad question is refused as one."""
 
     authentication_classes = []
     permission_classes = []
+    renderer_classes = [OneLayout]
     throttle_classes = [AddressThrottle]
 
     def initial(self, request, *args, **kwargs):

@@ -48,6 +48,18 @@ def warn_holders(before, merged_into=None):
                 )
 
 
+def warn_of_suspension(organisation, day):
+    """Write to its holder: it is convened no more. The reason is not said."""
+    for one in _to_warn(terms_not_over([organisation.pk])[organisation.pk]):
+        write(
+            kind="membership.suspended",
+            to=one.person.preferred_email,
+            template="membership/suspended",
+            context={"person": one.person, "organisation": organisation, "day": day},
+            recipient=one.person,
+        )
+
+
 def _to_warn(rows):
     """Today's holder or, without one who has an address, every other representative who has one.
 
