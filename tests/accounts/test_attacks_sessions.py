@@ -320,3 +320,17 @@ def test_the_form_of_an_account_does_not_close_it_behind_the_back_of_the_journal
     client.post(f"/admin/users/edit/{user.pk}/", {"email": user.email, "first_name": "A", "last_name": "B"})
     user.refresh_from_db()
     assert user.is_active and user.last_name == "B"
+
+
+def test_a_first_password_does_not_wait_in_the_session(client, site):
+    user = UserFactory()
+    user.set_unusable_password()
+    user.save()
+    client.force_login(user)
+    answer = client.post(
+        "/compte/password/set/", {"password1": "secret-du-soir", "password2": "secret-du-soir"}
+    )
+    assert answer.status_code == 302
+    assert "secret-du-soir" not in str(dict(client.session))
+    user.refresh_from_db()
+    assert not user.has_usable_password()

@@ -333,6 +333,7 @@ class TestTampering:
             {"nonce": "d-une-autre-visite"},
             {"nonce": None},
             {"aud": "quelqu-un-d-autre"},
+            {"aud": ["maillage", "autre"], "azp": "autre"},
             {"iss": "https://evil.example"},
             {"exp": 1},
             {"sub": "un autre"},

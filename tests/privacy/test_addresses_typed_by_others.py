@@ -5,7 +5,9 @@ import pytest
 from association.membership.joining.services import applications
 from association.membership.models import Application
 from association.people.models import PersonEmail
+from association.people.services.emails import add_email
 from association.privacy.services.erasure import erase_person
+from cms.backoffice.errors import Refusal
 from cms.outbox import services as outbox
 from cms.outbox.models import Message
 from tests import factories
@@ -40,3 +42,10 @@ def test_erasing_a_record_made_up_with_the_address_of_a_superuser_leaves_their_a
     outbox.store(kind="outbox.other", to=superuser.email, subject="Alerte", text="…")
     erase_person(person=factories.person(email=superuser.email))
     assert Message.objects.get(address=superuser.email).subject == "Alerte"
+
+
+def test_no_address_is_noted_on_a_record_that_was_erased_since_its_form_was_opened():
+    person = factories.person()
+    erase_person(person=person)
+    with pytest.raises(Refusal, match="effacée"):
+        add_email(person=person, address="eva@chu.invalid")

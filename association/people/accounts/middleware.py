@@ -281,6 +281,11 @@ def renames_own_account(request):
     )
 
 
+def may_wait(form):
+    """Whether a form may stay in the session, which is not encrypted: not a long one, nor a new password."""
+    return len(kept := str(form)) <= LONGEST_WAITING and "password1" not in kept
+
+
 class WaitingFormMiddleware:
     """allauth keeps a form until the password is given, then sends it: only in the browser that sent it.
 
@@ -297,7 +302,7 @@ class WaitingFormMiddleware:
             del request.session[STATE_SESSION_KEY]
             before = None
         response = self.get_response(request)
-        if request.method == "POST" and len(str(request.session.get(STATE_SESSION_KEY))) > LONGEST_WAITING:
+        if request.method == "POST" and not may_wait(request.session.get(STATE_SESSION_KEY)):
             del request.session[STATE_SESSION_KEY]
         if (after := self.print_of_waiting(request)) not in (None, before):
             response.set_cookie(self.cookie, after, **cookie_names.safe_options())

@@ -18,9 +18,11 @@ def add_email(*, person, address, source="", user=None):
     """Note an address; the first one is the one to write to. Returns the PersonEmail.
 
     What a person types themselves is written to only once they proved it theirs (services/address_proofs.py).
-    Raises Refusal for what is no address, and for one already noted.
+    Raises Refusal for what is no address, for one already noted, and for somebody erased meanwhile.
     """
     person = Person.objects.locked(person)
+    if person.is_erased:
+        raise Refusal("Cette personne vient d’être effacée.")
     address = plain_address(address)
     try:
         validate_email(address)

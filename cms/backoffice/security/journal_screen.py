@@ -103,6 +103,7 @@ class SecurityEventInspectView(RecordInspectView):
             "ip",
             ("Emporté", same_list),
             ("Recherche", lambda event: "Oui" if event.details.get("filters", {}).get("q") else ""),
+            ("Filtres en trop, non notés", lambda event: event.details.get("filters_left_out", "")),
             "rows",
             "people",
             ("Fichier", lambda event: event.details.get("file", "")),

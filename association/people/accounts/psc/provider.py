@@ -78,6 +78,8 @@ class ProSanteConnect(OpenIDConnectProvider):
             raise ProviderException("No ID token or no userinfo.")
         if not token.get("sub") or userinfo.get("sub") != token["sub"]:
             raise ProviderException("The userinfo is not about the subject of the ID token.")
+        if token.get("azp", self.app.client_id) != self.app.client_id:
+            raise ProviderException("The ID token was made for another client.")
         try:
             identity(userinfo)
         except NotAProfessional as refusal:
