@@ -45,7 +45,7 @@ def test_erasing_a_record_made_up_with_the_address_of_a_superuser_leaves_their_a
 
 
 def test_no_address_is_noted_on_a_record_that_was_erased_since_its_form_was_opened():
-    person = factories.person()
+    person = factories.representative().person  # its record stays, emptied
     erase_person(person=person)
     with pytest.raises(Refusal, match="effacée"):
         add_email(person=person, address="eva@chu.invalid")
