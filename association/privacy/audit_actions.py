@@ -8,6 +8,7 @@ audit.register(
         "privacy.withdraw_request": "Demande retirée",
         "privacy.refuse_request": "Demande refusée",
         "privacy.erase": "Effacement fait",
+        "privacy.clear_histories": "Nom effacé des historiques",
         "privacy.change_period": "Durée de conservation changée",
         "privacy.purge": "Purge",
     }

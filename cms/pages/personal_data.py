@@ -66,13 +66,16 @@ def pages_of(subject):
     return Page.objects.filter(Q(pk__in=[int(key) for key in found]) | Q(pk__in=titled.values("pk")))
 
 
-def revisions_of(subject):
+def former_revisions():
     """Former versions of pages and other things; the present one follows the page itself."""
     present = set()
     for pair in Page.objects.values_list("latest_revision", "live_revision"):
         present |= set(pair)
-    former = Revision.objects.exclude(pk__in=present - {None})
-    return Mentions(subject).rows(former, "content", "object_str")
+    return Revision.objects.exclude(pk__in=present - {None})
+
+
+def revisions_of(subject):
+    return Mentions(subject).rows(former_revisions(), "content", "object_str")
 
 
 for label, what in OF_ONE_ACCOUNT.items():

@@ -36,6 +36,8 @@ BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
 MARKUP = rf'{TAG}|["<>]'
 #: Letters of a name below which ordinary words hold it: « Li An » is in « reliant ».
 SHORTEST_GLUED = 8
+#: A key that the product wrote, and reads again: somebody may be called « Last Name ».
+COLUMN = re.compile("[a-z_]+")
 SURROGATE = re.compile("[\ud800-\udfff]")
 
 
@@ -98,7 +100,8 @@ class Mentions:
     def blanked(self, value):
         """The value with what names the person replaced; lists and dictionaries are walked."""
         if isinstance(value, dict):
-            return {self.blanked(key): self.blanked(item) for key, item in value.items()}
+            keys = [key if COLUMN.fullmatch(str(key)) else self.blanked(key) for key in value]
+            return dict(zip(keys, map(self.blanked, value.values()), strict=True))
         if isinstance(value, list):
             return [self.blanked(item) for item in value]
         if (inside := json_in(value)) is None:

@@ -99,7 +99,8 @@ class Composer:
             NOBODY if copy else links.signed_token(*reader, self.campaign.issue.letter_id, delivery.address)
         )
         values = delivery.values | links.foot_links(token)
-        boundary = f"lettre-{self.campaign.pk}-{delivery.pk}"
+        # Quoted-printable never writes « =_ »: no text can end a part, nor begin another (RFC 2045 §6.7).
+        boundary = f"=_lettre-{self.campaign.pk}-{delivery.pk}"
         own = {
             "Subject": self.subject(values) if self.subject_is_personal else self.same_subject,
             "To": address,

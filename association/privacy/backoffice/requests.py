@@ -14,6 +14,7 @@ from association.people.backoffice.fields import PersonField
 from association.privacy.models import ErasureRequest
 from association.privacy.rules.deadlines import is_pressing, left_in_words
 from association.privacy.services import remaining_mentions, requests
+from association.privacy.services.corrections import clear_histories
 from association.privacy.services.erasure import plan_of
 from association.privacy.services.subjects import subject_of
 from association.records.dated import today
@@ -25,10 +26,15 @@ from cms.backoffice.transitions import ActView, TransitionView
 from cms.backoffice.views.inspection import Listing, Notice, RecordInspectView
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
+from cms.cleaners import clean_phone
 from cms.privacy.handling import Erasure
 
 WORD = "EFFACER"
-WAITING = ErasureRequest.State.WAITING
+WAITING, DONE = ErasureRequest.State.WAITING, ErasureRequest.State.DONE
+AFTER_CORRECTING = (
+    "Un texte que vous corrigez à la main reste dans son historique\u00a0: quand tout est corrigé, "
+    "terminez par «\u00a0Effacer des historiques\u00a0»."
+)
 
 
 def whose(request):
@@ -75,7 +81,7 @@ class RequestInspectView(RecordInspectView):
     def get_notices(self):
         request = self.object
         if request.state != WAITING:
-            return []
+            return [Notice(AFTER_CORRECTING, "info")] if request.leftovers else []
         left = left_in_words(request.due_on, today())
         tone = "warning" if is_pressing(request.due_on, today()) else "info"
         notices = [Notice(f"Réponse due le {request.due_on:%d/%m/%Y} : {left} (RGPD, art. 12.3).", tone)]
@@ -189,6 +195,40 @@ class EraseView(AsksWhoIsThere, Deciding):
         return requests.grant_request(request=self.object, by=self.request.user)
 
 
+class HistoriesForm(forms.Form):
+    first_name = forms.CharField(label="Prénom", max_length=100)
+    last_name = forms.CharField(label="Nom", max_length=100)
+    email = forms.EmailField(label="Adresse e-mail", required=False)
+    phone = forms.CharField(label="Téléphone", max_length=30, required=False)
+
+    def clean_phone(self):
+        try:
+            return self.cleaned_data["phone"] and clean_phone(self.cleaned_data["phone"])
+        except ValueError as error:
+            raise forms.ValidationError(str(error)) from None
+
+
+class HistoriesView(AsksWhoIsThere, Deciding):
+    slug, label, icon = "historiques", "Effacer des historiques", "history"
+    form_class = HistoriesForm
+    done_message = "les historiques ne gardent plus ce que vous avez écrit."
+
+    @classmethod
+    def possible(cls, record):
+        return record.state == DONE
+
+    def consequences(self):
+        return [
+            "Le site ne sait plus son nom\u00a0: écrivez-le comme dans les textes corrigés.",
+            "Il quitte les journaux et les anciennes versions des pages, même s’il y désigne un homonyme.",
+            "Les éléments de la corbeille et les redirections qui le portent sont supprimés.",
+            "Rien de tout cela ne s’annule.",
+        ]
+
+    def perform(self, data):
+        return clear_histories(request=self.object, by=self.request.user, **data)
+
+
 class RefuseForm(forms.Form):
     reason = forms.CharField(
         label="Raison", widget=forms.Textarea(attrs={"rows": 4}), help_text="La personne la lira."
@@ -262,7 +302,7 @@ class RequestViewSet(RecordViewSet):
     exclude_form_fields = ["id"]
     index_view_class = RequestIndexView
     inspect_view_class = RequestInspectView
-    transitions = (EraseView, RefuseView)
+    transitions = (EraseView, RefuseView, HistoriesView)
     select_related = ("person", "user", "decided_by")
     list_filter = ["state"]
     search_fields = ("person__last_name", "person__first_name", "user__email")

@@ -44,6 +44,11 @@ def numbers_of(person):
     numbers = {person.phone, *former_telephones(person.pk)} - {""}
     others = Person.objects.filter(phone__in=numbers).exclude(pk=person.pk)
     numbers -= set(others.values_list("phone", flat=True))
+    return ways_of_writing(numbers)
+
+
+def ways_of_writing(numbers):
+    """A set of telephones (« 06 11 22 33 44 »), as people write them."""
     ways = numbers | {re.sub("^0", start, number) for number in numbers for start in ("+33 ", "+33 (0)")}
     return tuple({one.replace(" ", mark) for one in ways for mark in (" ", "", ".", "-", "\u00a0")})
 

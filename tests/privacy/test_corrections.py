@@ -1,0 +1,64 @@
+"""What staff correct by hand after an erasure does not stay in the histories."""
+
+import pytest
+from django.urls import reverse
+from wagtail.contrib.redirects.models import Redirect
+from wagtail.models import Site
+
+from association.privacy.services import requests
+from association.privacy.services.corrections import clear_histories
+from association.privacy.services.remaining_mentions import leftovers_of
+from cms.backoffice import audit
+from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
+from cms.backoffice.roles import Role
+from cms.pages.models import StandardPage
+from cms.privacy.mentions import Mentions
+from cms.privacy.subjects import Subject
+from tests import factories
+from tests.accounts.doing import reauthenticate
+
+pytestmark = pytest.mark.django_db
+
+NAME = {"first_name": "Tifenn", "last_name": "Salaun"}
+
+
+@pytest.fixture
+def asked():
+    return requests.receive_request(person=factories.person(**NAME), received_on=factories.today(), by=None)
+
+
+def test_once_a_page_and_a_note_are_corrected_the_name_is_nowhere(site, staff_client, asked):
+    page = StandardPage(title="Portrait de Tifenn Salaun", search_description="ts@h.invalid, 06.11.22.33.44")
+    home = Site.objects.get(is_default_site=True).root_page
+    home.add_child(instance=page).save_revision(log_action=True).publish()
+    requests.grant_request(request=asked, by=None)
+    page.refresh_from_db()
+    Redirect.add_redirect(f"/{page.slug}/", page)
+    page.title, page.slug, page.search_description = "Portrait", "portrait", ""
+    page.save_revision(log_action=True).publish()
+    colleague = factories.person()
+    for former in ("Remplace Tifenn Salaun", "Cadre de santé"):
+        audit.record(colleague, "wagtail.edit", changes={"notes": [former, ""]})
+    her = Subject(names=(tuple(NAME.values()),), emails=("ts@h.invalid",))
+    assert {"wagtailcore.Revision", "backoffice.AuditEntry"} <= set(leftovers_of(her))
+
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    reauthenticate(client)
+    address = reverse("erasurerequest:historiques", args=[asked.pk])
+    assert address in client.get(reverse("erasurerequest:inspect", args=[asked.pk])).text
+    client.post(address, NAME | {"email": "TS@h.invalid", "phone": "0611223344"})
+
+    left = leftovers_of(her, ("06.11.22.33.44",))
+    assert [table for table in left if "search" not in table and table != "outbox.Message"] == []
+    assert AuditEntry.objects.filter(values__notes=["Cadre de santé", ""]).exists()
+
+
+def test_nothing_is_cleared_before_the_erasure(asked):
+    with pytest.raises(Refusal, match="pas fait"):
+        clear_histories(request=asked, **NAME)
+
+
+def test_somebody_named_like_a_column_leaves_the_columns_their_names():
+    mentions = Mentions(Subject(names=(("Last", "Name"),)))
+    assert mentions.blanked({"last_name": "Last Name"}) == {"last_name": "[effacé]"}
