@@ -2,7 +2,7 @@
 
 from django.db import transaction
 from wagtail.contrib.redirects.models import Redirect
-from wagtail.models import ModelLogEntry, PageLogEntry
+from wagtail.models import ModelLogEntry, PageLogEntry, Revision
 
 from association.privacy.models import ErasureRequest
 from association.privacy.services.remaining_mentions import ways_of_writing
@@ -12,6 +12,9 @@ from cms.backoffice.models import AuditEntry, DeletedRecord
 from cms.pages.personal_data import former_revisions
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
+
+#: The version that changes the title of a page still holds these as they were before.
+STALE = ("url_path", "draft_title")
 
 
 @transaction.atomic
@@ -33,5 +36,8 @@ def clear_histories(*, request, first_name, last_name, email="", phone="", by=No
         (ModelLogEntry.objects.all(), ("label", "data")),
     ):
         mentions.blank(mentions.rows(rows, *columns), *columns)
+    for present in mentions.rows(Revision.objects.all(), "content"):
+        stale = {name: mentions.blanked(present.content[name]) for name in STALE if name in present.content}
+        Revision.objects.filter(pk=present.pk).update(content=present.content | stale)
     audit.record(request, "privacy.clear_histories", user=by)
     return request
