@@ -47,6 +47,7 @@ def test_once_a_page_and_a_note_are_corrected_the_name_is_nowhere(site, staff_cl
     reauthenticate(client)
     address = reverse("erasurerequest:historiques", args=[asked.pk])
     assert address in client.get(reverse("erasurerequest:inspect", args=[asked.pk])).text
+    assert "phone" in client.post(address, NAME | {"phone": "12"}).context["form"].errors
     client.post(address, NAME | {"email": "TS@h.invalid", "phone": "0611223344"})
 
     left = leftovers_of(her, ("06.11.22.33.44",))

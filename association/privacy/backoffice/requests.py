@@ -201,6 +201,11 @@ class HistoriesForm(forms.Form):
     email = forms.EmailField(label="Adresse e-mail", required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)
 
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        for field in self.fields.values():  # the browser would offer the reader's own, then keep these
+            field.widget.attrs["autocomplete"] = "off"
+
     def clean_phone(self):
         try:
             return self.cleaned_data["phone"] and clean_phone(self.cleaned_data["phone"])
