@@ -208,9 +208,12 @@ class HistoriesForm(forms.Form):
 
     def clean_phone(self):
         try:
-            return self.cleaned_data["phone"] and clean_phone(self.cleaned_data["phone"])
+            phone = self.cleaned_data["phone"] and clean_phone(self.cleaned_data["phone"])
         except ValueError as error:
             raise forms.ValidationError(str(error)) from None
+        if 0 < len(phone) < 10:  # « 15 » would be found in every date
+            raise forms.ValidationError("Un numéro court n’est celui de personne.")
+        return phone
 
 
 class HistoriesView(AsksWhoIsThere, Deciding):
