@@ -18,7 +18,6 @@ TABLE = Path(__file__).with_name("permissions.tsv")
 
 #: Where even a superuser meets a 404 or an error for a reason of its own, and which.
 NOT_THERE = {
-    "/admin/imports/<int:pk>/fichier/": "the imports of the demonstration are confirmed, and keep no file",
     "/admin/.*/": "catches what is no address of the back office",
     "/admin/api/": "what Wagtail's own screens ask has addresses below it",
     "/api/v2/documents/find/": "wants a search",
