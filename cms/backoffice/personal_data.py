@@ -84,7 +84,7 @@ def lines_of(subject):
         if one := theirs.get(written.model):
             keys = written.model._default_manager.filter(one.is_theirs(subject)).values("pk")
             about = Q(object_id__in=keys) | Q(object_id__in=absorbed_keys(written.model, subject))
-            made = ImportEffect.objects.filter(about).values("row")  # a line that made one has not its key
+            made = ImportEffect.objects.filter(about).values("row")  # the line that created a record
             found |= Q(batch__format=written.name) & (about | Q(pk__in=made)) & ~Q(raw={})
     return ImportRow.objects.filter(found)
 

@@ -19,7 +19,7 @@ from cms.outbox.services import write
 
 SALT = "groups.answer"
 #: How long after the meeting a link still shows it: a group often keeps the address of its videoconference.
-OPENS_AFTER = timedelta(days=1)
+STILL_OPEN_FOR = timedelta(days=1)
 
 
 def token_of(invitee):
@@ -33,7 +33,7 @@ def invitee_of(token):
     pk, *prints = carried if isinstance(carried, list) else [carried]
     rows = Invitee.objects.standing().select_related("meeting__group", "person")
     found = merged_records.find_by_link(rows, pk) if pk else None
-    if found is None or found.meeting.ends_at + OPENS_AFTER < timezone.now():
+    if found is None or found.meeting.ends_at + STILL_OPEN_FOR < timezone.now():
         return None
     return found if opens_still(found.person, prints) else None
 

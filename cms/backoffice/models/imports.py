@@ -57,7 +57,7 @@ class ImportBatch(models.Model):
         return self.file_name
 
     def drop_file(self):
-        """Once it is confirmed, refused or given up: its file may name people whom no kept line names."""
+        """Delete the file of an import that is over: it may name people whom none of its lines names."""
         if name := self.file.name:
             transaction.on_commit(partial(self.file.storage.delete, name))
             self.file = ""
