@@ -18,11 +18,13 @@ from django.urls import reverse
 from cms.heavy_requests import letters_in
 from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
 
-#: Whoever stole a session must not keep its owner from closing it, or from voting; a visit is only counted.
+#: Whoever stole a session must not keep its owner from closing it, removing a key or a card, or voting;
+#: a visit is only counted.
 NEVER_REFUSED = (
     "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",
     "/compte/second-facteur/reauthenticate/", "/compte/second-facteur/webauthn/reauthenticate/",
-    "/compte/email/", "/compte/second-facteur/totp/activate/", "/espace/instances/voter/", "/mesure/",
+    "/compte/email/", "/compte/second-facteur/totp/activate/", "/compte/second-facteur/webauthn/keys/",
+    "/compte/tiers/", "/espace/instances/voter/", "/mesure/",
 )  # fmt: skip
 #: Forms that a process counts by itself; characters for which a form counts once more.
 BATCH, LONG_FORM = 25, 2_000

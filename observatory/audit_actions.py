@@ -18,6 +18,7 @@ audit.register(
         "observatory.open_collection": "Collecte ouverte",
         "observatory.close_collection": "Collecte close",
         "observatory.submit": "Données rendues",
+        "observatory.save_return": "Brouillon enregistré",
         "observatory.take_back_return": "Données reprises pour correction",
         "observatory.validate": "Données validées",
         "observatory.send_back": "Données renvoyées pour correction",

@@ -5,6 +5,7 @@ from django.db.models import Exists, OuterRef, Q, Subquery
 
 from association.records.dated import covers
 from association.records.names import folded
+from cms.backoffice.errors import Refusal
 from cms.cleaners import plain_address
 
 
@@ -27,8 +28,14 @@ class PersonQuerySet(NamedQuerySet):
         return self.filter(Q(created_at__date__lte=on) | begun)
 
     def locked(self, person):
-        """The record of a person as it is now; nobody else writes it before the transaction ends."""
-        return self.select_for_update(of=("self",)).get(pk=person.pk)
+        """The record of a person as it is now; nobody else writes it before the transaction ends.
+
+        Raises Refusal for somebody erased or merged meanwhile: the act would write their data again.
+        """
+        found = self.not_erased().select_for_update(of=("self",)).filter(pk=person.pk).first()
+        if found is None:
+            raise Refusal("Cette fiche vient d’être effacée ou fusionnée.")
+        return found
 
     def not_erased(self):
         """Without the records that an erasure emptied, which stay only because kept rows refer to them."""

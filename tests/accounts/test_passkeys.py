@@ -180,3 +180,23 @@ def test_one_that_was_added_as_a_second_factor_does_not_sign_in_alone(user):
     assert Authenticator.objects.filter(type="webauthn").exists()
     send(elsewhere, key.signed(challenge_to_sign_in(elsewhere)))
     assert not is_signed_in(elsewhere)
+
+
+@pytest.mark.parametrize("odd", ["\x00", "\ud800", float("nan")], ids=ascii)
+def test_a_key_with_what_no_database_keeps_is_refused(client, user, odd):
+    sign_in(client, user)
+    reauthenticate(client)
+    credential = Passkey(user).created(challenge_to_add(client)) | {"more": odd}
+    assert client.post(ADD, {"name": "Clé", "credential": json.dumps(credential)}).status_code == 200
+    assert not Authenticator.objects.exists()
+
+
+def test_what_is_sent_twice_at_once_opens_one_session(passkey):
+    client, thief = Client(), Client()
+    heard = passkey.signed(challenge_to_sign_in(client))
+    copy = thief.session  # as the second request read it, before the first one ended
+    copy.update(dict(client.session))
+    copy.save()
+    send(client, heard)
+    send(thief, heard)
+    assert (is_signed_in(client), is_signed_in(thief)) == (True, False)

@@ -240,7 +240,7 @@ class TestItsLife:
         else:
             florence.delete()
         page = accept()
-        assert ("ne peut plus confier ces rôles" in shown(page)) is (fate != "closed"), "closing cancels it"
+        assert ("ne peut plus confier ces rôles" in shown(page)) is (fate == "deleted"), "else cancelled"
         assert not User.objects.filter(email=ADDRESS).exists()
 
     def test_the_roles_end_on_the_day_said(self, office):

@@ -293,3 +293,21 @@ def test_erasing_a_trainee_takes_their_home_address_from_the_price_of_their_plac
     sign_up(client, session, trainee := professional(), payer="person", billed_to="Mme Y., 14 rue des Lilas")
     erase_person(person=trainee)
     assert Fee.objects.get().billed_to == ""
+
+
+def test_no_paper_is_made_at_a_price_that_changed_since_staff_saw_it(session):
+    sent_by(employer()[0], session)
+    [seen] = payers_of(session)
+    Fee.objects.update(price=1)
+    with pytest.raises(Refusal):
+        issue(session=session, payer=seen.key, kind="quote")
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_who_gives_their_place_away_is_not_sent_its_invoice(session, is_own):
+    organisation, _ = employer()
+    (first,) = sent_by(organisation, session)
+    address = first.person.preferred_email if is_own else "compta@chu.invalid"
+    Fee.objects.update(billing_email=address)
+    fee = replace(registration=first, person=professional(2), organisation=organisation).fee
+    assert fee.billing_email == ("" if is_own else address)

@@ -93,6 +93,7 @@ def test_what_is_not_sent_yet_is_kept_as_a_draft(one, typed, said):
     assert one.state == "to_fill"
     post(one, "brouillon", **typed)
     assert one.cells
+    assert AuditEntry.objects.filter(action="observatory.save_return").exists()
 
 
 def test_sent_back_then_validated_it_counts_from_its_first_day(manager, one, clock):

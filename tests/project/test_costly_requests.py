@@ -378,3 +378,13 @@ def test_who_reads_their_own_data_has_so_much_searched_and_an_erasure_all(db, mo
 def test_a_header_longer_than_browsers_write_is_not_parsed(client, db, name, length, is_read):
     answer = client.get("/peut-envoyer/", headers={name: ",;" * length})
     assert (name in answer.wsgi_request.headers) is is_read
+
+
+@pytest.mark.parametrize("url", ["/compte/tiers/", "/compte/second-facteur/webauthn/keys/1/remove/"])
+def test_who_uses_up_the_forms_of_an_account_does_not_keep_their_card_or_key_on_it(
+    client, site, settings, one_by_one, url
+):
+    settings.FORMS_A_DAY = 2
+    client.force_login(factories.person(user=factories.UserFactory()).user)
+    assert [client.post("/espace/profil/confirmer/").status_code for _ in range(3)][-1] == 429
+    assert client.post(url).status_code != 429

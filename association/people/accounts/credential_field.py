@@ -33,6 +33,9 @@ class CredentialField(forms.JSONField):
 
 def _has_shape(credential):
     """Whether each part has its type, in the parts that are encoded too. Raises one of UNREADABLE."""
+    # It is kept as it came, and PostgreSQL takes no NaN, no half of a character and no null one.
+    if rb"\u0000" in json.dumps(credential, allow_nan=False, ensure_ascii=False).encode():
+        return False
     response = credential["response"]
     parts = [credential.get("id"), credential.get("rawId"), *map(response.get, BINARY_PARTS)]
     if not all(part is None or isinstance(part, str) for part in parts):

@@ -9,7 +9,8 @@ from allauth.mfa.base import forms as codes
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn import forms as keys
-from allauth.mfa.webauthn.internal.auth import parse_authentication_response
+from allauth.mfa.webauthn.internal.auth import get_state, parse_authentication_response
+from django.core.cache import cache
 from django.core.exceptions import ValidationError
 
 from association.people.accounts import code_attempts, password_attempts, second_factors
@@ -111,10 +112,15 @@ class NotedKey(CheckedCredential):
     def clean_credential(self):
         with refusals_noted(self.user, note_wrong_key):
             refuse_another_site(self.cleaned_data["credential"])
+            asked = get_state()
             try:
-                return super().clean_credential()
+                key = super().clean_credential()
             except UNREADABLE:  # its public key is first read now
                 raise ValidationError("Cette clé n’est pas lisible.") from None
+            # The session forgets the challenge only as the request ends: one sent meanwhile still finds it.
+            if not cache.add(f"challenge-served:{asked['challenge']}", True, HOUR):
+                raise get_adapter().validation_error("incorrect_code")
+            return key
 
 
 class AuthenticateKeyForm(NotedKey, keys.AuthenticateWebAuthnForm):

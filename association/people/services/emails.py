@@ -21,8 +21,6 @@ def add_email(*, person, address, source="", user=None):
     Raises Refusal for what is no address, for one already noted, and for somebody erased meanwhile.
     """
     person = Person.objects.locked(person)
-    if person.is_erased:
-        raise Refusal("Cette personne vient d’être effacée.")
     address = plain_address(address)
     try:
         validate_email(address)

@@ -267,6 +267,8 @@ def sync_groups(*, user):
     present = set(user.groups.filter(name__in=ROLE_BY_GROUP).values_list("name", flat=True))
     user.groups.remove(*Group.objects.filter(name__in=present - wanted))
     user.groups.add(*Group.objects.filter(name__in=wanted - present))
+    if Role.NETWORK_ADMINISTRATOR.label not in wanted and not user.is_superuser:
+        revoke_sent_invitations(user=user)  # they would serve again if the role came back
     return wanted != present
 
 

@@ -44,7 +44,7 @@ def save(*, one, cells, comment, revision, sending):
     one.cells, one.comment, one.revision = cells, comment, one.revision + 1
     if sending:
         one.state, one.submitted_on = State.SUBMITTED, one.submitted_on or today()
-        audit.record(one, "observatory.submit")
+    audit.record(one, "observatory.submit" if sending else "observatory.save_return")
     one.save()
 
 

@@ -40,7 +40,10 @@ def fee_of_replaced(registration):
         return usual, None
     if fee.siret and is_paid_by_another(fee, Organisation.objects.filter(siret=fee.siret).first()):
         return usual, None
-    return fee.price or usual, {name: getattr(fee, name) for name in SAID}
+    said = {name: getattr(fee, name) for name in SAID}
+    if person.emails.filter(address__iexact=fee.billing_email).exists():
+        said["billing_email"] = ""  # they would receive the papers of their colleague
+    return fee.price or usual, said
 
 
 @transaction.atomic

@@ -103,8 +103,8 @@ def payers_of(session):
         payer.fees.append(fee)
         payer.written += written.get(fee.registration_id, [])
     for payer in found.values():
-        # What staff tick is what they saw: a name changed, or a person added, since then is another key.
-        people = [[fee.pk, fee.registration.person.formal_name] for fee in payer.fees]
+        # What staff tick is what they saw: another name, price or person since then is another key.
+        people = [[fee.pk, fee.registration.person.formal_name, str(fee.price)] for fee in payer.fees]
         payer.key = checksum([payer.key, payer.lines, people])
     return sorted(found.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
 
