@@ -131,6 +131,7 @@ declare_table(
     texts=("before", "after", "reason"),
     erase=forget_changes,
     describe={"Fiche": "entry__title", "Objet": "label", "Demandée le": "proposed_on"},
+    history=True,
 )
 declare_table(
     "care.EntryConfirmation",

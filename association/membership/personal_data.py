@@ -76,6 +76,7 @@ declare_table(
     account=("proposed_by",),
     texts=("values", "comment", "answer"),
     cleared={"comment": ""},
+    history=True,
 )
 declare_table(
     "membership.Confirmation",

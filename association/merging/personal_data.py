@@ -21,14 +21,16 @@ def records_of(person_id):
 
 
 def former_accounts(person_id):
-    """The keys of the accounts that the merged records of a person had, as long as their detail is kept."""
+    """The keys of the accounts that the merged records of a person had."""
     if not person_id:
         return []
     merges = Merge.objects.filter(kept_id__in=records_of(person_id), journal__isnull=False, **PERSON)
-    entries = [
-        entry for merge in merges for entry in merge.journal["entries"] if entry["model"] == "people.person"
-    ]
-    return [key for entry in entries if (key := entry.get("before", {}).get("user_id"))]
+    return [key for merge in merges for key in accounts_in(merge.journal)]
+
+
+def accounts_in(journal):
+    people = [entry.get("before", {}) for entry in journal["entries"] if entry["model"] == "people.person"]
+    return journal.get("accounts") or [one["user_id"] for one in people if one.get("user_id")]
 
 
 def own_merges(subject):
@@ -52,6 +54,16 @@ def names(journal, person_id):
 def empty(rows):
     """Forget the details: that two records were merged, when and by whom stays."""
     return rows.exclude(journal=None).update(journal=None)
+
+
+def forget_details(rows):
+    """The same, but for the keys of the accounts: one that a merge closed must still go with its person."""
+    merges = list(rows.select_for_update(of=("self",)))
+    for merge in merges:
+        accounts = accounts_in(merge.journal)
+        merge.journal = {"entries": [], "accounts": accounts, "erased": True} if accounts else None
+        merge.save(update_fields=["journal"])
+    return len(merges)
 
 
 def erase(rows, subject):
@@ -98,6 +110,8 @@ declare_retention(
     "Détail des fusions de fiches",
     months=12,
     basis="RGPD, article 5.1.e\u00a0: le temps de pouvoir réparer une erreur",
-    due=lambda cutoff: Merge.objects.filter(merged_at__lt=cutoff, journal__isnull=False),
-    purge=empty,
+    due=lambda cutoff: Merge.objects.filter(merged_at__lt=cutoff, journal__isnull=False).exclude(
+        journal__has_key="accounts"
+    ),
+    purge=forget_details,
 )

@@ -165,6 +165,7 @@ declare_table(
         "Valeurs": lambda entry: entry.values or {},
     },
     erase=lambda rows, subject: rows.erase_values(),
+    history=True,
 )
 declare_table(
     "backoffice.ImportRow",
@@ -215,6 +216,7 @@ declare_table(
     erasure=Erasure.DELETE,
     texts=("title", "rows"),
     describe={"Supprimé le": "deleted_at", "Élément": "title"},
+    history=True,
 )
 declare_without_people("backoffice", KeptFile="goes with its deleted record, whose rows say its name")
 declare_table(

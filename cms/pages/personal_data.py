@@ -27,6 +27,7 @@ LOG = {
     "erasure": Erasure.ANONYMISE,
     "texts": ("label", "data"),
     "describe": {"Le": "timestamp", "Objet": "label", "Acte": "action", "Détail": "data"},
+    "history": True,
 }
 #: Tables of Wagtail with one account a row: nothing of them outlives it.
 OF_ONE_ACCOUNT = {
@@ -107,6 +108,7 @@ declare_table(
     rows=revisions_of,
     texts=("content", "object_str"),
     describe={"Page": "object_str", "Enregistrée le": "created_at", "Contenu": "content"},
+    history=True,
 )
 declare_table("wagtailcore.ModelLogEntry", "Journal des pages et des fichiers, s’il cite la personne", **LOG)
 declare_table("wagtailcore.PageLogEntry", "Journal des pages et des fichiers, s’il cite la personne", **LOG)

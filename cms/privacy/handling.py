@@ -62,6 +62,8 @@ class Handling:
     the copy that staff check and send, not in the one that people take themselves.
 
     confidential: read by few, one record at a time: « Tout exporter » leaves the table out.
+
+    history: it keeps what a text was before its correction: « Effacer des historiques » erases it again.
     """
 
     model: str
@@ -86,6 +88,7 @@ class Handling:
     handled: bool = False
     on_request: tuple[str, ...] = ()
     confidential: bool = False
+    history: bool = False
 
     @property
     def model_class(self):

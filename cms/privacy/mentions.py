@@ -44,17 +44,16 @@ SURROGATE = re.compile("[\ud800-\udfff]")
 class Mentions:
     """What names one person. An empty subject is mentioned nowhere.
 
-    more: other texts that are theirs. only_searched: nothing will be blanked, so more counts: a last name
-    without a first one (half the region is called Martin), a name inside a longer word, and each half of
-    a double last name.
+    only_searched: nothing will be blanked, so more counts: a last name without a first one (half the region
+    is called Martin), a name inside a longer word, and each half of a double last name.
     """
 
-    def __init__(self, subject, more=(), *, only_searched=False):
+    def __init__(self, subject, *, only_searched=False):
         spelt = [*subject.names, *(_halves(subject.names) if only_searched else ())]
         names = [tuple(words(part) for part in name) for name in spelt]
         self.is_bounded = subject.signed_in
         self.names = [(first, last) for first, last in names if last and (first or only_searched)]
-        exact = [folded(text) for text in (*subject.emails, subject.rpps, *more) if text]
+        exact = [folded(text) for text in (*subject.emails, subject.rpps, *subject.phones) if text]
         self.addresses = {plain_address(address) for address in subject.emails}
         # Not a part of a longer address or number.
         choices = [rf"(?<![\w.+-])(?<!\w['’&]){re.escape(text)}(?![\w-]|\.\w)" for text in exact]

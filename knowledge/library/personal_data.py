@@ -26,6 +26,7 @@ declare_table(
     describe={"Fichier": "filename", "Remplacé le": "replaced_at", "Raison": "note"},
     # The file keeps its name, as it was published.
     erase=lambda rows, subject: Mentions(subject).blank(rows, "note"),
+    history=True,
 )
 declare_without_people("knowledge", Drug="a medicine")
 declare_retention(

@@ -217,8 +217,10 @@ def test_saving_one_s_preferences_signs_nobody_out(client, staff):
     sign_in(client, staff(Role.EDITOR_IN_CHIEF))
     looks = {"theme-theme": "dark", "theme-contrast": "system", "theme-density": "default"}
     typed = {"name_email-first_name": "Anne", "name_email-last_name": "Martin"} | looks
+    key = client.session.session_key
     assert client.post("/admin/account/", typed).status_code == 302
     assert is_signed_in(client)
+    assert client.session.session_key == key, "a copy of the cookie would become a session of its own"
 
 
 def test_a_session_left_open_changes_the_colours_and_not_the_name(client, staff):

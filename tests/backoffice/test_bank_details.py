@@ -8,7 +8,7 @@ from tests.outbox.reading import mailed
 
 
 @pytest.mark.django_db
-def test_the_administrators_hear_of_a_new_way_to_pay(staff, staff_client):
+def test_the_administrators_hear_of_a_new_way_to_pay(staff, staff_client, caplog):
     administrator, client = staff(Role.NETWORK_ADMINISTRATOR), staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     address = f"/admin/settings/membership/duessettings/{DuesSettings.load().pk}/"
     for days in (30, 45):
@@ -17,3 +17,4 @@ def test_the_administrators_hear_of_a_new_way_to_pay(staff, staff_client):
         )
     (told,) = mailed(administrator.email)
     assert "FR76 1234" in told.text
+    assert caplog.messages.count("bank details changed") == 1

@@ -10,9 +10,11 @@ from openpyxl import load_workbook
 
 from association.merging.services.merging import merge
 from association.privacy.services.erasure import erase_person
+from care.care_services.services import keeping
 from care.entries.services import batches, changes
 from care.models import Change, DirectorySettings, TumorBoard, ValidationBatch
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
 from tests import factories
@@ -208,3 +210,22 @@ def test_the_link_and_a_letter_at_once_make_one_answer():
     assert race() == ["done", "refused"]
     with without_locks():
         assert race() == ["done", "done"]
+
+
+def test_a_link_replaced_while_its_answer_is_under_way_answers_nothing():
+    ask(board := making.board(), kind="recours")
+    check(board)
+    batches.send_link(batch=(batch := batches.make_batch()), to="moi@exemple.invalid")
+    opened = fresh(batch)
+    link_of(batch)
+    with pytest.raises(Refusal, match="remplacé"):
+        batches.record_answer(batch=opened, refusals={}, signatory="ARS")
+    assert AuditEntry.objects.filter(values__sent_to=["moi@exemple.invalid", "ars@exemple.invalid"]).exists()
+
+
+def test_withdrawing_as_a_professional_does_not_hide_where_the_link_of_a_batch_went():
+    ask(board := making.board(), kind="recours")
+    check(board)
+    link_of(batches.make_batch())
+    keeping.withdraw(service=making.in_town(keeper_email="ars@exemple.invalid"))
+    assert Message.objects.get(kind="care.batch").address == "ars@exemple.invalid"

@@ -316,11 +316,12 @@ def test_a_deputy_hears_of_the_proxy_that_his_link_gives(hers):
     assert told_to_deputy() == ["Un pouvoir est donné"]
 
 
-def test_she_hears_again_that_her_deputy_sits_once_told_that_nobody_did(hers):
+@pytest.mark.parametrize("put_out", [attendance.leave, attendance.undo_arrival])
+def test_she_hears_again_that_her_deputy_sits_once_told_that_nobody_did(hers, put_out):
     deputy = deputy_of(hers.organisation)
     its_hour_comes(hers.meeting)
     attendance.arrive(participant=hers, person=deputy)
-    attendance.undo_arrival(participant=hers, user=factories.UserFactory())
+    put_out(participant=hers, user=factories.UserFactory())
     attendance.arrive(participant=hers, person=deputy)
     assert ["siège" in subject for subject in told(hers)] == [True, False, True]
 

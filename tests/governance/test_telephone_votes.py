@@ -103,3 +103,9 @@ def test_whoever_votes_with_the_code_of_another_is_seen_by_that_member_before_th
     assert names in read(secretary.get(at(meeting)))
     assert "Ont voté avec un code : Hôpitaux 2, Hôpitaux 3" in read(secretary.get(at(meeting, "projector")))
     assert counting.close_as_it_is(ballot=ballot).sheet["by_code"] == ["Hôpitaux 2", "Hôpitaux 3"]
+
+
+def test_a_wrong_code_is_logged_and_not_what_was_typed(client, site, caplog):
+    client.post("/vote/", {"code": "ABCDE FGHJK"})
+    [line] = [one.fields for one in caplog.records if one.name == "maillage.security"]
+    assert line == {"event": "voting_code_refused", "ip": "127.0.0.1"}

@@ -81,6 +81,7 @@ def test_a_name_is_only_a_name(issue):
         ('href=" <a href="https://ailleurs.invalid/?q= [[nom]]">Lire</a>', ["qui lit"]),
         ("ailleurs.invalid:443/[[nom]]", ["qui lit"]),
         ("ailleurs.invalid/?[[ organisation ]]", ["qui lit"]),
+        ("[[nom]].ailleurs.invalid", ["qui lit"]),
         ('<a href="https://ailleurs.invalid/">[[nom]]</a>, à [[organisation]].', []),
     ],
 )

@@ -231,3 +231,9 @@ def test_a_collection_is_opened_once_and_asks_as_much_for_2_as_for_8(manager):
 
     install_usual()
     assert asked(2, 2025) == asked(6, 2026)
+
+
+def test_a_link_replaced_while_its_figures_are_under_way_saves_nothing(one):
+    returns.send_to(one=one, address="autre@exemple.invalid")
+    with pytest.raises(Refusal, match="remplacé"):
+        returns.save(one=one, cells={}, comment="", revision=one.revision, sending=True)

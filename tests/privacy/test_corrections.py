@@ -5,18 +5,27 @@ from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
+from association.merging.models import Merge
+from association.merging.personal_data import forget_details
+from association.merging.services.merging import merge
+from association.people.models import Person, User
 from association.privacy.services import requests
 from association.privacy.services.corrections import clear_histories
+from association.privacy.services.erasure import erase_person
 from association.privacy.services.remaining_mentions import leftovers_of
+from care.entries.services import changes
+from care.models import Change
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
+from cms.outbox.models import Message
 from cms.pages.models import StandardPage
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
 from tests import factories
 from tests.accounts.doing import reauthenticate
+from tests.care import making
 
 pytestmark = pytest.mark.django_db
 
@@ -63,3 +72,32 @@ def test_nothing_is_cleared_before_the_erasure(asked):
 def test_somebody_named_like_a_column_leaves_the_columns_their_names():
     mentions = Mentions(Subject(names=(("Last", "Name"),)))
     assert mentions.blanked({"last_name": "Last Name"}) == {"last_name": "[effacé]"}
+
+
+def test_the_history_of_a_directory_is_cleared_and_what_remains_is_said(site, staff_client, asked):
+    requests.grant_request(request=asked, by=None)
+    board = making.board(place="Appeler Tifenn Le Gall au 06 11 22 33 44")
+    changes.propose(entry=board, values={"place": "Salle B"}, checked=True)
+    assert Change.objects.filter(before__contains="Le Gall").exists()
+    colleague = factories.person(notes="Remplace Tifenn Le Gall")
+    client = staff_client(Role.NETWORK_ADMINISTRATOR)
+    reauthenticate(client)
+    typed = NAME | {"last_name": "Le Gall", "phone": "0611223344"}
+    page = client.post(reverse("erasurerequest:historiques", args=[asked.pk]), typed, follow=True)
+    assert not Change.objects.filter(before__regex="Gall|06 11").exists()
+    assert "se trouve encore dans\u00a0: Personnes" in page.text
+    asked.refresh_from_db()
+    assert asked.leftovers["people.Person"]["keys"] == [colleague.pk]
+
+
+def test_an_account_that_a_merge_closed_years_ago_goes_with_its_person():
+    accounts = factories.UserFactory.create_batch(2)
+    kept, absorbed = (factories.person(email=user.email, user=user) for user in accounts)
+    Person.objects.filter(pk=absorbed.pk).update(source=Person.SIGNED_UP, to_confirm="identity")
+    made = merge(model="people.Person", kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+    Message.objects.update(state="accepted")  # the warnings of the merge have left
+    forget_details(Merge.objects.all())
+    made.refresh_from_db()
+    assert not made.has_details
+    erase_person(person=kept)
+    assert not User.objects.filter(pk__in=[user.pk for user in accounts]).exists()

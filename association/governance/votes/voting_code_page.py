@@ -1,5 +1,7 @@
 """« /vote/ »: where people without an account vote, with a code; below it, the receipts of secret votes."""
 
+import logging
+
 from django.http import HttpResponseRedirect
 from django.middleware.csrf import get_token
 from django.urls import path, reverse
@@ -12,8 +14,11 @@ from association.governance.votes.receipts_page import ReceiptsPage
 from association.governance.votes.services import voting_codes
 from association.governance.votes.voting_pages import VotingPage
 from cms.backoffice.errors import Refusal
+from cms.backoffice.security.journal import address_of
 from cms.cleaners import in_one_form
 from cms.pages.rate_limits import DAY
+
+logger = logging.getLogger("maillage.security")
 
 #: The number of the code that this telephone used.
 KEY = "governance.voting_code"
@@ -53,6 +58,8 @@ class CodePage(VotingPage):
             used = voting_codes.use(in_one_form(request.POST["code"]), telephone_of(request))
         except Refusal as refusal:
             self.refused = str(refusal)
+            fields = {"event": "voting_code_refused", "ip": address_of(request)}
+            logger.warning("voting code refused", extra={"fields": fields})
             return self.get(request, *args, **kwargs)
         request.session.cycle_key()  # whoever had this telephone before may have copied its cookie
         request.session[KEY] = used.pk

@@ -75,8 +75,9 @@ class SessionAgeMiddleware:
         self.get_response = get_response
 
     def __call__(self, request):
-        if request.path == ASKED_BY_NGINX:
-            # Django gives a session a new key after a change of SECRET_KEY; no browser reads this answer.
+        # Django gives a session a new key after a change of SECRET_KEY, and no browser reads what nginx is
+        # answered. Wagtail's preferences give one unasked: a thief's copy would outlive its owner's sign-out.
+        if request.path in (ASKED_BY_NGINX, "/admin/account/"):
             request.session.cycle_key = lambda: None
         if request.user.is_authenticated:
             now = int(time.time())
@@ -187,7 +188,7 @@ def waiting_proofs(request):
 
 
 def follow_new_key(request, former):
-    """Keep in its list a session that a page gave a new key, as Wagtail's preferences do."""
+    """Keep in its list a session that a page gave a new key."""
     key = request.session.session_key
     is_new = former and key and key != former and request.user.is_authenticated
     if is_new and not UserSession.objects.filter(session_key=key).exists():

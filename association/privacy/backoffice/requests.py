@@ -1,10 +1,12 @@
 """« Demandes d’effacement »: the list with the days left, the sheet with the plan, and the decision."""
 
 from django import forms
+from django.core.validators import RegexValidator
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html_join
 from django.utils.text import capfirst
+from wagtail.admin import messages
 from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.ui.tables import Column, StatusTagColumn
 from wagtail.admin.widgets.button import HeaderButton
@@ -30,10 +32,12 @@ from cms.cleaners import clean_phone
 from cms.privacy.handling import Erasure
 
 WORD = "EFFACER"
+HAS_LETTERS = RegexValidator(r"[^\W\d_]", "Un nom a des lettres.")
 WAITING, DONE = ErasureRequest.State.WAITING, ErasureRequest.State.DONE
 AFTER_CORRECTING = (
     "Un texte que vous corrigez à la main reste dans son historique\u00a0: quand tout est corrigé, "
-    "terminez par «\u00a0Effacer des historiques\u00a0»."
+    "terminez par «\u00a0Effacer des historiques\u00a0». Un document remplacé garde son nom de fichier et "
+    "ses anciennes versions\u00a0: supprimez-le plutôt."
 )
 
 
@@ -196,8 +200,8 @@ class EraseView(AsksWhoIsThere, Deciding):
 
 
 class HistoriesForm(forms.Form):
-    first_name = forms.CharField(label="Prénom", max_length=100)
-    last_name = forms.CharField(label="Nom", max_length=100)
+    first_name = forms.CharField(label="Prénom", max_length=100, validators=[HAS_LETTERS])
+    last_name = forms.CharField(label="Nom", max_length=100, validators=[HAS_LETTERS])
     email = forms.EmailField(label="Adresse e-mail", required=False)
     phone = forms.CharField(label="Téléphone", max_length=30, required=False)
 
@@ -219,7 +223,7 @@ class HistoriesForm(forms.Form):
 class HistoriesView(AsksWhoIsThere, Deciding):
     slug, label, icon = "historiques", "Effacer des historiques", "history"
     form_class = HistoriesForm
-    done_message = "les historiques ne gardent plus ce que vous avez écrit."
+    done_message = "les historiques sont effacés, et la recherche est refaite."
 
     @classmethod
     def possible(cls, record):
@@ -230,11 +234,16 @@ class HistoriesView(AsksWhoIsThere, Deciding):
             "Le site ne sait plus son nom\u00a0: écrivez-le comme dans les textes corrigés.",
             "Il quitte les journaux et les anciennes versions des pages, même s’il y désigne un homonyme.",
             "Les éléments de la corbeille et les redirections qui le portent sont supprimés.",
+            "Il est ensuite cherché dans toute la base\u00a0: vous lirez où il reste.",
             "Rien de tout cela ne s’annule.",
         ]
 
     def perform(self, data):
-        return clear_histories(request=self.object, by=self.request.user, **data)
+        left = clear_histories(request=self.object, by=self.request.user, **data)
+        if places := [capfirst(one.model._meta.verbose_name_plural) for one in remaining_mentions.told(left)]:
+            said = f"Ce que vous avez écrit se trouve encore dans\u00a0: {', '.join(map(str, places))}."
+            messages.warning(self.request, said)
+        return self.object
 
 
 class RefuseForm(forms.Form):

@@ -2,16 +2,16 @@
 
 from django.db import transaction
 from wagtail.contrib.redirects.models import Redirect
-from wagtail.models import ModelLogEntry, PageLogEntry, Revision
+from wagtail.models import Revision
 
 from association.privacy.models import ErasureRequest
-from association.privacy.services.remaining_mentions import ways_of_writing
+from association.privacy.services.remaining_mentions import joined, leftovers_of, ways_of_writing
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
-from cms.backoffice.models import AuditEntry, DeletedRecord
-from cms.pages.personal_data import former_revisions
+from cms.privacy.handling import handlings
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
+from cms.search.tasks import rebuild_later
 
 #: The version that changes the title of a page still holds these as they were before.
 STALE = ("url_path", "draft_title")
@@ -19,25 +19,31 @@ STALE = ("url_path", "draft_title")
 
 @transaction.atomic
 def clear_histories(*, request, first_name, last_name, email="", phone="", by=None):
-    """Take a name, an address and a telephone out of logs, former versions, the bin and redirections.
+    """Take a name, an address and a telephone out of histories and redirections, then search again.
 
-    Staff type them, since the erasure kept none. Returns the request. Raises Refusal unless it is done.
+    Staff type them, since the erasure kept none. Returns what leftovers_of() finds, which is added to the
+    leftovers of the request. Raises Refusal unless it is done.
     """
+    request = ErasureRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
     if request.state != ErasureRequest.State.DONE:
         raise Refusal("Cet effacement n’est pas fait.")
-    subject = Subject(names=((first_name, last_name),), emails=(email.lower(),) if email else ())
-    mentions = Mentions(subject, ways_of_writing({phone} - {""}))
-    mentions.rows(AuditEntry.objects.all(), "values", "label").erase_values()
-    mentions.rows(DeletedRecord.objects.all(), "title", "rows").delete()
+    subject = Subject(
+        names=((first_name, last_name),),
+        emails=(email.lower(),) if email else (),
+        phones=ways_of_writing({phone} - {""}),
+    )
+    mentions = Mentions(subject)
+    for one in handlings():
+        if one.history:
+            keys = list(one.rows_of(subject).values_list("pk", flat=True))
+            one.carry_out(one.table.filter(pk__in=keys), subject)
     mentions.rows(Redirect.objects.all(), "old_path").delete()
-    for rows, columns in (
-        (former_revisions(), ("content", "object_str")),
-        (PageLogEntry.objects.all(), ("label", "data")),
-        (ModelLogEntry.objects.all(), ("label", "data")),
-    ):
-        mentions.blank(mentions.rows(rows, *columns), *columns)
     for present in mentions.rows(Revision.objects.all(), "content"):
         stale = {name: mentions.blanked(present.content[name]) for name in STALE if name in present.content}
         Revision.objects.filter(pk=present.pk).update(content=present.content | stale)
     audit.record(request, "privacy.clear_histories", user=by)
-    return request
+    left = leftovers_of(subject, subject.phones)
+    request.leftovers = joined(request.leftovers or {}, left)
+    request.save(update_fields=["leftovers"])
+    transaction.on_commit(rebuild_later.enqueue)
+    return left

@@ -5,7 +5,7 @@ They serve to look for what an erasure left, never to erase: they may have been 
 
 from dataclasses import replace
 
-from association.merging.personal_data import records_of
+from association.merging.personal_data import former_accounts, records_of
 from association.merging.services.lookups import absorbed_records
 from association.people.models import Person, PersonEmail, User
 from cms.backoffice.models import AuditEntry
@@ -17,7 +17,8 @@ MOST = 10
 def with_other_names(subject):
     """The Subject with all these. Call it before the erasure, which empties the history they are read in."""
     present = list(Person.objects.filter(pk=subject.person_id).values_list("first_name", "last_name"))
-    typed = User.objects.filter(pk=subject.user_id).values_list("first_name", "last_name")
+    accounts = [subject.user_id, *former_accounts(subject.person_id)]
+    typed = User.objects.filter(pk__in=accounts).values_list("first_name", "last_name")
     merged = [
         (values["first_name"], values["last_name"])
         for kept, values in absorbed_records(Person)

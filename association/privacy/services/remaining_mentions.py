@@ -6,7 +6,7 @@ not. It is shown to staff, who settle it.
 
 import re
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from html import unescape
 from urllib.parse import unquote
 
@@ -58,7 +58,7 @@ def leftovers_of(subject, numbers=()):
 
     Nothing in it says the name: it is kept with the request, and read with told().
     """
-    mentions, found = Mentions(subject, numbers, only_searched=True), {}
+    mentions, found = Mentions(replace(subject, phones=numbers), only_searched=True), {}
     if mentions.pattern is None:
         return found
     for model in apps.get_models():
@@ -80,6 +80,20 @@ def leftovers_of(subject, numbers=()):
             shown = keys[:SHOWN] if _may_point_at_rows(model) else []
             found[model._meta.label] = {"fields": names, "number": len(keys), "keys": shown}
     return found
+
+
+def joined(found, more):
+    """Two results of leftovers_of() as one. Where rows are not told, their number is the greater one."""
+    both = found | more
+    for label in found.keys() & more.keys():
+        one, other = found[label], more[label]
+        keys = sorted({*one["keys"], *other["keys"]})
+        both[label] = {
+            "fields": list(dict.fromkeys(one["fields"] + other["fields"])),
+            "number": max(len(keys), one["number"], other["number"]),
+            "keys": keys,
+        }
+    return both
 
 
 def _holds_secrets(model):

@@ -25,6 +25,11 @@ MOST_UNPROVEN = 5
 #: Entries of one address, beyond which it asks for none: its page shows them all.
 MOST_KEPT = 50
 WITHDRAWN = "Professionnel de ville retiré"
+#: Kinds of messages. The others stay when somebody withdraws: they say to whom staff sent a link or a role.
+LINKS = ("care.join", "care.link")
+TO_A_PROFESSIONAL = (
+    *LINKS, "care.refused", "care.published", "care.reminder", "care.confirm", "care.error_answered",
+)  # fmt: skip
 
 
 def kept_by(address):
@@ -40,7 +45,7 @@ def kept_by(address):
 def send_link(*, address):
     """Write its link to an address somebody typed, if it keeps anything."""
     if kept_by(address):
-        _write_link(address, "link")
+        _write_link(address.lower(), "link")  # as it was compared: a Kelvin sign is a capital K
 
 
 @transaction.atomic
@@ -105,7 +110,7 @@ def withdraw(*, service, user=None):
     kept = {"kind": service.kind, "title": WITHDRAWN, "closed_on": today().isoformat()}
     save_values(service, values_of(CareService()) | kept)
     audit.record(service, "care.withdraw", user=user)
-    _forget_address(address, kind__startswith="care.")
+    _forget_address(address, TO_A_PROFESSIONAL)
 
 
 @transaction.atomic
@@ -130,14 +135,14 @@ def _forget(requests):
         audit.erase_values(service)
         service.delete()
         # Anybody may have typed it: what was written there for other reasons stays.
-        _forget_address(service.keeper_email, kind__in=("care.join", "care.link"))
+        _forget_address(service.keeper_email, LINKS)
 
 
-def _forget_address(address, **kinds):
+def _forget_address(address, kinds):
     """Its link and the messages of these kinds, unless it keeps something else."""
     if address and not kept_by(address):
         KeeperLink.objects.filter(address=address.lower()).delete()
-        empty(Message.objects.filter(address__in={address, address.lower()}, **kinds))
+        empty(Message.objects.filter(address__in={address, address.lower()}, kind__in=kinds))
 
 
 def _write_link(address, name):

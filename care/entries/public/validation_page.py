@@ -52,7 +52,7 @@ class ValidationView(LinkPage, TemplateView):
         if "confirm" not in request.POST:
             refused = [(line, refusals[line.pk]) for line in self.lines if line.pk in refusals]
             return self.show(form, totals=batch_papers.totals(len(self.lines), len(refused)), refused=refused)
-        with suppress(Refusal):  # answered or withdrawn meanwhile: the page says which
+        with suppress(Refusal):  # answered, withdrawn or sent again meanwhile: the page says which
             batches.record_answer(
                 batch=self.batch, refusals=refusals, signatory=form.cleaned_data["signatory"]
             )

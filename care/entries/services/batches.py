@@ -73,9 +73,10 @@ def make_batch(*, user=None):
 def send_link(*, batch, to, user=None):
     """Write to the authority a link that answers the batch; the former link closes. Raises Refusal."""
     batch = _locked_open(batch)
+    sent = {"sent_to": [batch.sent_to, to]}
     batch.sent_to, batch.sent_on, batch.link_key = to, today(), secrets.token_hex(16)
     batch.save()
-    audit.record(batch, "care.send_batch", user=user)
+    audit.record(batch, "care.send_batch", user=user, changes=sent)
     context = {"batch": batch, "count": batch.lines.count(), "until": today() + LINK_LASTS}
     write(kind="care.batch", to=to, template="care/batch", context=context | {"token": token_of(batch)})
 
@@ -85,9 +86,12 @@ def record_answer(*, batch, refusals, signatory, on=None, file=None, user=None):
     """Publish the lines the authority accepts, and send the others back to their keepers.
 
     refusals: {key of a line: reason}. on: the day of the answer, today by default. user: who copies it from a
-    letter (file); None for an answer by the link. Raises Refusal once answered, and for a day that cannot be.
+    letter (file); None for an answer by the link. Raises Refusal once answered, for a link that was replaced
+    since the batch was read, and for a day that cannot be.
     """
-    batch, on = _locked_open(batch), on or today()
+    opened_by, batch, on = batch.link_key, _locked_open(batch), on or today()
+    if user is None and opened_by != batch.link_key:
+        raise Refusal("Ce lien vient d’être remplacé.")
     if not batch.made_on <= on <= today():
         raise Refusal(f"La réponse est datée entre le {french_date(batch.made_on)} et aujourd’hui.")
     entries = _locked_entries(batch.lines.all())

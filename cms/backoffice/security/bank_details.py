@@ -1,9 +1,13 @@
 """Tells the administrators when somebody changes the bank account that the network asks to be paid on."""
 
+import logging
+
 from allauth.core import context
 
 from cms.backoffice.security.alerts import administrators
 from cms.outbox.services import write
+
+logger = logging.getLogger("maillage.security")
 
 
 class TellsOfBankDetails:
@@ -14,6 +18,8 @@ class TellsOfBankDetails:
         super().save(*args, **kwargs)
         if context.request is None or before.split() == self.how_to_pay.split():
             return
+        fields = {"event": "bank_details_changed", "account": context.request.user.pk, "of": self._meta.label}
+        logger.warning("bank details changed", extra={"fields": fields})
         said = {"user": context.request.user, "where": self._meta.verbose_name, "text": self.how_to_pay}
         for address in administrators().values_list("email", flat=True):
             write(

@@ -51,7 +51,7 @@ declare_retention(
     "backoffice.security_events",
     "Journal de sécurité, adresses IP comprises",
     months=12,
-    least=6,
+    least=12,  # an administrator could else have the trace of their own acts purged
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
     due=lambda cutoff: SecurityEvent.objects.filter(at__lt=cutoff),
 )

@@ -33,10 +33,12 @@ def _locked(one):
 
 @transaction.atomic
 def save(*, one, cells, comment, revision, sending):
-    """Keep a draft, or send it. Raises Refusal once it is sent or closed, or where somebody else saved
-    first.
+    """Keep a draft, or send it. Raises Refusal once it is sent or closed, where somebody else saved
+    first, and where its link was replaced since it was read.
     """
-    one = _locked(one)
+    opened_by, one = one.link_key, _locked(one)
+    if opened_by != one.link_key:
+        raise Refusal("Ce lien vient d’être remplacé.")
     if not one.is_open:
         raise Refusal(OVER)
     if revision != one.revision and (cells, comment) != (one.cells, one.comment):
@@ -93,7 +95,8 @@ def send_to(*, one, address, user=None):
     """Write to this address from now on; the earlier links open nothing any more."""
     one = _locked(one)
     if one.address != address:
+        sent = {"address": [one.address, address]}
         one.address, one.link_key = address, new_key()
         one.save()
-        audit.record(one, "observatory.send_return", user=user)
+        audit.record(one, "observatory.send_return", user=user, changes=sent)
     write_about([one], "opening", once=f"{one.link_key[:8]}{today()}")

@@ -54,10 +54,12 @@ def arrive(*, participant, person=None, remote=False, via=None, user=None):
 
 
 def _turn(participant, person):
-    """A number that grows when staff take an arrival back, or somebody else sits: that the person sits is
-    news again."""
+    """A number that grows when staff take an arrival back or note a departure, or somebody else sits: that
+    the person sits is news again."""
     acts = AuditEntry.objects.for_instance(participant.meeting)
-    undone = acts.filter(action="governance.undo_arrival", data__participant=participant.pk)
+    undone = acts.filter(
+        action__in=("governance.undo_arrival", "governance.leave"), data__participant=participant.pk
+    ).exclude(user=person and person.user_id)
     return undone.count() + participant.presences.exclude(person=person).count()
 
 

@@ -21,7 +21,11 @@ class PaymentForm(forms.Form):
     received_on = DayField("Reçu le", initial=timezone.localdate)
     means = forms.ChoiceField(label="Moyen", choices=Payment.Means)
     reference = forms.CharField(
-        label="Référence", max_length=100, required=False, help_text="Du virement, ou numéro du chèque."
+        label="Référence",
+        max_length=100,
+        required=False,
+        help_text="Du virement, ou numéro du chèque.",
+        validators=[refuse_iban],
     )
     #: What was left to pay when the form was opened.
     owed = forms.DecimalField(widget=forms.HiddenInput, required=False)
