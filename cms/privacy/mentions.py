@@ -254,7 +254,8 @@ def texts_of(value):
         yield value
     elif isinstance(value, dict):
         for key, item in value.items():
-            yield from texts_of(key)
+            if not COLUMN.fullmatch(str(key)):
+                yield from texts_of(key)
             yield from texts_of(item)
     elif isinstance(value, (list, tuple)):
         for item in value:

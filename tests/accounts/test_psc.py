@@ -15,28 +15,16 @@ from association.people.services import own_record
 from cms.backoffice.roles import Role
 from cms.settings.identity import sign_in_hosts
 from tests import factories
+from tests.accounts.cards import LOGIN, enter, leave, with_card
 from tests.accounts.doing import code, confirm, give_application, is_signed_in, reauthenticate, sign_in
 from tests.accounts.fake_psc import NUMBER, claims
 from tests.outbox.reading import mailed
 
 pytestmark = pytest.mark.django_db
 
-LOGIN = "/compte/oidc/psc/login/"
 #: What an address may ask to say to the service.
 TYPED = "redirect_uri%3Dhttps%253A%252F%252Fevil.example%26acr_values%3Dnone"
 ADDRESS = "anne.martin@chu.invalid"
-
-
-def leave(client, path=LOGIN, **data):
-    """To the service and back: the address of the return, its code and state in it."""
-    away = client.post(path, data).headers["Location"]
-    answer = requests.get(away, allow_redirects=False, timeout=5)
-    assert answer.status_code == 302, answer.text
-    return answer.headers["Location"].removeprefix("http://testserver")
-
-
-def enter(client, **data):
-    return client.get(leave(client, **data), follow=True)
 
 
 def give_address(client, address=ADDRESS):
@@ -48,15 +36,6 @@ def account(number=NUMBER, **fields):
     """Somebody whose record has the number, and who has an account under the name the service knows."""
     user = factories.UserFactory(first_name="Anne", last_name="Martin")
     return factories.person(rpps=number, user=user, **fields).user
-
-
-def with_card(user):
-    """An account whose owner joined their card to it."""
-    client = Client()
-    client.force_login(user)
-    reauthenticate(client)
-    enter(client, process="connect")
-    return user
 
 
 def refused(client, path, why="Connexion impossible"):

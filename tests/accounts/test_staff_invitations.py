@@ -11,7 +11,9 @@ from django.test import Client
 from django.utils import timezone
 
 from association.people.models import Invitation, Person, PersonEmail, User
+from association.people.services import invitations
 from association.people.services import staff as team
+from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
@@ -301,3 +303,12 @@ def test_the_log_says_who_invited_whom_in_ids_only(office, florence):
     assert ADDRESS not in str(entry.data)
     accept()
     assert AuditEntry.objects.filter(action="people.grant_role").exists()
+
+
+def test_a_link_replaced_while_it_is_being_used_opens_nothing(office, florence, monkeypatch):
+    invite(office)
+    found = waiting()
+    invitations.invite_again(invitation=found, by=florence)
+    monkeypatch.setattr(invitations, "find_invitation", lambda key: found)  # as it was read just before
+    with pytest.raises(Refusal, match="ne sert plus"):
+        invitations.accept_invitation(key="la première", password=CHOSEN)

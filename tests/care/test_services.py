@@ -18,6 +18,7 @@ from care.care_services.services import keeping, links
 from care.coverage.measures import Coverage
 from care.entries.services import batches, changes
 from care.entries.services.error_reports import report_error
+from care.entries.values import values_of
 from care.models import CareService, Change, DccDeployment, KeeperLink, RegionalNeed
 from care.tasks import remind_keepers
 from cms.backoffice.errors import Refusal
@@ -323,3 +324,12 @@ def test_an_address_that_keeps_many_entries_asks_for_no_other(client, monkeypatc
     for rank in range(3):
         join(client, title=f"Claire Fabre, cabinet {'ABC'[rank]}")
     assert CareService.objects.count() == 2
+
+
+def test_a_stranger_s_request_does_not_keep_the_address_of_who_withdraws():
+    service = making.in_town()
+    keeping.ask_to_confirm(service=service)
+    keeping.ask_to_join(values=values_of(service) | {"title": "Un inconnu"})
+    assert Message.objects.filter(kind="care.confirm", address=service.keeper_email).exists()
+    keeping.withdraw(service=service)
+    assert [one.kind for one in Message.objects.filter(address=service.keeper_email)] == ["care.join"]

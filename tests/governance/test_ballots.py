@@ -320,3 +320,12 @@ def test_one_s_own_data_quote_no_confidential_text(client, site):
     assert "Licencier" in client.get("/espace/donnees/telecharger/").text
     meeting.items.update(audience=meeting.items.model.Audience.CONFIDENTIAL)
     assert "Licencier" not in client.get("/espace/donnees/telecharger/").text
+
+
+def test_a_code_does_not_change_the_vote_that_an_account_cast():
+    meeting = sitting()
+    ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
+    votes(ballot, meeting, "Hôpitaux 1", "against")
+    hers = ballot.electors.get(voted=True)
+    with pytest.raises(Refusal, match="avec un code"):
+        voting.cast(ballot=ballot, casters=[hers.caster], electors=[hers.pk], choice=[FOR], by_code=True)

@@ -353,3 +353,12 @@ def test_nobody_joins_a_list_that_was_voted_on(meeting):
     round_of(held, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
     with pytest.raises(Refusal, match="ne s’allonge plus"):
         stands(held, "Hôpitaux 3", list_name="A")
+
+
+def test_nor_does_who_left_it_before_the_vote_come_back(meeting):
+    held = election(elects(meeting, "winner"))
+    lists = lists_stand(held, A=[1], B=[2])
+    resolutions.withdraw_candidate(candidate=stands(held, "Hôpitaux 3", list_name="A"))
+    round_of(held, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
+    with pytest.raises(Refusal, match="ne s’allonge plus"):
+        stands(held, "Hôpitaux 3", list_name="A")

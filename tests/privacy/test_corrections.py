@@ -20,6 +20,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from cms.outbox.models import Message
+from cms.outbox.services import store
 from cms.pages.models import StandardPage
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
@@ -101,3 +102,24 @@ def test_an_account_that_a_merge_closed_years_ago_goes_with_its_person():
     assert not made.has_details
     erase_person(person=kept)
     assert not User.objects.filter(pk__in=[user.pk for user in accounts]).exists()
+
+
+def test_the_search_tells_nothing_of_a_link_or_of_a_password():
+    words = Subject(names=(("449bb4a5", "401b"),))
+    message = store(kind="outbox.other", to="a@exemple.invalid", subject="Lien", text="/00449bb4a5401b8a/")
+    assert list(leftovers_of(words)) == ["outbox.Message"]
+    Message.objects.filter(pk=message.pk).update(secret=True)
+    User.objects.filter(pk=factories.UserFactory().pk).update(password="argon2$00449bb4a5401b8a")
+    assert leftovers_of(words) == {}
+
+
+def test_histories_are_not_searched_without_end(asked, monkeypatch):
+    monkeypatch.setattr("association.privacy.services.corrections.MOST_A_DAY", 1)
+    requests.grant_request(request=asked, by=None)
+    clear_histories(request=asked, **NAME)
+    with pytest.raises(Refusal, match="demain"):
+        clear_histories(request=asked, **NAME)
+
+
+def test_the_name_of_a_column_names_nobody():
+    assert not Mentions(Subject(names=(("Start", "On"),))).found_in({"start_on": "2026-01-01"})

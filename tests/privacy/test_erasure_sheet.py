@@ -47,7 +47,7 @@ def test_somebody_named_like_a_part_of_a_session_does_not_give_its_key(staff_cli
     assert KEY not in sheet(staff_client(Role.NETWORK_ADMINISTRATOR), request), "nor does a former erasure"
 
 
-def test_no_key_is_kept_of_a_confidential_table_nor_any_that_is_not_a_number(monkeypatch):
+def test_no_confidential_table_is_searched_and_no_key_kept_that_is_not_a_number(monkeypatch):
     monkeypatch.setattr(
         remaining_mentions,
         "_suspected",
@@ -56,8 +56,7 @@ def test_no_key_is_kept_of_a_confidential_table_nor_any_that_is_not_a_number(mon
     found = remaining_mentions.leftovers_of(Subject(names=(("Zoé", "Quillévéré"),)))
     kept = json.loads(json.dumps(found))
     assert {type(key) for one in kept.values() for key in one["keys"]} == {int}
-    confidential = {one.model for one in handlings() if one.confidential} & kept.keys()
-    assert confidential and not any(kept[label]["keys"] for label in confidential)
+    assert kept.keys().isdisjoint(one.model for one in handlings() if one.confidential)
     assert {line.model for line in remaining_mentions.told(kept)} == set(map(apps.get_model, kept))
 
 

@@ -48,7 +48,8 @@ def _find_and_link(user):
     if not user.is_active:
         return None
     number = vouched_rpps(user)
-    if person := _of_account(user) or _of_number(number, user):
+    own, numbered = _of_account(user), _of_number(number, user)
+    if person := own or numbered:
         return _link(person, user, addresses, number, how="psc") if _is_free(person, user) else None
     if not addresses:
         return None
@@ -84,7 +85,7 @@ def vouched_rpps(user):
 def _vouched_name(user):
     """(last name, first name) of the Pro Santé Connect identity joined to an account: signing up, one may
     type another."""
-    joined = SocialAccount.objects.get(user=user, provider=PSC)
+    joined = SocialAccount.objects.filter(user=user, provider=PSC).earliest("pk")
     _, first_name, last_name = identity(joined.extra_data["userinfo"])
     return last_name, first_name
 

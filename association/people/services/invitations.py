@@ -204,7 +204,8 @@ def _claimed(key):
     found = find_invitation(key)
     if found:
         staff.lock_staff()  # first, as every act on the staff does
-        found = Invitation.objects.select_for_update().get(pk=found.pk)
+        # Sent again meanwhile, it has another key.
+        found = Invitation.objects.select_for_update().filter(pk=found.pk, key_hash=found.key_hash).first()
     if not found or found.accepted_at or found.revoked_at:
         raise Refusal("Cette invitation ne sert plus : demandez au réseau de vous en envoyer une autre.")
     return found

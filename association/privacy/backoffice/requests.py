@@ -147,7 +147,8 @@ class RequestInspectView(RecordInspectView):
         nowhere = (
             "Nulle part\u00a0: son nom, ses adresses et ses numéros ont été cherchés dans toute la base. "
             "Une adresse partagée avec quelqu’un d’autre ne l’est pas. "
-            "Des initiales, un nom seul ou mal écrit et le contenu des fichiers échappent à cette recherche."
+            "Des initiales, un nom seul ou mal écrit, les liens d’intérêts et le contenu des fichiers "
+            "échappent à cette recherche."
         )
         headings = ["Quoi", "Où", "Dans", "Que faire"]
         return [Listing("Où la personne est encore nommée", headings, rows, nowhere)]

@@ -1,4 +1,4 @@
-"""What still names somebody once they are erased: every text of the database is read, one query per table.
+"""What still names somebody once they are erased: every text but secrets is read, one query per table.
 
 What each table does at an erasure is declared by its app; what somebody typed where nobody thought of it is
 not. It is shown to staff, who settle it.
@@ -11,17 +11,19 @@ from html import unescape
 from urllib.parse import unquote
 
 from django.apps import apps
-from django.db.models import CharField, FileField, IntegerField, JSONField, TextField
+from django.db.models import Case, CharField, FileField, IntegerField, JSONField, TextField, When
 from django.db.models.functions import Cast
 from wagtail.fields import StreamField
 
 from association.people.models import Person
 from association.privacy.services.other_names import former_telephones
 from cms.backup.excluded_data import emptied
+from cms.outbox.models import Message
 from cms.privacy.handling import Erasure, handlings
 from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
 
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
+SECRET_TABLES = ("mfa_authenticator", "governance_secretvote")
 #: Rows told of each table: once the name is gone, nobody can look for the others.
 SHOWN = 200
 
@@ -62,10 +64,7 @@ def leftovers_of(subject, numbers=()):
     if mentions.pattern is None:
         return found
     for model in apps.get_models():
-        fields = [
-            one for one in model._meta.local_concrete_fields if isinstance(one, TEXTS) and not one.choices
-        ]
-        if not fields or model._meta.proxy or not model._meta.managed or _holds_secrets(model):
+        if not (fields := _searched_fields(model)):
             continue
         keys, named = [], set()
         for key, *texts in _suspected(model, fields, mentions):
@@ -96,24 +95,40 @@ def joined(found, more):
     return both
 
 
-def _holds_secrets(model):
-    """Sessions and second factors: nobody writes there, and staff choose the words that are looked for."""
-    return model._meta.db_table in (*emptied, "mfa_authenticator")
+def _searched_fields(model):
+    """Its columns of text, but what is secret or confidential: staff choose the words that are looked for,
+    and would read it letter by letter."""
+    meta = model._meta
+    declared = [one for one in handlings() if one.model_class is model]
+    if meta.proxy or not meta.managed or meta.db_table in (*emptied, *SECRET_TABLES):
+        return []
+    if any(one.confidential for one in declared):
+        return []
+    secrets = {"password", *(name for one in declared for name in one.hidden)}
+    texts = [one for one in meta.local_concrete_fields if isinstance(one, TEXTS) and not one.choices]
+    return [one for one in texts if one.name not in secrets]
 
 
 def _may_point_at_rows(model):
-    """Whether more than a number of rows may be told. Not of a confidential table, nor where a key is more
-    than a serial number: it may open something."""
+    """Whether more than a number of rows may be told. Not where a key is more than a serial number: it may
+    open something."""
     key = model._meta.pk
     while key.is_relation:
         key = key.target_field
-    is_confidential = any(one.confidential for one in handlings() if one.model_class is model)
-    return isinstance(key, IntegerField) and not is_confidential
+    return isinstance(key, IntegerField)
+
+
+def _text_of(field):
+    """A column as a text; of a confidential message, which holds a link until it leaves, nothing."""
+    text = Cast(field.name, TextField())
+    if field.model is Message and field.name in ("text", "html", "headers"):
+        return Case(When(secret=False, then=text))
+    return text
 
 
 def _suspected(model, fields, mentions):
     """(key, texts) of the rows that hold a part of a name: the database narrows, the caller decides."""
-    columns = {f"text_{number}": Cast(field.name, TextField()) for number, field in enumerate(fields)}
+    columns = {f"text_{number}": _text_of(field) for number, field in enumerate(fields)}
     named = model._base_manager.annotate(**columns).filter(mentions.hinted(columns))
     rows = named.order_by("pk").values_list("pk", *columns)
     for key, *texts in rows.iterator(chunk_size=FEW_ROWS):

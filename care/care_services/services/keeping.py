@@ -140,9 +140,16 @@ def _forget(requests):
 
 def _forget_address(address, kinds):
     """Its link and the messages of these kinds, unless it keeps something else."""
-    if address and not kept_by(address):
+    if not address:
+        return
+    kept = kept_by(address)
+    if not all(one.awaits_proof for one in kept):
+        return
+    if kept:  # requests that anybody may have typed: they need their link, and no other message
+        kinds = set(kinds) - set(LINKS)
+    else:
         KeeperLink.objects.filter(address=address.lower()).delete()
-        empty(Message.objects.filter(address__in={address, address.lower()}, kind__in=kinds))
+    empty(Message.objects.filter(address__in={address, address.lower()}, kind__in=kinds))
 
 
 def _write_link(address, name):

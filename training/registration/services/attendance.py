@@ -119,8 +119,9 @@ def note(*, registration, slot, present, how, because="", minutes=None, user=Non
         because=because.strip()[:200] or _noted_before(slot, made_at),
         marked_by=user,
     )
-    if settled:
-        audit.record(registration, "registration.correct", user=user, data={"slot": slot.pk})
+    if settled or user is None:  # a mark made by a link names nobody: the log says whose link it was
+        act = "registration.correct" if settled else "registration.note_by_link"
+        audit.record(registration, act, user=user, data={"slot": slot.pk})
     if registration.state != State.CONFIRMED:
         settle(session, registration, user)
     return mark

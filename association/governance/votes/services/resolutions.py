@@ -214,7 +214,8 @@ def copy_to(item, other):
 
 def _check_after_a_round(row, former, organisation, deputy, list_name):
     """Raise Refusal for a candidacy that changes what was voted on. former: the person's earlier one."""
-    if not former and list_name and row.candidates.filter(list_name=list_name).exists():
+    others = row.candidates.filter(list_name=list_name).exclude(pk=former and former.pk)
+    if (not former or former.withdrawn) and list_name and others.exists():
         raise Refusal("Un tour a eu lieu\u00a0: cette liste ne s’allonge plus. Présentez-en une autre.")
     if former and (former.organisation, former.deputy, former.list_name) != (organisation, deputy, list_name):
         raise Refusal(

@@ -49,6 +49,8 @@ def cast(*, ballot, casters, electors, choice, sending="", by_code=False):
         raise Refusal(CLOSED)
     if now.secret and any(line.voted for line in lines):
         raise Refusal("Ce vote est déjà enregistré\u00a0: secret, il compte une fois, et ne se change pas.")
+    if by_code and any(line.voted and not (line.by_code or line.by_call) for line in lines):
+        raise Refusal("Ce vote a été donné depuis Mon espace\u00a0: il ne se change pas avec un code.")
     named = _checked(now, choice)
     _check_is_there(now, lines)
     mine = Elector.objects.filter(pk__in=wanted, ballot__state=Ballot.State.OPEN)

@@ -46,6 +46,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             self._refuse_another_account(request, sociallogin)
             self._refuse_another_number(request, number)
+            self._refuse_second_card(request, sociallogin)
         elif not sociallogin.is_existing:
             self._refuse_second_account(request, sociallogin, number)
             sociallogin.state["recognised_at"] = time.time()
@@ -65,6 +66,11 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
     def _refuse_another_account(self, request, sociallogin):
         if request.user.pk is None or sociallogin.state.get("begun_by") != request.user.pk:
             messages.error(request, "Un autre compte était ouvert\u00a0: reliez votre carte à nouveau.")
+            raise ImmediateHttpResponse(redirect("socialaccount_connections"))
+
+    def _refuse_second_card(self, request, sociallogin):
+        if request.user.socialaccount_set.exclude(uid=sociallogin.account.uid).exists():
+            messages.error(request, "Une autre carte est reliée à votre compte\u00a0: retirez-la d’abord.")
             raise ImmediateHttpResponse(redirect("socialaccount_connections"))
 
     def _refuse_another_number(self, request, number):
