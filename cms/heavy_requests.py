@@ -1,11 +1,13 @@
 """What keeps a request from costing much as it is read, before any view or limit has seen it."""
 
 import re
+from contextlib import suppress
 
 from django.conf import settings
-from django.core.exceptions import BadRequest, RequestDataTooBig, TooManyFieldsSent
+from django.core.exceptions import BadRequest, RequestDataTooBig, TooManyFieldsSent, ValidationError
 from django.core.signals import request_started
 from django.dispatch import receiver
+from django.forms import IntegerField
 from django.http import HttpResponseNotAllowed, multipartparser
 from django.utils.deprecation import MiddlewareMixin
 
@@ -14,6 +16,8 @@ MOST_ESCAPES = 100_000
 PLAIN = bytes(range(128)).replace(b"%", b"")
 #: In all the texts of a form; the minutes of a group, the longest outside the back office, have 50,000.
 MOST_LETTERS = 150_000
+#: Lines of a form of which no field is sent.
+MOST_EMPTY_LINES = 200
 #: The forms of accounts are short; a passkey with its certificates, the longest, has 10 kB.
 ACCOUNTS, MOST_BYTES_FOR_ACCOUNTS = "/compte/", 32_000
 #: A line in the head of one part of a form with files, as browsers write it: no escaped quotation mark.
@@ -85,6 +89,8 @@ class HeavyFormMiddleware(MiddlewareMixin):
             raise RequestDataTooBig("A form of accounts that is too long.")
         if _is_heavy(request) and not request.user.has_perm("wagtailadmin.access_admin"):
             raise RequestDataTooBig("A form with too much text.")
+        if _lines_announced(request) > len(request.POST) + MOST_EMPTY_LINES:
+            raise TooManyFieldsSent("A form that announces lines it does not hold.")
         return None
 
 
@@ -97,6 +103,16 @@ def read_head(request):
         return request.GET, request.accepted_types
     except (TypeError, ValueError):
         raise BadRequest("An Accept that cannot be read.") from None
+
+
+def _lines_announced(request):
+    """Django makes a form for each, and each line of a page may announce a thousand lines of its own."""
+    lines = 0
+    for name in request.POST:
+        if name.endswith("-TOTAL_FORMS"):
+            with suppress(ValidationError):  # Django makes none then
+                lines += max(0, IntegerField().clean(request.POST[name]))
+    return lines
 
 
 def _is_heavy(request):

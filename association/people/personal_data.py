@@ -2,6 +2,7 @@
 
 from association.people.models import InterestDeclaration, InterestLink, Person, RppsEntry
 from cms.privacy.handling import Erasure, declare_table, declare_without_people, until
+from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 
 TAKING_PART = {
@@ -132,6 +133,7 @@ declare_table(
     account=("reader",),
     # Who read a declaration is told to whoever made it: that is its purpose.
     describe={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "at"},
+    erase=lambda rows, subject: Mentions(subject).blank(rows, "reason"),
 )
 declare_table(
     "people.RppsEntry",

@@ -291,6 +291,9 @@ def test_an_account_keeps_its_last_sessions_and_signs_in_so_often_a_day(site, mo
     user = UserFactory()
     assert [is_signed_in(one) for one in [on(user) for _ in range(4)]] == [False, False, True, True]
     assert sign_in(Client(), user).status_code == 429
+    user.set_password(NEW)
+    user.save()
+    assert Client().post("/compte/login/", {"login": user.email, "password": NEW}).status_code == 302
 
 
 def test_a_wrong_password_is_noted_where_it_is_changed_too(site):

@@ -311,3 +311,17 @@ def test_who_gives_their_place_away_is_not_sent_its_invoice(session, is_own):
     Fee.objects.update(billing_email=address)
     fee = replace(registration=first, person=professional(2), organisation=organisation).fee
     assert fee.billing_email == ("" if is_own else address)
+
+
+def test_no_paper_prints_a_bank_account_typed_in_a_name(session):
+    (first,) = sent_by(employer()[0], session)
+    Person.objects.filter(pk=first.person_id).update(last_name="Payer sur FR76 3000 6000 0112 3456 7890 189")
+    with pytest.raises(Refusal, match="IBAN"):
+        issue(session=session, payer=payers_of(session)[0].key, kind="quote")
+
+
+def test_staff_check_the_address_that_somebody_else_gave_for_who_pays_alone(session):
+    register(session=session, person=factories.person(), fee={"payer": "person", "billed_to": "1 rue X"})
+    assert not doubtful_fees(payers_of(session))
+    Registration.objects.update(asked_by=factories.UserFactory())
+    assert doubtful_fees(payers_of(session))

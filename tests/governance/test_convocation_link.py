@@ -309,3 +309,10 @@ def test_who_was_signed_in_is_known_of_what_a_link_did(client, meeting, staff):
     client.post(link_of(meeting, "Hôpitaux 3"), {"kind": "present"})
     last = AuditEntry.objects.filter(action="governance.answer").latest("pk")
     assert (last.user, last.data["link"]) == (None, line(meeting, "Hôpitaux 3").person_id)
+
+
+def test_a_cancelled_meeting_keeps_no_instruction(meeting):
+    proxy = proxies.give(giver=line(meeting, "Hôpitaux 1"), holder=line(meeting, "Hôpitaux 2"), via="staff")
+    Proxy.objects.update(instruction="Contre le budget")
+    convocation.cancel(meeting=meeting, reason="Salle inondée")
+    assert Proxy.objects.get(pk=proxy.pk).instruction == ""

@@ -206,3 +206,9 @@ def test_who_represents_the_member_no_more_learns_neither_the_text_nor_the_vote(
     assert not noted_for(hers, ballot)
     assert mailed(hers.person.preferred_email)[-1].subject.startswith("Quelqu’un a agi")
     assert mailed("suite@chu.invalid")[-1].subject.startswith("Un vote est noté")
+
+
+def test_the_end_of_a_roll_call_closes_no_secret_vote():
+    ballot = ballots.open_ballot(resolution=resolution(sitting()), secret=True, by_phone=True)
+    with pytest.raises(Refusal, match="appel nominal"):
+        roll_call.end_roll_call(ballot=ballot)

@@ -223,3 +223,9 @@ def test_what_a_contact_said_from_one_mailbox_is_not_moved_to_another(staff_clie
     client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("contact:edit", args=[contact.pk])
     client.post(url, edit_data(client, url, address="apres@presse.invalid"))
     assert Contact.objects.filter(address="apres@presse.invalid").exists() is changes
+
+
+def test_an_objection_replaces_a_bounce_and_not_the_reverse():
+    for reason in ("gone", "objection", "gone"):
+        found = suppress(address="partie@exemple.invalid", reason=reason)
+    assert found.reason == "objection"

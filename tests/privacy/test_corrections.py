@@ -9,6 +9,7 @@ from association.merging.models import Merge
 from association.merging.personal_data import forget_details
 from association.merging.services.merging import merge
 from association.people.models import Person, User
+from association.people.services.declarations import declare_interests
 from association.privacy.services import requests
 from association.privacy.services.corrections import clear_histories
 from association.privacy.services.erasure import erase_person
@@ -123,3 +124,11 @@ def test_histories_are_not_searched_without_end(asked, monkeypatch):
 
 def test_the_name_of_a_column_names_nobody():
     assert not Mentions(Subject(names=(("Start", "On"),))).found_in({"start_on": "2026-01-01"})
+
+
+def test_why_a_declaration_was_read_loses_the_name():
+    person = factories.person(**NAME)
+    made = declare_interests(person=person, nothing_to_declare=True, source="paper")
+    made.readings.create(reason="Vérifier les liens de Tifenn Salaun")
+    erase_person(person=person)
+    assert made.readings.get().reason == "Vérifier les liens de [effacé]"

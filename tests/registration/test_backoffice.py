@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.outbox.reading import mailed
@@ -58,6 +59,7 @@ def test_a_message_goes_to_those_who_were_ticked(manager, asking):
     assert "Un message a un objet et un texte" in manager.post(url, sent).text
     manager.post(url, sent | {"subject": "Venir en train", "text": "La gare est à dix minutes."})
     assert mailed("pro1@exemple.invalid")[-1].subject == "Venir en train"
+    assert AuditEntry.objects.get(action="registration.write").user
     assert len(mailed("pro2@exemple.invalid")) == 1
 
 

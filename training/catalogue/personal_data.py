@@ -8,7 +8,7 @@ declare_table(
     "catalogue.Trainer",
     "Titres et présentation d’un intervenant",
     why="Proposer des formations et dire qui les donne",
-    kept="Tant que la personne enseigne, puis sur les programmes passés, sans le nom après l’effacement",
+    kept="Tant que la personne enseigne. Un programme publié avec sa charte signée garde son nom",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     tie=lambda cutoff: Q(in_use=True),

@@ -11,6 +11,7 @@ audit.register(
         "registration.offer_to_all": "Place libre proposée à toute la liste d’attente",
         "registration.say": "Accueil précisé",
         "registration.told": "Personne prévenue",
+        "registration.write": "Message écrit",
         "registration.note_by_link": "Présence ou absence notée",
         "registration.correct": "Présence corrigée",
         "registration.keep_paper": "Document signé joint",

@@ -82,9 +82,10 @@ def undo(*, merge, user):
     The row comes back under its key, with its dates; what was added to the kept record since stays
     there. Raises Blocked, naming what forbids it, and changes nothing then.
     """
-    merge = Merge.objects.select_for_update(of=("self",)).select_related("content_type").get(pk=merge.pk)
     mergeable = mergeable_of(merge.content_type.model_class())
+    # The record, then the merge: in the order of an erasure.
     one = mergeable.model._base_manager.select_for_update(of=("self",)).filter(pk=merge.kept_id).first()
+    merge = Merge.objects.select_for_update(of=("self",)).select_related("content_type").get(pk=merge.pk)
     if reasons := blockers(merge):
         raise Blocked(reasons)
     remembered = mergeable.remember(one, one)

@@ -244,7 +244,8 @@ class AccountAdapter(DefaultAccountAdapter):
         return reverse("espace_security")
 
     def pre_login(self, request, user, **kwargs):
-        visitor = f"{user.pk}:{network_of(self.get_client_ip(request))}"
+        # Counted by password: a thief who used up the day's sign-ins keeps nobody out once it is changed.
+        visitor = f"{user.pk}:{user.password}:{network_of(self.get_client_ip(request))}"
         if is_over_limit_for(visitor, "sign-ins", limit=SIGN_INS_A_DAY, seconds=DAY):
             return too_many_requests(request)
         if second_factors.second_factors(user).exists():

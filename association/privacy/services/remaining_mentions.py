@@ -104,7 +104,7 @@ def _searched_fields(model):
         return []
     if any(one.confidential for one in declared):
         return []
-    secrets = {"password", *(name for one in declared for name in one.hidden)}
+    secrets = {"password", *(name for one in declared for name in one.hidden if name not in one.texts)}
     texts = [one for one in meta.local_concrete_fields if isinstance(one, TEXTS) and not one.choices]
     return [one for one in texts if one.name not in secrets]
 

@@ -5,8 +5,8 @@ from wagtail import blocks
 from cms.pages.blocks.groups import FIGURES
 from cms.pages.blocks.links import refuse
 from cms.pages.rules import pasted_tables
+from cms.pages.rules.pasted_tables import MOST_COLUMNS, MOST_ROWS
 
-MOST_ROWS, MOST_COLUMNS = 60, 10
 PASTE_HELP = "Copiez les cases dans votre tableur et collez-les ici (ou séparez-les par des points-virgules)."
 
 

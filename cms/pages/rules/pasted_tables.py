@@ -3,18 +3,20 @@
 import re
 from decimal import Decimal
 
+MOST_ROWS, MOST_COLUMNS = 60, 10
 _NUMBER = re.compile(r"[-−+]?[0-9]+([.,][0-9]+)?")
 
 
 def cells(text):
     """The rows of a pasted table, each of the same number of cells; blank lines are left out.
 
-    Cells are parted by tabs, as a spreadsheet copies them, or by semicolons where there is no tab.
+    Cells are parted by tabs, as a spreadsheet copies them, or by semicolons where there is no tab. Of a table
+    that is too large, one row and one column too many are read: enough to refuse it.
     """
     separator = "\t" if "\t" in text else ";"
     lines = [line for line in text.splitlines() if line.replace(separator, "").strip()]
-    rows = [[cell.strip() for cell in line.split(separator)] for line in lines]
-    width = max((_filled(row) for row in rows), default=0)
+    rows = [[cell.strip() for cell in line.split(separator)] for line in lines[: MOST_ROWS + 1]]
+    width = min(max((_filled(row) for row in rows), default=0), MOST_COLUMNS + 1)
     return [(row + [""] * width)[:width] for row in rows]
 
 

@@ -23,13 +23,18 @@ def check_key():
 def suppress(*, address, reason, evidence="", user=None):
     """Set an address aside. Returns the Suppression, the one there was if it is aside already.
 
+    A complaint or an objection replaces « gone ».
     Raises Refusal where it would not be known again beside the others.
     """
     check_key()
     found, new = Suppression.objects.get_or_create(
         address_hash=address_hash(address), defaults={"reason": reason, "evidence": evidence[:300]}
     )
-    if new:
+    gone = Suppression.Reason.GONE
+    if is_firmer := found.reason == gone and reason != gone:  # a link of a letter takes back one that is gone
+        found.reason, found.evidence = reason, evidence[:300]
+        found.save(update_fields=["reason", "evidence"])
+    if new or is_firmer:
         audit.record(found, "audiences.suppress", user=user, data={"reason": str(reason)})
     return found
 

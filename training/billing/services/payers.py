@@ -137,7 +137,8 @@ def _doubt(payer, fee, known):
     if person.has_unrecognised_account or (payer.person and person.is_unrecognised):
         return "personne n’a vérifié ce nom"
     if payer.person:
-        return ""
+        by_another = fee.registration.asked_by_id not in (None, person.user_id) and fee.billed_to
+        return "inscription et adresse saisies par quelqu’un d’autre" if by_another else ""
     if payer.organisation and (person.pk, payer.organisation.pk) not in known:
         return "aucun poste confirmé chez lui"
     if is_paid_by_another(fee, payer.organisation):

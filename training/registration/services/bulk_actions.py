@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.db.models import TextChoices
 from django.utils import timezone
 
+from cms.backoffice import audit
 from cms.backoffice.errors import Refusal, act_on_each
 from cms.outbox.services import write
 from training.registration.models import Registration
@@ -48,17 +49,18 @@ def apply_to_all(*, registrations, act, subject="", text="", user=None):
 
 def _one(registration, act, subject, text, user):
     if act == BulkAction.WRITE:
-        return _write(registration, subject, text)
+        return _write(registration, subject, text, user)
     if act == BulkAction.CANCEL:
         because = Registration.Leaving.STAFF
         return cancelling.cancel(registration=registration, because=because, by_staff=True, user=user)
     return getattr(registering, act)(registration=registration, user=user)
 
 
-def _write(registration, subject, text):
+def _write(registration, subject, text, user):
     address = registration.person.preferred_email
     if address is None:
         raise Refusal("Aucune adresse e-mail n’est connue.")
+    audit.record(registration, "registration.write", user=user)
     return write(
         kind="registration.letter",
         to=address,

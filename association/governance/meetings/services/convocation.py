@@ -24,7 +24,7 @@ from association.governance.meetings.services.participants import (
 )
 from association.governance.meetings.services.roll_updates import update_roll
 from association.governance.meetings.services.second_call import earliest_after_first, too_early
-from association.governance.models import Body, ItemKind, Meeting, Participant, Resolution
+from association.governance.models import Body, ItemKind, Meeting, Participant, Proxy, Resolution
 from association.people.models import Person
 from association.records.meetings import Told
 from cms.backoffice.errors import Refusal
@@ -217,6 +217,7 @@ def cancel(*, meeting, reason, user=None):
     )
     if not convened:
         return Told(meeting)
+    Proxy.objects.filter(giver__meeting=meeting).update(instruction="")
     everybody = [*recipients(meeting), *expected_deputies(meeting)]
     return send_emails(meeting, "cancelled", everybody, occasion="once")
 

@@ -68,7 +68,13 @@ def _to_warn(ballot, electors, answer):
 
 @transaction.atomic
 def end_roll_call(*, ballot, user=None):
-    """Close a named vote, telephones included: who did not answer takes no part in it. Returns the Ballot."""
-    if held(ballot).state == Ballot.State.OPEN:
+    """Close a named vote, telephones included: who did not answer takes no part in it. Returns the Ballot.
+
+    Raises Refusal for another vote: who voted by code is shown before its result.
+    """
+    row = held(ballot)
+    if not row.by_name:
+        raise Refusal("Ce vote ne se fait pas par appel nominal.")
+    if row.state == Ballot.State.OPEN:
         close_phones(ballot=ballot, user=user)
     return close_as_it_is(ballot=ballot, user=user)

@@ -1,0 +1,39 @@
+"""Wagtail's editor of rich text, which checks what a browser sends before turning it into HTML.
+
+A few bytes may ask for a list nested millions deep, or for the same long link on each letter.
+"""
+
+import json
+
+from django.core.exceptions import BadRequest
+from wagtail.admin.rich_text import DraftailRichTextArea
+
+#: Levels of a list; the editor makes four.
+DEEPEST = 6
+#: Paragraphs of one text; bold passages and links of one paragraph; characters of what one link says.
+MOST_PARAGRAPHS, MOST_PASSAGES, LONGEST_LINK = 5_000, 500, 5_000
+#: What reading a JSON of another shape raises.
+UNREADABLE = (AttributeError, LookupError, RecursionError, TypeError, ValueError)
+
+
+class RichTextEditor(DraftailRichTextArea):
+    def value_from_datadict(self, data, files, name):
+        """The text as HTML. Raises BadRequest for what the editor never sends."""
+        if data.get(name) is None:
+            return None
+        try:
+            return self.converter.to_database_format(json.dumps(bounded(json.loads(data[name]) or {})))
+        except UNREADABLE:
+            raise BadRequest("A rich text that cannot be read.") from None
+
+
+def bounded(content):
+    """The content of the editor, its lists no deeper than DEEPEST. Raises ValueError for one too large."""
+    paragraphs, links = content.get("blocks", []), content.get("entityMap", {}).values()
+    if len(paragraphs) > MOST_PARAGRAPHS or any(len(str(link)) > LONGEST_LINK for link in links):
+        raise ValueError("too many paragraphs, or too long a link")
+    for one in paragraphs:
+        one["depth"] = max(0, min(one.get("depth", 0), DEEPEST))
+        if len(one.get("inlineStyleRanges", ())) + len(one.get("entityRanges", ())) > MOST_PASSAGES:
+            raise ValueError("too many passages")
+    return content
