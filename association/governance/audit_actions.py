@@ -57,6 +57,7 @@ VOTES = {
     "governance.declare_interest": "Intérêt déclaré",
     "governance.settle_interest": "Retrait décidé pour un intérêt",
     "governance.issue_voting_code": "Code de vote remis",
+    "governance.use_voting_code": "Code de vote saisi sur un téléphone",
     "governance.print_voting_codes": "Codes de vote imprimés",
     "governance.open_ballot": "Vote ouvert",
     "governance.close_phones": "Vote depuis les téléphones clos",

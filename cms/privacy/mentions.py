@@ -36,6 +36,8 @@ BETWEEN = rf"(?:{TAG}|&nbsp;|&#x27;|&#39;|%20|[\W_])++"
 MARKUP = rf'{TAG}|["<>]'
 #: Letters of a name below which ordinary words hold it: « Li An » is in « reliant ».
 SHORTEST_GLUED = 8
+#: Words of a last name that are looked for alone: each costs a pattern, and anybody may type sixteen.
+MOST_HALVES = 4
 #: A key that the product wrote, and reads again: somebody may be called « Last Name ».
 COLUMN = re.compile("[a-z_]+")
 SURROGATE = re.compile("[\ud800-\udfff]")
@@ -209,7 +211,7 @@ def _halves(names):
         (first, half)
         for first, last in names
         if first
-        for half in re.split("[- ]", last)
+        for half in re.split("[- ]", last)[:MOST_HALVES]
         if len(half) > 3 and half != last
     ]
 

@@ -8,6 +8,7 @@ from django.test import Client
 from association.governance.models import SecretVote, VotingCode
 from association.governance.votes.receipts import receipt_of
 from association.governance.votes.services import ballots, counting, voting_codes
+from cms.backoffice.models import AuditEntry
 from cms.outbox.models import Message
 from tests.governance.coming_in import account_of
 from tests.governance.making import line
@@ -109,3 +110,9 @@ def test_a_wrong_code_is_logged_and_not_what_was_typed(client, site, caplog):
     client.post("/vote/", {"code": "ABCDE FGHJK"})
     [line] = [one.fields for one in caplog.records if one.name == "maillage.security"]
     assert line == {"event": "voting_code_refused", "ip": "127.0.0.1"}
+
+
+def test_the_log_names_the_account_on_which_a_code_is_entered(secretary):
+    code = voting_codes.issue(participant=line(sitting(), "Hôpitaux 1"))
+    secretary.post("/vote/", {"code": code})
+    assert AuditEntry.objects.get(action="governance.use_voting_code").user

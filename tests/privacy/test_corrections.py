@@ -1,6 +1,7 @@
 """What staff correct by hand after an erasure does not stay in the histories."""
 
 import pytest
+from django.db import connection
 from django.urls import reverse
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
@@ -9,6 +10,7 @@ from association.merging.models import Merge
 from association.merging.personal_data import forget_details
 from association.merging.services.merging import merge
 from association.people.models import Person, User
+from association.people.services import own_record
 from association.people.services.declarations import declare_interests
 from association.privacy.services import requests
 from association.privacy.services.corrections import clear_histories
@@ -132,3 +134,25 @@ def test_why_a_declaration_was_read_loses_the_name():
     made.readings.create(reason="Vérifier les liens de Tifenn Salaun")
     erase_person(person=person)
     assert made.readings.get().reason == "Vérifier les liens de [effacé]"
+
+
+@pytest.mark.postgresql
+def test_an_erasure_is_not_given_up_because_a_table_is_long(asked):
+    with connection.cursor() as cursor:
+        cursor.execute("SET LOCAL statement_timeout = '30s'")
+        requests.grant_request(request=asked, by=None)
+        cursor.execute("SHOW statement_timeout")
+        assert cursor.fetchone() == ("0",)
+
+
+def test_a_name_of_many_words_costs_few_patterns():
+    name = ("Anne", "-".join(f"mot{letter}" for letter in "abcdefghijklmnop"))
+    assert len(Mentions(Subject(names=(name,)), only_searched=True).spellings) == 5
+
+
+def test_nobody_fills_the_log_with_their_own_profile(monkeypatch):
+    monkeypatch.setattr(own_record, "EDITS_A_DAY", 1)
+    person = factories.person(user=factories.UserFactory())
+    own_record.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 01")
+    with pytest.raises(Refusal, match="demain"):
+        own_record.edit_own_profile(person=person, user=person.user, phone="05 36 49 00 02")

@@ -54,8 +54,9 @@ class CodePage(VotingPage):
     def post(self, request, *args, **kwargs):
         if "code" not in request.POST:
             return super().post(request, *args, **kwargs)
+        user = request.user if request.user.is_authenticated else None
         try:
-            used = voting_codes.use(in_one_form(request.POST["code"]), telephone_of(request))
+            used = voting_codes.use(in_one_form(request.POST["code"]), telephone_of(request), user)
         except Refusal as refusal:
             self.refused = str(refusal)
             fields = {"event": "voting_code_refused", "ip": address_of(request)}

@@ -1,8 +1,10 @@
 """What people change in their own record."""
 
 import re
+from datetime import timedelta
 
 from django.db import transaction
+from django.utils import timezone
 
 from association.organisations.models import Organisation
 from association.people.models import Person, PersonEmail
@@ -10,8 +12,10 @@ from association.people.rules.rpps import clean_rpps
 from association.records.names import folded
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.backoffice.models import AuditEntry
 from cms.cleaners import NOT_A_NAME, is_no_name, one_line
 
+EDITS_A_DAY = 20
 OWN_FIELDS = ("title", "last_name", "first_name", "gender", "phone", "palliative_care")
 SIGNS = re.compile(r"[^\w\s'’.-]|_")
 
@@ -27,6 +31,7 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     not make themselves doctor or professor: official pages show it. Staff confirm an added profession.
     """
     person = Person.objects.locked(person)
+    _refuse_too_many(person)
     fields |= {name: one_line(fields[name]) for name in ("last_name", "first_name") if name in fields}
     typed = [
         fields[name]
@@ -60,6 +65,13 @@ def edit_own_profile(*, person, user, professions=None, specialties=None, rpps=N
     if changes:
         audit.record(person, "people.edit_own_profile", user=user, changes=changes)
     return person
+
+
+def _refuse_too_many(person):
+    """Each change stays a year in the log, which every erasure reads whole."""
+    edits = AuditEntry.objects.for_instance(person).filter(action="people.edit_own_profile")
+    if edits.filter(timestamp__gt=timezone.now() - timedelta(days=1)).count() >= EDITS_A_DAY:
+        raise Refusal("Votre profil a beaucoup changé aujourd’hui\u00a0: continuez demain.")
 
 
 def _names(person):

@@ -8,6 +8,7 @@ from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Revision
 
 from association.privacy.models import ErasureRequest
+from association.privacy.services.erasure import lift_query_limit
 from association.privacy.services.remaining_mentions import joined, leftovers_of, ways_of_writing
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
@@ -43,6 +44,7 @@ def clear_histories(*, request, first_name, last_name, email="", phone="", by=No
         phones=ways_of_writing({phone} - {""}),
     )
     mentions = Mentions(subject)
+    lift_query_limit()
     for one in handlings():
         if one.history:
             keys = list(one.rows_of(subject).values_list("pk", flat=True))

@@ -102,7 +102,7 @@ def _sealed():
 
 
 def request_token(address, letter):
-    """What is sent to somebody who asks to subscribe: until it comes back, nothing is kept of them."""
+    """What is sent to somebody who asks to subscribe: until it comes back, only that message is kept."""
     return _sealed().encrypt(json.dumps([plain_address(address), letter.pk]).encode()).decode()
 
 

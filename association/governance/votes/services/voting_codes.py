@@ -77,11 +77,12 @@ def _made(lines, user):
 
 
 @transaction.atomic
-def use(typed, telephone):
+def use(typed, telephone, user=None):
     """Take a code. Returns the VotingCode: whoever keeps its number votes for its member, who is told.
 
-    telephone: what the browser is known by; it may enter its code again, the first answer being lost. Raises
-    Refusal for a code that was never given, or serves on another one: somebody may have read it before.
+    telephone: what the browser is known by; it may enter its code again, the first answer being lost.
+    user: who is signed in there. Raises Refusal for a code that was never given, or serves on another one:
+    somebody may have read it before.
     """
     given = valid_codes().filter(digest__in=_prints_of(letters_of(typed)))
     found = given.select_for_update(of=("self",)).first()
@@ -95,6 +96,8 @@ def use(typed, telephone):
     if not found.used:
         found.used, found.telephone = True, telephone
         found.save(update_fields=["used", "telephone"])
+        data = {"participant": found.participant_id}
+        log(found.participant.meeting, "governance.use_voting_code", user, data=data)
         told = tell_member(found.participant, "voting_code_used", found.pk)
         warn_of_act(found.participant, told, f"code{found.pk}", code=True)
     return found
