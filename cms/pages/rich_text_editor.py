@@ -4,6 +4,7 @@ A few bytes may ask for a list nested millions deep, or for the same long link o
 """
 
 import json
+import re
 
 from django.core.exceptions import BadRequest
 from wagtail.admin.rich_text import DraftailRichTextArea
@@ -28,10 +29,12 @@ class RichTextEditor(DraftailRichTextArea):
 
 
 def bounded(content):
-    """The content of the editor, its lists no deeper than DEEPEST. Raises ValueError for one too large."""
+    """The content of the editor, its lists no deeper than DEEPEST. Raises ValueError for an odd one."""
     paragraphs, links = content.get("blocks", []), content.get("entityMap", {}).values()
     if len(paragraphs) > MOST_PARAGRAPHS or any(len(str(link)) > LONGEST_LINK for link in links):
         raise ValueError("too many paragraphs, or too long a link")
+    if not all(re.fullmatch("[0-9]{1,9}", str(link.get("data", {}).get("id") or 0)) for link in links):
+        raise ValueError("a page, a file or an image has a number")  # kept, it would fail at each reading
     for one in paragraphs:
         one["depth"] = max(0, min(one.get("depth", 0), DEEPEST))
         if len(one.get("inlineStyleRanges", ())) + len(one.get("entityRanges", ())) > MOST_PASSAGES:

@@ -3,18 +3,38 @@
 from django.db.models import Q
 
 from cms.privacy.handling import Erasure, declare_table, declare_without_people
+from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from newsletter.sending.models import Delivery
 
 SETTLED = ("accepted", "rejected", "uncertain", "cancelled")
 
 
-def forget(rows, subject=None):
+def forget(rows):
     """The mailing keeps its counts, and nobody’s name. What was still to leave does not."""
     rows.exclude(state__in=SETTLED).update(state="excluded", lease_owner="", lease_until=None)
     return rows.update(
         address="", address_hash="", values={}, person=None, contact=None, why="", reply="", domain=""
     )
+
+
+def _theirs(subject):
+    """An erasure also reaches what went to a contact before its address changed."""
+    found = Q(person__in=[subject.person_id]) | Q(address__in=subject.emails)
+    return found if subject.signed_in else found | Q(contact__address__in=subject.emails)
+
+
+def deliveries_of(subject):
+    """Their own, and for an erasure those that bear their name at another address."""
+    rows = Delivery.objects.all()
+    named = rows.none() if subject.signed_in else Mentions(subject).rows(rows, "values")
+    return rows.filter(_theirs(subject) | Q(pk__in=named.values("pk")))
+
+
+def erase_deliveries(rows, subject):
+    forget(rows.filter(_theirs(subject)))
+    mentions = Mentions(subject)
+    mentions.blank(mentions.rows(rows, "values"), "values")
 
 
 def old_deliveries(cutoff):
@@ -31,7 +51,10 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     person=("person",),
     address=("address",),
-    erase=forget,
+    rows=deliveries_of,
+    erase=erase_deliveries,
+    first=True,  # while the contact still says whose they are
+    history=True,
     hidden=("address_hash", "values", "lease_owner", "lease_until"),
 )
 declare_without_people("sending", Campaign="a letter and how many received it")

@@ -70,6 +70,16 @@ def test_so_does_whoever_administers_the_server_when_no_colleague_can(colleague)
             call_command("remove_second_factors", address)
 
 
+@pytest.mark.postgresql
+def test_a_look_alike_address_is_not_taken_for_that_of_the_account(db):
+    """PostgreSQL has one capital for i and for the dotless one."""
+    hers = UserFactory(email="eva@chu.invalid", last_name="Zola")
+    UserFactory(email="eva@chu.\u0131nvalid", last_name="Abel")
+    give_application(hers)
+    call_command("remove_second_factors", hers.email, stdout=StringIO())
+    assert second_factors(hers) == set()
+
+
 def test_a_professional_is_let_back_in_from_their_page(client, site, staff):
     known = person(user=UserFactory())
     give_application(known.user)

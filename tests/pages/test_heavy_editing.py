@@ -32,10 +32,11 @@ def test_an_empty_editor_gives_an_empty_text():
         {"blocks": [ITEM] * 5_001},
         {"blocks": [ITEM | {"inlineStyleRanges": [{"offset": 0, "length": 1, "style": "BOLD"}] * 501}]},
         {"blocks": [ITEM], "entityMap": {"0": {"type": "LINK", "data": {"url": "a" * 5_000}}}},
+        {"blocks": [ITEM], "entityMap": {"0": {"type": "LINK", "data": {"id": "x"}}}},
         {"blocks": [ITEM | {"depth": "beaucoup"}]},
         ["autre chose"],
     ],
-    ids=["paragraphs", "passages", "link", "depth", "shape"],
+    ids=["paragraphs", "passages", "link", "page", "depth", "shape"],
 )
 def test_what_the_editor_never_sends_is_refused(content):
     with pytest.raises(BadRequest):

@@ -86,7 +86,7 @@ def test_the_trainer_s_telephone_reads_a_badge_and_notes_who_is_there(client, se
         assert "présence notée" in page.text
         client.post(badge(registration))
     assert AttendanceMark.objects.get().registration == registration
-    assert AuditEntry.objects.filter(action="registration.note_by_link").count() == 1
+    assert AuditEntry.objects.get(action="registration.note_by_link").data["link"]
 
 
 def test_a_telephone_whose_link_was_taken_back_reads_no_badge(client, session):

@@ -45,6 +45,7 @@ declare_table(
     address=("email",),
     texts=("payer", "agreed_by", "reason"),
     describe={"Document": str, "Au nom de": "payer", "Accord donné par": "agreed_by", "Motif": "reason"},
+    on_request=("Accord donné par",),
     **KEPT,
 )
 declare_table(

@@ -209,7 +209,7 @@ class AccountAdapter(DefaultAccountAdapter):
             raise ImmediateHttpResponse(redirect("espace_security"))
         super().set_password(user, password)
         if user.pk and not has_verified_email(user, user.email):
-            EmailAddress.objects.filter(user=user).exclude(email__iexact=user.email).delete()
+            EmailAddress.objects.filter(user=user).exclude(email=user.email).delete()
             SocialAccount.objects.filter(user=user).delete()
         staff.end_sessions(user=user, but=self.request.session.session_key)
         if staff.revoke_sent_invitations(user=user):
@@ -296,6 +296,7 @@ class AccountAdapter(DefaultAccountAdapter):
         """Link the account to a person recorded since it was opened; end its oldest sessions."""
         response = super().post_login(request, user, **kwargs)
         if not second_factors.still_opens(request):
+            journal.record(Kind.REFUSED, user=user)
             logout(request)
             messages.warning(request, "Ce compte vient de changer\u00a0: reconnectez-vous.")
             return redirect("account_login")

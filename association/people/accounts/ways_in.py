@@ -10,7 +10,7 @@ from cms.french import enumeration
 
 def other_ways_in(user):
     """What opens an account beside its main address and password, in words: an intruder may have added it."""
-    others = EmailAddress.objects.filter(user=user, verified=True).exclude(email__iexact=user.email)
+    others = EmailAddress.objects.filter(user=user, verified=True).exclude(email=user.email)
     ways = [f"l’adresse {one.email}" for one in others]
     if SocialAccount.objects.filter(user=user).exists():
         ways.append("une carte Pro Santé Connect")

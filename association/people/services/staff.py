@@ -220,7 +220,7 @@ def end_sessions(*, user, but=None):
     The addresses added to it that wait for their confirmation go too: an intruder would come back by one.
     """
     waiting = EmailAddress.objects.filter(user=user, verified=False, primary=False)
-    waiting.exclude(email__iexact=user.email).delete()
+    waiting.exclude(email=user.email).delete()
     return _end(user, UserSession.objects.filter(user=user).exclude(session_key=but))
 
 

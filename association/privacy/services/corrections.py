@@ -8,11 +8,11 @@ from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Revision
 
 from association.privacy.models import ErasureRequest
-from association.privacy.services.erasure import lift_query_limit
 from association.privacy.services.remaining_mentions import joined, leftovers_of, ways_of_writing
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
+from cms.privacy.erasure_lock import begin_erasing
 from cms.privacy.handling import handlings
 from cms.privacy.mentions import Mentions
 from cms.privacy.subjects import Subject
@@ -44,7 +44,7 @@ def clear_histories(*, request, first_name, last_name, email="", phone="", by=No
         phones=ways_of_writing({phone} - {""}),
     )
     mentions = Mentions(subject)
-    lift_query_limit()
+    begin_erasing()
     for one in handlings():
         if one.history:
             keys = list(one.rows_of(subject).values_list("pk", flat=True))

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from django.db import connection, transaction
+from django.db import transaction
 from wagtail.log_actions import LogContext, get_active_log_context
 
 from association.people.models import Person, User
@@ -12,6 +12,7 @@ from association.privacy.services.subjects import subject_of, subjects_of
 from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.outbox.personal_data import waiting_warnings
+from cms.privacy.erasure_lock import begin_erasing
 from cms.privacy.handling import Erasure, handlings
 
 
@@ -48,13 +49,6 @@ def plan_of(subject):
     return Plan(tuple(Line(one, number) for one, number in overview_of(subject)))
 
 
-def lift_query_limit():
-    """Let the queries of this transaction take their time: they read whole tables, which others may fill."""
-    if connection.vendor == "postgresql":
-        with connection.cursor() as cursor:
-            cursor.execute("SET LOCAL statement_timeout = 0")
-
-
 @transaction.atomic
 def erase_person(*, person=None, user=None):
     """Erase a person, and the accounts they have or had. Returns {table: [what was done, rows]}.
@@ -62,7 +56,7 @@ def erase_person(*, person=None, user=None):
     Nothing in the result names them. Raises Refusal for somebody who still works in the back office, and
     while a warning waits that the erasure would cancel.
     """
-    lift_query_limit()
+    begin_erasing()
     subject = subject_of(person=person, user=user)
     if subject.user_id:
         refuse_staff(User.objects.select_for_update(of=("self",)).get(pk=subject.user_id))

@@ -57,7 +57,7 @@ def delete_accounts(rows):
             person.rpps = None
             person.save(update_fields=["rpps", "search_text"])
         # An address that was never confirmed may be that of somebody who reads the letters.
-        proved = user.emailaddress_set.filter(email__iexact=user.email, verified=True).exists()
+        proved = user.emailaddress_set.filter(email=user.email, verified=True).exists()
         known = PersonEmail.objects.filter(address=user.email).exists()
         erase_subject(Subject(user_id=user.pk, emails=(user.email.lower(),) if proved and not known else ()))
     return len(users)

@@ -24,6 +24,7 @@ from cms.privacy.mentions import FEW_ROWS, Mentions, folded, json_in
 
 TEXTS = (CharField, TextField, FileField, JSONField, StreamField)
 SECRET_TABLES = ("mfa_authenticator", "governance_secretvote")
+SECRET_COLUMNS = ("password", "link_key", "key_hash", "address_hash")
 #: Rows told of each table: once the name is gone, nobody can look for the others.
 SHOWN = 200
 
@@ -104,9 +105,8 @@ def _searched_fields(model):
         return []
     if any(one.confidential for one in declared):
         return []
-    secrets = {"password", *(name for one in declared for name in one.hidden if name not in one.texts)}
     texts = [one for one in meta.local_concrete_fields if isinstance(one, TEXTS) and not one.choices]
-    return [one for one in texts if one.name not in secrets]
+    return [one for one in texts if one.name not in SECRET_COLUMNS]
 
 
 def _may_point_at_rows(model):

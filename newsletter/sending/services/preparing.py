@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from cms.backoffice import audit
 from cms.backoffice.errors import Refusal
+from cms.privacy.erasure_lock import wait_for_erasures
 from newsletter.audiences.models.suppressions import address_hash
 from newsletter.audiences.services.recipients import recipients
 from newsletter.audiences.services.suppressing import check_key
@@ -35,6 +36,7 @@ def prepare(*, issue, segments=(), user=None):
     Nothing is half prepared: one transaction writes it all. Raises Refusal where the issue may not leave, and
     where nobody would receive it.
     """
+    wait_for_erasures()
     # Nobody stops, nor begins, a mailing of this issue meanwhile.
     list(Campaign.objects.select_for_update(of=("self",)).filter(issue=issue).order_by("pk").values("pk"))
     if not issue.live:

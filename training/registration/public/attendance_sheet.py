@@ -17,6 +17,7 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 
 from cms import cookie_names
+from cms.backoffice.audit import ByLink
 from cms.backoffice.errors import Refusal
 from cms.pages.personal_link_pages import LinkPage
 from training.registration.models import AttendanceMark
@@ -157,11 +158,14 @@ class BadgePage(TemplateView):
         return response
 
     @cached_property
+    def opened(self):
+        return opened_by(self.request.COOKIES.get(COOKIE, ""))
+
+    @property
     def sheet(self):
         """The link opened on this telephone, where it is still that of the session of the badge, or ""."""
-        token = self.request.COOKIES.get(COOKIE, "")
-        opened = opened_by(token)
-        return token if opened and opened[0].pk == self.registration.session_id else ""
+        is_its_own = self.opened and self.opened[0].pk == self.registration.session_id
+        return self.request.COOKIES[COOKIE] if is_its_own else ""
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
@@ -173,11 +177,14 @@ class BadgePage(TemplateView):
     def post(self, request, code):
         if not self.sheet:
             raise Http404
+        user = request.user if request.user.is_authenticated else None
+        _, trainer = self.opened
         slot = attendance.running(self.registration.session)
         try:
             if slot is None:
                 raise Refusal("Aucune demi-journée n’est en cours.")
-            attendance.note(registration=self.registration, slot=slot, present=True, how=How.BADGE)
+            with ByLink(user=user, sent_to=trainer):
+                attendance.note(registration=self.registration, slot=slot, present=True, how=How.BADGE)
         except Refusal as refusal:
             messages.error(request, str(refusal))
         else:

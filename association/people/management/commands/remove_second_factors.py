@@ -15,7 +15,7 @@ class Command(BaseCommand):
         parser.add_argument("email", help="adresse du compte")
 
     def handle(self, *, email, **options):
-        user = User.objects.filter(email__iexact=email).first()
+        user = User.objects.filter(email=User.objects.normalize_email(email)).first()
         if user is None:
             raise CommandError("Aucun compte n’a cette adresse.")
         try:
