@@ -11,9 +11,9 @@ class Subject:
     names: (first name, last name) pairs. phones: each way of writing them. Any part may be missing: a person
     without an account, an account nobody has linked to a person yet.
 
-    quoted: whether what only quotes them, in a text that is somebody
-    else's, counts as theirs. signed_in: whether they read it themselves, and nobody checks what they are
-    given. was_staff: whether the account that reads has, or had, a role.
+    quoted: whether what only quotes them, in a text that is somebody else's, counts as theirs.
+    signed_in: whether they read it themselves, and nobody checks what they are given. was_staff: whether
+    the account that reads has, or had, a role.
     """
 
     person_id: int | None = None

@@ -15,6 +15,7 @@ OURS = ("pourquoi", *LINKS)
 FIELD = re.compile(r"\[\[\s{0,9}([^\[\]]{0,40}?)\s{0,9}\]\]")
 #: Only these are replaced: taking anything else out of finished HTML could join an attribute to a text.
 KNOWN_FIELD = re.compile(rf"\[\[\s{{0,9}}({'|'.join([*PERSONAL, *OURS])})\s{{0,9}}\]\]")
+#: A link, what follows the start of an address, and a field that starts one (« [[nom]].exemple.fr »).
 ADDRESS = re.compile(
     r'<a\s[^>]*|(?:://|www\.|\.[a-z]{2,24}[/?:#])[^\s<>"]*|\[\[\w{1,40}\]\][\w-]{0,63}[.@]\w', re.IGNORECASE
 )

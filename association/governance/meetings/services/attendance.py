@@ -57,9 +57,8 @@ def _turn(participant, person):
     """A number that grows when staff take an arrival back or note a departure, or somebody else sits: that
     the person sits is news again."""
     acts = AuditEntry.objects.for_instance(participant.meeting)
-    undone = acts.filter(
-        action__in=("governance.undo_arrival", "governance.leave"), data__participant=participant.pk
-    ).exclude(user=person and person.user_id)
+    put_out = Q(action="governance.leave") & ~Q(user=person and person.user_id)
+    undone = acts.filter(put_out | Q(action="governance.undo_arrival"), data__participant=participant.pk)
     return undone.count() + participant.presences.exclude(person=person).count()
 
 
