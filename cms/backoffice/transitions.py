@@ -1,5 +1,7 @@
 """An action on a record: a page that says what will happen, then one service call."""
 
+from hashlib import sha256
+
 from django import forms
 from django.contrib.admin.utils import quote
 from django.shortcuts import redirect
@@ -14,6 +16,8 @@ from wagtail.permissions import policy_registry
 
 from cms.backoffice.errors import Refusal
 from cms.backoffice.mail.kept_here import tell_what_stayed
+
+CHANGED_SINCE = "Cette liste a changé depuis que vous l’avez ouverte\u00a0: relisez-la avant de confirmer."
 
 
 class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
@@ -38,6 +42,9 @@ class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     done_message = "c’est enregistré."
     #: What will happen, where it is always the same: a list of sentences.
     outcome = ()
+    #: For an act on many records: it is refused where its consequences, or the rows it lists, are no longer
+    #: those that were shown.
+    only_as_previewed = False
     template_name = "backoffice/transition.html"
     index_url_name = None
     inspect_url_name = None
@@ -45,6 +52,18 @@ class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     def consequences(self):
         """What will happen: a list of sentences."""
         return list(self.outcome)
+
+    def post(self, request, *args, **kwargs):
+        seen = self.only_as_previewed and request.POST.get("previewed")
+        if not seen or seen == _print_of(self.get_context_data()):
+            return super().post(request, *args, **kwargs)
+        form = self.get_form()
+        form.add_error(None, CHANGED_SINCE)
+        return self.form_invalid(form)
+
+    def render_to_response(self, context, **kwargs):
+        previewed = _print_of(context) if self.only_as_previewed else ""
+        return super().render_to_response(context | {"previewed": previewed}, **kwargs)
 
     def form_valid(self, form):
         self.form = form
@@ -88,6 +107,11 @@ class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
             "serious": self.serious,
             "back_url": self.back_url(),
         }
+
+
+def _print_of(context):
+    """A hash of what the page of an act announces."""
+    return sha256(repr([context["consequences"], context.get("rows")]).encode()).hexdigest()
 
 
 class TransitionView(BaseObjectMixin, ActView):

@@ -52,6 +52,18 @@ def test_the_year_goes_from_last_years_amounts_to_the_letters(staffer):
     assert f"Les cotisations de {YEAR} sont toutes appelées" in shown(again)
 
 
+def test_a_due_added_since_the_preview_is_not_called_unseen(staffer):
+    owing()
+    form = {"due_on": "2100-01-01", "previewed": staffer.get(year("call_all")).context["previewed"]}
+    owing()
+    again = staffer.post(year("call_all"), form)
+    assert "Cette liste a changé" in shown(again)
+    assert not Due.objects.exclude(called_on=None).exists()
+    assert f'name="previewed" value="{again.context["previewed"]}"' in again.text
+    staffer.post(year("call_all"), form | {"previewed": again.context["previewed"]})
+    assert Due.objects.exclude(called_on=None).count() == 2
+
+
 def test_acts_on_the_whole_year_say_why_they_did_nothing(staffer):
     """« Il n’y a plus rien à appeler » stood above 108 dues to call, because the deadline was past."""
     assert "préparez d’abord l’année" in shown(staffer.post(year("call_all"), {"due_on": "2100-01-01"}))

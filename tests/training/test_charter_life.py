@@ -96,6 +96,15 @@ def test_what_was_declared_in_ones_own_space_was_not_declared_to_be_public():
     assert (reading.reader, course.title in reading.reason) == (reader, True), "the person sees who read it"
 
 
+def test_a_link_replaced_while_its_form_was_sent_declares_nothing():
+    charter = latest_charter(making.course())
+    opened = charter.interests.get()
+    charter.interests.update(link_key="sent to another address")
+    with pytest.raises(Refusal, match="vient d’être remplacé"):
+        interests.answer_by_link(interest=opened, nothing_to_declare=True)
+    assert charter.interests.get().declaration is None
+
+
 def test_a_link_with_the_subject_asks_what_is_done_about_it():
     course = making.course()
     row = latest_charter(course).interests.get()

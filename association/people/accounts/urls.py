@@ -6,6 +6,8 @@ from association.people.accounts import recovery_codes
 from association.people.accounts.psc import views as psc
 from association.people.accounts.views import (
     AcceptInvitationView,
+    AddApplicationView,
+    AddKeyView,
     EmailView,
     FirstAdministratorView,
     PasswordResetView,
@@ -22,6 +24,8 @@ urlpatterns = [
     path("email/", EmailView.as_view(), name="account_email"),
     path("password/reset/", PasswordResetView.as_view(), name="account_reset_password"),
     path("second-facteur/requis/", SecondFactorRequiredView.as_view(), name="second_factor_required"),
+    path("second-facteur/totp/activate/", AddApplicationView.as_view(), name="mfa_activate_totp"),
+    path(f"{KEYS}add/", AddKeyView.as_view(), name="mfa_add_webauthn"),
     path("second-facteur/totp/deactivate/", RemoveApplicationView.as_view(), name="mfa_deactivate_totp"),
     path(f"{KEYS}<int:pk>/remove/", RemoveKeyView.as_view(), name="mfa_remove_webauthn"),
     path(CODES, recovery_codes.index, name="mfa_view_recovery_codes"),

@@ -5,8 +5,8 @@ from allauth.account.internal.flows.login import record_authentication
 from allauth.account.views import EmailView as AllauthEmailView
 from allauth.account.views import PasswordResetView as AllauthPasswordResetView
 from allauth.mfa.adapter import get_adapter as get_mfa_adapter
-from allauth.mfa.totp.views import DeactivateTOTPView
-from allauth.mfa.webauthn.views import RemoveWebAuthnView
+from allauth.mfa.totp.views import ActivateTOTPView, DeactivateTOTPView
+from allauth.mfa.webauthn.views import AddWebAuthnView, RemoveWebAuthnView
 from allauth.usersessions.models import UserSession
 from django.contrib import messages
 from django.contrib.auth import login
@@ -171,12 +171,20 @@ def enter_back_office(request, user):
 
 class OneChangeOfFactorsAtATime:
     """Two factors removed at once would each count on the other to stay; codes drawn meanwhile would outlive
-    the last one."""
+    the last one; of two first ones, neither would end the session of the other."""
 
     @transaction.atomic
     def dispatch(self, request, *args, **kwargs):
         User.objects.select_for_update().filter(pk=request.user.pk).first()
         return super().dispatch(request, *args, **kwargs)
+
+
+class AddApplicationView(OneChangeOfFactorsAtATime, ActivateTOTPView):
+    pass
+
+
+class AddKeyView(OneChangeOfFactorsAtATime, AddWebAuthnView):
+    pass
 
 
 class RemoveApplicationView(OneChangeOfFactorsAtATime, DeactivateTOTPView):

@@ -118,9 +118,12 @@ def ask_all(*, charter, user=None):
 def answer_by_link(*, interest, nothing_to_declare, links=()):
     """Somebody declares their interests for a programme, and that they may be shown with it. Returns the row.
 
-    Raises Refusal as declare_interests() does, and once the charter is signed.
+    Raises Refusal as declare_interests() does, once the charter is signed, and where the link was replaced
+    since it was read.
     """
     charter = lock_prepared(interest.charter)
+    if not charter.interests.filter(pk=interest.pk, link_key=interest.link_key).exists():
+        raise Refusal("Ce lien vient d’être remplacé.")
     tell_of_declaration(person=interest.person, on=today())  # a link gets forwarded
     declaration = declare_interests(
         person=interest.person,

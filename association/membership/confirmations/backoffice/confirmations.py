@@ -49,6 +49,7 @@ class Previewed:
     """An act that shows whom it writes to before it does."""
 
     template_name = "backoffice/members/dues_act.html"
+    only_as_previewed = True
 
     def whom(self):
         return []

@@ -172,6 +172,7 @@ class YearActView(OnYear, ActView):
     name = ""
     permission_required = "manage"
     template_name = "backoffice/members/dues_act.html"
+    only_as_previewed = True
     headings = ()
 
     def get_page_subtitle(self):

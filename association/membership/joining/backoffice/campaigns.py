@@ -72,6 +72,7 @@ class OpenView(WritingView):
     service = staticmethod(services.open_campaign)
     wanted = State.DRAFT
     done = "la campagne est ouverte, "
+    only_as_previewed = True
 
     def consequences(self):
         rows = [line for line in services.lines(self.object) if not line.signed]

@@ -14,6 +14,7 @@ class InviteAllView(ActView):
     label, icon = "Inviter les représentants", "mail"
     permission_required = "add"
     template_name = "backoffice/members/dues_act.html"
+    only_as_previewed = True
     done_message = "Les invitations sont faites."
 
     @cached_property
