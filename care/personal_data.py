@@ -37,7 +37,7 @@ declare_table(
     "RCP que la personne coordonne, ou qui la citent",
     **OF_ENTRY,
     person=("coordinator",),
-    texts=("papers", "secretariat"),
+    texts=("papers", "secretariat", "charter_version"),
     cleared={"coordinator": None},
     tie=until("closed_on"),
     describe={"RCP": "title", "Établissement": "organisation"},

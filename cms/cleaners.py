@@ -142,10 +142,15 @@ def _plainer_address(address):
         return address
 
 
-def holds_link(text: str) -> bool:
-    """Whether a text holds the beginning of a web address, or that of a mailbox, however it is spelt."""
+def holds_web_address(text: str) -> bool:
+    """Whether a text holds the beginning of a web address, however it is spelt."""
     plain = normalized("NFKC", text).casefold()
-    return any(mark in plain for mark in ("://", "www.", "@"))
+    return "://" in plain or "www." in plain
+
+
+def holds_link(text: str) -> bool:
+    """The same, or the address of a mailbox."""
+    return holds_web_address(text) or "@" in normalized("NFKC", text)
 
 
 def is_no_name(text: str) -> bool:

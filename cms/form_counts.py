@@ -24,6 +24,7 @@ NEVER_REFUSED = (
     "/compte/sessions/", "/compte/logout/", "/compte/password/change/", "/compte/reauthenticate/",
     "/compte/second-facteur/reauthenticate/", "/compte/second-facteur/webauthn/reauthenticate/",
     "/compte/email/", "/compte/second-facteur/totp/activate/", "/compte/second-facteur/webauthn/keys/",
+    "/compte/second-facteur/totp/deactivate/", "/compte/password/set/",
     "/compte/tiers/", "/espace/instances/voter/", "/mesure/",
 )  # fmt: skip
 #: Forms that a process counts by itself; characters for which a form counts once more.

@@ -40,7 +40,7 @@ BEFORE_TOKENS = (
     "votre-annee",
 )
 #: An address may be quoted inside another: /compte/login/?next=%2Fseances%2F…
-SLASH = "(?:/|%2F)"
+SLASH = "(?:/|%(?:25)*2F)"
 #: Read by Python and by nginx alike, upper or lower case.
 PATTERN = f"{SLASH}(?:{'|'.join(BEFORE_TOKENS).replace('/', SLASH)}){SLASH}"
 

@@ -313,6 +313,7 @@ class TestTampering:
             {"nonce": None},
             {"aud": "quelqu-un-d-autre"},
             {"aud": ["maillage", "autre"], "azp": "autre"},
+            {"aud": ["maillage", "autre"]},
             {"iss": "https://evil.example"},
             {"exp": 1},
             {"sub": "un autre"},

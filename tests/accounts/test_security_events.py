@@ -17,12 +17,14 @@ from cms.logs import JSONFormatter
 from cms.outbox.models import Message, State
 from tests import factories
 from tests.accounts.doing import (
+    CHOSEN,
     another_code,
     code,
     give_application,
     give_recovery_codes,
     reauthenticate,
     sign_in,
+    sign_up,
     signed_in_fully,
 )
 from tests.factories import UserFactory
@@ -239,3 +241,23 @@ def test_refusals_from_one_network_of_ipv6_are_counted_together(site, staff, rf)
     for host in range(alerts.FROM_ONE_ADDRESS):
         journal.record(Kind.REFUSED, request=rf.get("/", REMOTE_ADDR=f"2001:db8:1:2::{host + 1}"))
     assert "30 connexions refusées" in mailed(administrator.email)[-1].subject
+
+
+def test_a_password_that_is_asked_again_is_noted_once(client):
+    user = UserFactory()
+    client.force_login(user)
+    for _ in range(3):
+        reauthenticate(client)
+    assert SecurityEvent.objects.get(user=user, kind=Kind.FIRST_FACTOR_PASSED).details == {"again": True}
+
+
+def test_so_is_the_right_password_of_an_account_that_was_never_confirmed(client):
+    sign_up(Client(), "anne@essai.invalid")
+    client.post("/compte/login/", {"login": "anne@essai.invalid", "password": CHOSEN})
+    assert SecurityEvent.objects.get().kind == Kind.FIRST_FACTOR_PASSED
+
+
+def test_an_address_typed_wrong_is_not_sent_the_invitation_one_came_from(client, site):
+    client.post("/compte/password/reset/?next=/compte/invitation/SECRET/", {"email": "autre@essai.invalid"})
+    (message,) = mailed("autre@essai.invalid")
+    assert "SECRET" not in link_in(message, "/compte/signup/")

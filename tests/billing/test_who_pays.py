@@ -218,6 +218,11 @@ def test_neither_a_free_place_nor_a_fund_passes_to_who_comes_instead(session):
     assert (fee.price, fee.payer, fee.fund, fee.order_number) == (180, "", "", "")
 
 
+def test_no_site_to_pay_on_is_printed_as_an_order_number(client, session):
+    said = {"payer": "employer", "billed_to": "CH", "order_number": "Payer sur https://ailleurs.invalid"}
+    assert "pas d’adresse de site" in sign_up(client, session, professional(), **said)
+
+
 def test_a_bank_account_cut_in_two_is_refused_in_any_order(client, session):
     said = {"payer": "fund", "billed_to": "3456 7890 189", "fund": "OPCO FR76 3000 6000 0112"}
     assert "pas de compte bancaire" in sign_up(client, session, professional(), **said)

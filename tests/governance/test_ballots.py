@@ -172,8 +172,9 @@ def test_who_withdraws_for_an_interest_neither_votes_nor_carries_a_vote():
     concerned = line(meeting, "Hôpitaux 1")
     proxies.give(giver=line(meeting, "Hôpitaux 3"), holder=concerned, via="staff")
     interest = interests.declare_interest(
-        item=meeting.current_item, participant=concerned, reason="Titulaire du marché"
+        item=meeting.current_item, participant=concerned, reason="Titulaire\n\ndu marché"
     )
+    assert interest.reason == "Titulaire du marché", "no paragraph of one's own in the minutes"
     with pytest.raises(Refusal, match="Dites d’abord si Hôpitaux 1 se retire"):
         ballots.open_ballot(resolution=resolution(meeting))
     interests.settle_interest(interest=interest, withdraws=True)

@@ -1,6 +1,7 @@
 """Elections by college, in secret: candidates, rounds, ties, and the mandates that follow."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.test import Client
@@ -9,6 +10,7 @@ from association.governance.meetings.services import agendas, opening_and_closin
 from association.governance.models import Body, ItemKind, Mandate
 from association.governance.votes.redo_result import redo
 from association.governance.votes.result_wording import result_in_words
+from association.governance.votes.rules.tallies import Tally
 from association.governance.votes.seats_to_elect import seats_to_elect
 from association.governance.votes.services import ballots, corrections, counting, elections, resolutions
 from association.membership.models import College
@@ -362,3 +364,14 @@ def test_nor_does_who_left_it_before_the_vote_come_back(meeting):
     round_of(held, Hôpitaux_1=[lists["A"]], Hôpitaux_2=[lists["B"]])
     with pytest.raises(Refusal, match="ne s’allonge plus"):
         stands(held, "Hôpitaux 3", list_name="A")
+
+
+def test_two_candidates_do_not_count_their_election_alone(meeting):
+    held = election(meeting)
+    first, second = (stands(held, f"Hôpitaux {number}") for number in (1, 2))
+    ballot = ballots.open_ballot(resolution=held, secret=True)
+    count = partial(counting.enter_count, ballot=ballot, tallies=[Tally(5, 0, 0, {str(first.pk): 5})])
+    count(user=account_of(first.person))
+    with pytest.raises(Refusal, match="Un candidat a déjà compté"):
+        count(user=account_of(second.person))
+    assert count(user=factories.UserFactory()).state == "closed"

@@ -132,6 +132,8 @@ def test_no_address_is_named_twice():
     wrapped = [
         "/compte/email/",
         "/compte/password/reset/",
+        "/compte/second-facteur/totp/activate/",
+        "/compte/second-facteur/webauthn/add/",
         "/compte/second-facteur/totp/deactivate/",
         key,
         codes,

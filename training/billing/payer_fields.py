@@ -7,6 +7,7 @@ from django import forms
 from association.organisations.identifiers import clean_siret
 from association.organisations.models import Organisation
 from cms.bank_accounts import holds_iban
+from cms.cleaners import holds_web_address
 from cms.french import euros
 from training.billing.models import Fee
 from training.billing.services.fees import SAID
@@ -78,6 +79,9 @@ class PayerFields(forms.Form):
         data = super().clean()
         for name in _with_bank_account({name: data[name] for name in PRINTED if data.get(name)}):
             self.add_error(name, "Ce texte paraît sur la facture\u00a0: pas de compte bancaire.")
+        for name in PRINTED:
+            if holds_web_address(data.get(name) or ""):
+                self.add_error(name, "Ce texte paraît sur la facture\u00a0: pas d’adresse de site.")
         payer = data.get("payer")
         if payer and self.complete and data.get("billed_to") == "" and "siret" in data:
             if payer == Payer.PERSON:

@@ -5,7 +5,7 @@ from functools import partial
 
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.models import EmailAddress
-from allauth.account.utils import has_verified_email, passthrough_next_redirect_url
+from allauth.account.utils import get_next_redirect_url, has_verified_email, passthrough_next_redirect_url
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.models import SocialAccount
 from django.contrib import messages
@@ -29,6 +29,7 @@ from cms.cleaners import plain_address, untagged
 from cms.outbox.backend import KIND, UNCOUNTED
 from cms.outbox.rendering import render
 from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
+from cms.token_addresses import holds_token
 from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
@@ -164,6 +165,9 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         if template_prefix in RESETS:
             journal.record(Kind.RESET_ASKED, user=context.get("user"))
+        # An address typed wrong is a stranger's: it is not sent the personal link that one came from.
+        if "user" not in context and holds_token(get_next_redirect_url(self.request) or ""):
+            return super().send_mail(template_prefix, email, context)
         links = {name: self._with_next(address) for name, address in context.items() if name.endswith("_url")}
         return super().send_mail(template_prefix, email, context | links)
 
@@ -248,7 +252,7 @@ class AccountAdapter(DefaultAccountAdapter):
         visitor = f"{user.pk}:{user.password}:{network_of(self.get_client_ip(request))}"
         if is_over_limit_for(visitor, "sign-ins", limit=SIGN_INS_A_DAY, seconds=DAY):
             return too_many_requests(request)
-        if second_factors.second_factors(user).exists():
+        if second_factors.second_factors(user).exists() or not (kwargs["signup"] or has_verified_email(user)):
             journal.record(Kind.FIRST_FACTOR_PASSED, user=user)
         request.session[PROVED] = (_proof_of(user), time.time())
         address, said_at = request.session.pop(CLAIMED, (None, 0))

@@ -52,6 +52,12 @@ def password_reset(request, user, **kwargs):
     journal.record(Kind.RESET_DONE, user=user)
 
 
+def password_given_again(user, method, reauthenticated=False, **kwargs):
+    """Once in five minutes, the time that it counts for: nobody fills the journal with their own password."""
+    if method == "password" and reauthenticated and cache.add(f"password-again:{user.pk}", True, 300):
+        journal.record(Kind.FIRST_FACTOR_PASSED, user=user, again=True)
+
+
 def factor_used(user, authenticator, **kwargs):
     used = Kind.RECOVERY_USED if authenticator.type == RECOVERY else Kind.FACTOR_PASSED
     journal.record(used, user=user, factor=authenticator.type)
@@ -115,6 +121,7 @@ def groups_changed(instance, action, reverse, pk_set, **kwargs):
 
 LISTENERS = [
     (account.user_logged_in, signed_in),
+    (account.authentication_step_completed, password_given_again),
     (account.login_code_rejected, partial(note_event, Kind.REFUSED)),
     (account.password_reset, password_reset),
     (account.password_changed, partial(note_event, Kind.PASSWORD_CHANGED)),

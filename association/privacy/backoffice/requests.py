@@ -234,7 +234,8 @@ class HistoriesView(AsksWhoIsThere, Deciding):
         return [
             "Le site ne sait plus son nom\u00a0: écrivez-le comme dans les textes corrigés.",
             "Il quitte les journaux et les anciennes versions des pages, même s’il y désigne un homonyme.",
-            "Les éléments de la corbeille et les redirections qui le portent sont supprimés.",
+            "Les éléments de la corbeille, les redirections et les modifications d’annuaire en attente qui "
+            "le portent sont supprimés.",
             "Il est ensuite cherché dans toute la base\u00a0: vous lirez où il reste.",
             "Rien de tout cela ne s’annule.",
         ]

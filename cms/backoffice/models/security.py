@@ -8,7 +8,7 @@ from django.utils import timezone
 class SecurityEvent(models.Model):
     """One event of an account. user is whose account it is, by whoever acted on it if it was somebody else.
 
-    details holds identifiers and numbers, never a name, an address or a text somebody typed.
+    details holds identifiers and numbers, and the filters of an exported list, but for the words of a search.
     """
 
     class Kind(models.TextChoices):

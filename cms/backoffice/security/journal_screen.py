@@ -26,6 +26,7 @@ from cms.french import french_date
 WORDS = {
     "role": "Rôle",
     "factor": "Moyen",
+    "again": "Mot de passe redemandé",
     "sessions": "Sessions",
     "new_browser": "Nouveau navigateur",
     "closed_account": "Compte fermé",

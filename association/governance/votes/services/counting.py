@@ -31,7 +31,7 @@ def enter_count(*, ballot, tallies, user):
 
     Hands: it is then closed. Paper: it is closed once a second person has entered the same figures without
     seeing the first ones; discrepancies() says where they differ. Raises Refusal while telephones vote, for
-    figures that cannot be, where each is called by name, and once it is closed.
+    figures that cannot be, where each is called by name, to a second candidate, and once it is closed.
     """
     row = _counting(ballot)
     if row.by_name:
@@ -42,6 +42,7 @@ def enter_count(*, ballot, tallies, user):
             raise Refusal(f"{urn.name}\u00a0: {why}" if len(waiting) > 1 else why)
     if not row.secret:
         return _close(row, tallies, user)
+    _refuse_second_candidate(row, user)
     figures = [[one.ballots, one.blank, one.void, dict(one.votes)] for one in tallies]
     Count.objects.update_or_create(ballot=row, entered_by=user, defaults={"figures": figures})
     meeting, agree, differ = row.resolution.item.meeting, [], []
@@ -49,6 +50,14 @@ def enter_count(*, ballot, tallies, user):
         (agree if one.figures == figures else differ).append(counter_name(meeting, one.entered_by))
     log(meeting, "governance.enter_count", user, data={"ballot": row.pk})
     return _close(row, tallies, user, assessors=agree, dissenters=differ) if len(agree) > 1 else row
+
+
+def _refuse_second_candidate(ballot, user):
+    """Of the two who count the papers of an election, one at least does not stand in it."""
+    candidates = ballot.resolution.candidates.filter(withdrawn=False)
+    standing = {key for pair in candidates.values_list("person__user", "deputy__user") for key in pair if key}
+    if user and user.pk in standing and ballot.counts.filter(entered_by__in=standing - {user.pk}).exists():
+        raise Refusal("Un candidat a déjà compté\u00a0: le second comptage revient à qui ne se présente pas.")
 
 
 def rehearsed(enter):

@@ -22,7 +22,7 @@ def declare_interest(*, item, participant, reason, user=None):
         raise Refusal(f"Un intérêt de {participant} est déjà déclaré pour ce point.")
     _check_not_voting(item)
     made = Interest.objects.create(
-        item=item, participant=participant, reason=reason.strip()[:300], declared_by=user
+        item=item, participant=participant, reason=" ".join(reason.split())[:300], declared_by=user
     )
     log(meeting, "governance.declare_interest", user, data={"interest": made.pk})
     return made

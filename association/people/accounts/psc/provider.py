@@ -18,6 +18,8 @@ from requests import RequestException
 
 from association.people.accounts.middleware import asked_who_is_there
 from association.people.accounts.psc.claims import NotAProfessional, identity, kept
+from cms.backoffice.models import SecurityEvent
+from cms.backoffice.security import journal
 
 #: How long the configuration is kept: any stranger may begin a sign-in, again and again.
 CONFIGURATION_SECONDS = 300
@@ -78,11 +80,13 @@ class ProSanteConnect(OpenIDConnectProvider):
             raise ProviderException("No ID token or no userinfo.")
         if not token.get("sub") or userinfo.get("sub") != token["sub"]:
             raise ProviderException("The userinfo is not about the subject of the ID token.")
-        if token.get("azp", self.app.client_id) != self.app.client_id:
+        # Where it is for several, it says which asked for it (§3.1.3.7).
+        if token.get("azp", token.get("aud")) not in (self.app.client_id, [self.app.client_id]):
             raise ProviderException("The ID token was made for another client.")
         try:
             identity(userinfo)
         except NotAProfessional as refusal:
+            journal.record(SecurityEvent.Kind.REFUSED)
             messages.error(request, str(refusal))
             raise ImmediateHttpResponse(redirect("account_login")) from None
         said = {"userinfo": kept(userinfo), "id_token": {"nonce": token.get("nonce", "")}}

@@ -43,6 +43,10 @@ class Command(BaseCommand):
             "«\u00a0Équipe\u00a0», refermez aussitôt ceux qui ont été fermés depuis."
         )
         self.stdout.write(
+            "Ce qui a été dépublié, réservé ou effacé depuis est de nouveau là, profils publics "
+            "compris\u00a0: refaites-le avant de rouvrir le site."
+        )
+        self.stdout.write(
             "Les factures, avoirs, devis et reçus émis depuis sont perdus, et leurs numéros seront "
             "redonnés\u00a0: refaites-les, dans l’ordre, avant d’en émettre d’autres."
         )
