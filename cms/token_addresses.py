@@ -49,6 +49,8 @@ _END = r"\s\"'<>"
 #: A mail program that cuts a link may put a space, or a quote, before its key or in it.
 _HELD = re.compile(rf"({PATTERN})(?:[^{_END}]|[{_END}]{{1,3}}(?=[\w:-]{{20}}))+", re.IGNORECASE)
 _SIGNATURE = re.compile(r":[\w-]{43}(?![\w-])")
+#: How what Fernet encrypted begins.
+_ENCRYPTED = re.compile(r"gAAAAA[\w=-]{20,}")
 
 
 def holds_token(path):
@@ -58,4 +60,4 @@ def holds_token(path):
 
 def without_tokens(text):
     """The text, with nothing after what announces a key, nor the signature of one that stands elsewhere."""
-    return _SIGNATURE.sub(":***", _HELD.sub(r"\1***", text))
+    return _SIGNATURE.sub(":***", _ENCRYPTED.sub("***", _HELD.sub(r"\1***", text)))

@@ -230,9 +230,16 @@ def _parsed(value):
     if not isinstance(value, str) or not value.startswith(("[", "{")):
         return None
     try:
-        return json.loads(value)
+        return json.loads(value, object_pairs_hook=_without_loss)
     except (ValueError, RecursionError):
         return None
+
+
+def _without_loss(pairs):
+    """A dictionary. Raises ValueError for a key that stands twice: its first value would not be read."""
+    if len(found := dict(pairs)) < len(pairs):
+        raise ValueError
+    return found
 
 
 def _is_sound(value, levels):

@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin.viewsets import viewsets
 
+from association.people.models import Person
 from association.privacy.services.erasure import erase_person
 from cms import syslog
 from cms.backoffice import audit
@@ -18,7 +19,7 @@ from cms.backoffice.exports import download
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.roles import Role
 from cms.backoffice.security import alerts, journal, middleware
-from cms.backoffice.security.export_counts import Tally
+from cms.backoffice.security.export_counts import Tally, name_columns
 from cms.backoffice.viewsets import RecordViewSet
 from cms.privacy import handling, retention
 from cms.privacy.subjects import Subject
@@ -91,6 +92,14 @@ def test_an_export_is_written_down_before_it_leaves_whatever_its_address_holds(s
     """PostgreSQL refuses a NUL: the list left, then its event failed."""
     staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/person/?export=csv&x=a%00")  # nothing is read
     assert exports().get().details["filters"] == {"export": ["csv"], "x": ["a"]}
+
+
+def test_the_filters_that_are_noted_are_those_that_counted(staff_client):
+    client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
+    client.get(f"/admin/person/?export=csv&q=Martin&q=&{'x=48&' * 40}x=31&y=Aline+Abadie")
+    assert exports().get().details["filters"] == {"export": ["csv"], "x": ["48", "31"], "y": ["…"]}
+    client.get("/admin/person/", {"export": "csv", "x": range(32)})
+    assert exports().latest("pk").details["filters_left_out"] == 2
 
 
 def test_wagtails_own_exports_are_counted(client):
@@ -275,3 +284,8 @@ def test_a_member_does_not_fill_the_journal_with_lists(rf, monkeypatch):
     request.user, request.session = factories.UserFactory(), {}
     assert [site(request).status_code for _ in range(2)] == [200, 429]
     assert exports().count() == 1
+
+
+def test_people_are_counted_under_the_headings_of_their_own_table():
+    headings = [Person._meta.get_field(name).verbose_name for name in ("id", "last_name", "first_name")]
+    assert name_columns(headings) == [1, 2]

@@ -79,3 +79,9 @@ def test_half_of_a_double_name_is_found_afterwards_and_not_blanked(name):
     hortense = Subject(names=(("Hortense", name),))
     assert Mentions(hortense, only_searched=True).found_in("Voir Hortense Valbrun")
     assert not Mentions(hortense).found_in("Voir Hortense Valbrun")
+
+
+def test_a_name_is_not_hidden_by_a_key_that_stands_twice():
+    mentions, typed = Mentions(Subject(names=(("Eva", "Durand"),))), '{"a":"Eva Durand","a":""}'
+    assert mentions.found_in(typed)
+    assert "Durand" not in mentions.blanked(typed)

@@ -41,6 +41,7 @@ def test_every_address_that_takes_a_key_is_listed_and_no_other():
             "GET /compte/login/?next=%2Fseances%2F*** HTTP",
         ),
         ("?u=%252Fseances%252FWzE0%253AZaJ", "?u=%252Fseances%252F***"),
+        (f"Forbidden: /lettre/confirme/gAAAAAB{'x' * 90}=/", "Forbidden: /lettre/confirme/***/"),
         ('"/compte/password/reset/key/1-abc/" 404', '"/compte/password/reset/key/***" 404'),
         ("Not Found: /seances/ WzE0:1vXk2a:Za-J6VUq0pLm/ (404)", "Not Found: /seances/*** (404)"),
         ("Not Found: /presentation/equipe/", "Not Found: /presentation/equipe/"),

@@ -106,6 +106,9 @@ def test_the_agency_gets_who_came_with_their_number_and_the_manager_sees_who_has
     address = reverse("training_dpc", args=[held.pk])
     assert address in manager.get(held.get_backoffice_url()).text
     assert "Sans n°" in manager.get(address).text
+    assert "Identité à confirmer" not in manager.get(address).text
+    Person.objects.update(to_confirm="identity")
+    assert "Identité à confirmer" in manager.get(address).text
     manager.post(address, {"number": "26.001"})
     taken = manager.get(address, {"export": "csv"}).text
     assert "99 12 345;26.001;10001234565" in taken

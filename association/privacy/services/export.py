@@ -154,4 +154,4 @@ def _value(row, path):
         return [str(one) for one in value.all()]
     if isinstance(value, Model):
         return str(value)
-    return value.name if hasattr(value, "storage") else value
+    return (value.name or "").rpartition("/")[2] if hasattr(value, "storage") else value

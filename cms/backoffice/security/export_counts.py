@@ -60,7 +60,7 @@ def count_exported(headings, rows):
 
 def name_columns(headings):
     """The places of the columns that name somebody. « Nom » alone may be that of an organisation."""
-    words = [str(heading).casefold() for heading in headings]
+    words = [str(heading).casefold().removesuffix(" d’exercice") for heading in headings]
     naming = {"personne", "prénom", "nom"} if "prénom" in words else {"personne"}
     return [place for place, word in enumerate(words) if word in naming]
 

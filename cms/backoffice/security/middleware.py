@@ -17,7 +17,7 @@ LISTS = ("text/csv", "application/json", "application/vnd.openxmlformats")
 #: What somebody typed in a search may be a name: that they searched is kept, not the words.
 TYPED = ("q", "label", "name", "next")
 #: Characters that are kept of the name of a filter, and of a value; filters, and values of each.
-LONGEST, MOST_FILTERS, MOST_VALUES = 60, 20, 10
+LONGEST, MOST_FILTERS, MOST_VALUES = 60, 20, 30
 #: Outside the staff: each is a line of the journal, which anybody could otherwise fill.
 LISTS_A_DAY = 200
 
@@ -65,8 +65,9 @@ def has_taken_enough(user):
 
 def note(request, written):
     asked = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL keeps no NUL
-    filters = [(name, values) for name, values in asked.lists() if any(values)]
-    cut = {"filters_left_out": len(filters) - MOST_FILTERS} if len(filters) > MOST_FILTERS else {}
+    filters = [(name, kept) for name, values in asked.lists() if any(kept := _kept(name, values))]
+    left_out = len(filters[MOST_FILTERS:]) + sum(len(values[MOST_VALUES:]) for _, values in filters)
+    cut = {"filters_left_out": left_out} if left_out else {}
     journal.record(
         SecurityEvent.Kind.EXPORTED,
         user=request.user,
@@ -75,8 +76,16 @@ def note(request, written):
         people=written.people or None,
         path=request.path,
         **cut,
-        filters={
-            name[:LONGEST]: ["…"] if name in TYPED else [one[:LONGEST] for one in values[:MOST_VALUES]]
-            for name, values in filters[:MOST_FILTERS]
-        },
+        filters={name[:LONGEST]: values[:MOST_VALUES] for name, values in filters[:MOST_FILTERS]},
     )
+
+
+def _kept(name, values):
+    """The values of a filter, once each, the last one last: it is the one that counts, where only one does.
+
+    Lists are filtered by keys, codes and days: what has a space or an « @ » was typed.
+    """
+    if name in TYPED:
+        return ["…"] if values[-1] else []
+    kept = ["…" if " " in one or "@" in one else one[:LONGEST] for one in reversed(values)]
+    return list(dict.fromkeys(kept))[::-1]

@@ -75,6 +75,7 @@ class DpcView(OfSession):
             "rows": [cells(one) for one in people],
             "action": self.session.course.dpc_action,
             "without_number": [link_to_record(one.person) for one in people if not one.person.rpps],
+            "unrecognised": [link_to_record(one.person) for one in people if one.person.is_unrecognised],
         }
 
     def perform(self, data):
