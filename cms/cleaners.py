@@ -144,7 +144,7 @@ def _plainer_address(address):
 
 def holds_web_address(text: str) -> bool:
     """Whether a text holds the beginning of a web address, however it is spelt."""
-    plain = normalized("NFKC", text).casefold()
+    plain = without_accents(normalized("NFKC", text))
     return "://" in plain or "www." in plain
 
 

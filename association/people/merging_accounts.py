@@ -133,7 +133,9 @@ def after_separation(kept, absorbed, before, merged_at):
         [one.user_id for one in (kept, absorbed) if one.user_id and one.user.email not in signing_in],
         merged_at,
     )
-    sent = _messages_to(kept) | Message.objects.filter(address__in=written)  # some go to an organisation
+    # Some went to an organisation, or to a third record that a later merge, undone since, had joined.
+    theirs = PersonEmail.objects.filter(person__in=(kept, absorbed)).values_list("address", flat=True)
+    sent = _messages_to(kept) | Message.objects.filter(address__in={*written, *theirs})
     links = sent.filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))
     for one in (kept, absorbed):

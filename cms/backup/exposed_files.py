@@ -1,5 +1,6 @@
 """Private files that other accounts of the machine can read: `manage.py check --deploy` looks for them."""
 
+import pwd
 import stat
 from contextlib import suppress
 from itertools import islice
@@ -23,7 +24,7 @@ def private_files_are_private(app_configs, **kwargs):
     names = "\n".join(f"    {path}" for path in found)
     return [
         Error(
-            f"Every account of this machine can read private files, among them:\n{names}",
+            f"Other accounts of this machine can read private files, among them:\n{names}",
             hint="chmod -R go= on the folders that hold them (docs/operations.md).",
             id="backup.E001",
         )
@@ -46,22 +47,29 @@ def exposed_files():
     public = {Path(settings.PAGES_DIR), settings.DATA_DIR / "stylesheet"}
     if settings.STATIC_ROOT:
         public.add(Path(settings.STATIC_ROOT))
-    for place in private_places():
+    public = {path.resolve() for path in public}
+    for place in map(Path.resolve, private_places()):  # a link may stand for a folder on another disk
         if all(_lets_others_pass(folder) for folder in place.parents):
             yield from _exposed(place, public)
 
 
 def _lets_others_pass(folder):
-    return not folder.exists() or folder.stat().st_mode & stat.S_IXOTH
+    return not folder.exists() or _rights_of_others(folder.stat()) & stat.S_IXOTH
+
+
+def _rights_of_others(status):
+    """Those of everybody, and those of the group where it is not the owner's own (www-data, say)."""
+    with suppress(KeyError):  # a container may run as a number that has no account
+        if status.st_gid != pwd.getpwuid(status.st_uid).pw_gid:
+            return status.st_mode | (status.st_mode & stat.S_IRWXG) >> 3
+    return status.st_mode
 
 
 def _exposed(path, public):
-    with suppress(
-        FileNotFoundError, PermissionError
-    ):  # what we may not read ourselves, others may not either
-        mode = path.lstat().st_mode
-        if stat.S_ISREG(mode) and mode & stat.S_IROTH:
+    with suppress(FileNotFoundError, PermissionError):  # what we may not read, others may not either
+        status = path.lstat()
+        if stat.S_ISREG(status.st_mode) and _rights_of_others(status) & stat.S_IROTH:
             yield path
-        elif stat.S_ISDIR(mode) and mode & stat.S_IXOTH and path not in public:
+        elif stat.S_ISDIR(status.st_mode) and _rights_of_others(status) & stat.S_IXOTH and path not in public:
             for child in path.iterdir():
                 yield from _exposed(child, public)

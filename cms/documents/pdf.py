@@ -26,6 +26,8 @@ UNDRAWN = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DO
 ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
 #: Drawn in the place of such a character.
 BOX = "\u25a1"
+#: Never replaced so, whatever somebody joined to one: every « € » of the document would be.
+FRENCH = re.compile("[\x00-\xffŒœŸ’…–—\u202f€]")
 #: Beyond so many different ones, or seconds spent on them, only the letters of our own alphabet are kept.
 TRIES, SECONDS = 12, 3
 OURS = re.compile(r"[^\n -~\u00a0-\u024f\u2010-\u202f\u20ac]")
@@ -122,4 +124,4 @@ def _readable(text):
 
 def _undrawn(found):
     text = ESCAPED.sub(lambda match: chr(int(match[1], 16)), found["text"])
-    return {letter for letter in text if ord(letter) > 127}
+    return {letter for letter in text if not FRENCH.match(letter)}

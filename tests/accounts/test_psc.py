@@ -45,6 +45,15 @@ def refused(client, path, why="Connexion impossible"):
     assert not SocialAccount.objects.exists()
 
 
+def test_a_card_brought_to_two_browsers_opens_one_account(service):
+    first, second = Client(), Client()
+    for browser in (first, second):
+        browser.get(leave(browser))
+    give_address(first)
+    assert "vient déjà d’être ouvert" in give_address(second, "autre@chu.invalid").text
+    assert User.objects.count() == 1
+
+
 class TestTheDoor:
     def test_it_is_not_there_otherwise(self, client, site):
         assert "Pro Santé Connect" not in client.get("/compte/login/").text

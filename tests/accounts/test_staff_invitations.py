@@ -17,7 +17,7 @@ from cms.backoffice.errors import Refusal
 from cms.backoffice.models import AuditEntry
 from cms.backoffice.roles import Role
 from tests import factories
-from tests.accounts.doing import CHOSEN, give_application, sign_in
+from tests.accounts.doing import CHOSEN, give_application, reauthenticate, sign_in
 from tests.backoffice.forms import shown
 from tests.newsletter.test_after_a_restore import restored
 from tests.outbox.reading import link_in, mailed
@@ -82,6 +82,8 @@ def test_a_colleague_who_has_an_account_joins_with_any_of_its_addresses(office, 
     lea = Client()
     assert f"/compte/login/?next={link()}" in lea.get(link()).text
     sign_in(lea, user, next=link())
+    assert "reauthenticate" in lea.get(link()).url, "a session left open does not replace the password"
+    reauthenticate(lea)
     assert "Accepter l’invitation" in lea.get(link()).text
     assert accept(client=lea).request["PATH_INFO"] == "/admin/"
     assert team.roles_of(user) == {Role.TRAINING_MANAGER}
@@ -117,6 +119,7 @@ def test_an_account_that_joins_keeps_no_way_in_that_a_predecessor_left(office):
         sign_in(client, user)
     SocialAccount.objects.create(user=user, provider="psc", uid="810000000001")
     Authenticator.objects.create(user=user, type=Authenticator.Type.RECOVERY_CODES, data={})
+    reauthenticate(lea)
     accept(client=lea)
     user.refresh_from_db()
     assert team.roles_of(user) == {Role.TRAINING_MANAGER} and user.check_password(CHOSEN)
@@ -166,6 +169,7 @@ def test_a_former_address_of_an_account_that_joins_is_sent_no_more_personal_link
     )
     invite(office)
     sign_in(client, user)
+    reauthenticate(client)
     accept(client=client)
     assert [one.address for one in person.emails.filter(preferred=True)] == [ADDRESS]
     assert person.emails.count() == 1
@@ -292,6 +296,7 @@ class TestWhoMayInvite:
         invite(office)
         client = Client()
         client.force_login(owner)
+        reauthenticate(client)
         assert "rang est plus élevé" in accept(client=client).text
         assert not owner.role_holdings.exists()
 

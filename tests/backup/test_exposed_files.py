@@ -1,5 +1,7 @@
 """The deployment check looks at the real files, and those that production writes are the site's alone."""
 
+from types import SimpleNamespace
+
 import pytest
 
 from cms.backup import exposed_files
@@ -37,6 +39,21 @@ def test_a_private_file_that_others_can_read_fails_the_check(data_dir, name, mod
     found = exposed_files.private_files_are_private(None)
     assert [error.id for error in found] == (["backup.E001"] if told else [])
     assert not told or str(data_dir / name) in found[0].msg
+
+
+@pytest.mark.parametrize("is_own_group", [True, False])
+def test_so_does_one_that_another_group_can_read(data_dir, monkeypatch, is_own_group):
+    write(data_dir / "private/minutes.pdf", 0o640, 0o750)
+    own = data_dir.stat().st_gid + (not is_own_group)
+    monkeypatch.setattr(exposed_files.pwd, "getpwuid", lambda uid: SimpleNamespace(pw_gid=own))
+    assert bool(exposed_files.private_files_are_private(None)) != is_own_group
+
+
+def test_and_one_whose_folder_is_a_link(data_dir, monkeypatch):
+    write(data_dir / "disk/minutes.pdf", 0o644, 0o755)
+    (data_dir / "private").symlink_to(data_dir / "disk")
+    monkeypatch.setattr(exposed_files, "private_places", lambda: [data_dir / "private"])
+    assert exposed_files.private_files_are_private(None)
 
 
 WRITING = """

@@ -219,7 +219,11 @@ def test_neither_a_free_place_nor_a_fund_passes_to_who_comes_instead(session):
 
 
 def test_no_site_to_pay_on_is_printed_as_an_order_number(client, session):
-    said = {"payer": "employer", "billed_to": "CH", "order_number": "Payer sur https://ailleurs.invalid"}
+    said = {
+        "payer": "employer",
+        "billed_to": "CH",
+        "order_number": "Sur https:\u034f//ailleurs.invalid",
+    }
     assert "pas d’adresse de site" in sign_up(client, session, professional(), **said)
 
 

@@ -100,6 +100,11 @@ def test_what_no_font_draws_becomes_a_box_and_the_rest_stays():
     assert "Merci □ à □ tous, α ≥ 2" in found.words
 
 
+def test_a_sign_joined_to_a_euro_takes_no_other_euro_away():
+    found = read(pdf.compile("minutes", minutes(summary="€\u20dd é\u20dd ɏ 中 puis 90 € réglés")))
+    assert "90 € réglés" in found.words
+
+
 @few_examples
 @example(text="0\u0e33")
 @given(text=st.text(max_size=200))

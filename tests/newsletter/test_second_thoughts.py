@@ -131,6 +131,15 @@ def test_a_link_from_before_an_objection_does_not_lift_it(client, letter):
     assert Suppression.objects.exists()
 
 
+def test_nor_does_it_undo_a_refusal_made_since(client, letter):
+    with time_machine.travel(timezone.now() - timedelta(hours=1)):
+        link = f"/lettre/confirmer/{request_token('lou@exemple.invalid', letter)}/"
+        client.post(link)
+    Wish.objects.create(contact=Wish.objects.get().contact, wants=False, source="link", at=timezone.now())
+    client.post(link)
+    assert not Wish.objects.standing().exists()
+
+
 def test_a_letter_of_agreement_goes_to_who_accepts_the_letters_of_the_network(letter, reader):
     Letter.objects.update(basis="consent")
     letter.refresh_from_db()

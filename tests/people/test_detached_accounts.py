@@ -239,3 +239,14 @@ def test_a_link_made_by_a_page_under_way_ends_too_and_the_next_ones_work():
         ([7], True),
         ([7], False),
     ]
+
+
+def test_a_link_sent_during_a_second_merge_ends_once_both_are_undone():
+    hers, his, twin = (factories.person(email=address) for address in (HERS, HIS, HIS))
+    first = merge(model="people.Person", kept_id=hers.pk, absorbed_id=his.pk, user=None)
+    second = merge(model="people.Person", kept_id=twin.pk, absorbed_id=hers.pk, user=None)
+    link_sent(Person.objects.get(pk=twin.pk))
+    assert Message.objects.get(secret=True, subject="Lien").address == HIS
+    undo(merge=second, user=None)
+    undo(merge=first, user=None)
+    assert Person.objects.get(pk=hers.pk).handed_back_at

@@ -85,3 +85,10 @@ def test_a_name_is_not_hidden_by_a_key_that_stands_twice():
     mentions, typed = Mentions(Subject(names=(("Eva", "Durand"),))), '{"a":"Eva Durand","a":""}'
     assert mentions.found_in(typed)
     assert "Durand" not in mentions.blanked(typed)
+
+
+def test_a_number_that_she_typed_herself_is_searched_for_and_erases_nothing():
+    person = factories.person(user=factories.UserFactory(), rpps="10003456786")
+    audit.record(person, "people.edit_own_profile", user=person.user, data={"fields": ["rpps"]})
+    subject = subject_of(person=person)
+    assert (subject.rpps, with_other_names(subject).rpps) == ("", "10003456786")

@@ -37,7 +37,9 @@ def test_it_is_reached_from_the_catalogue_the_courses_and_the_search(funded, cli
     course = client.get(f"/formations/{funded.slug}/").text
     assert 'href="/financements/"' in course and ">Entreprise</span>" in course
     [charter] = re.findall(r'href="(/financements/charte-\d+\.pdf)"', course)
-    assert b"".join(client.get(charter).streaming_content).startswith(b"%PDF")
+    signed = client.get(charter)
+    assert b"".join(signed.streaming_content).startswith(b"%PDF")
+    assert signed["X-Robots-Tag"] == "noindex"
     assert (
         "/financements/?financeur=Laboratoire+Exemple" in client.get("/recherche/?q=laboratoire+exemple").text
     )

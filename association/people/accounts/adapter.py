@@ -51,7 +51,8 @@ KINDS = {
     "unknown_account": "people.no_new_account",
 }
 #: What answers somebody who forgot their password, whether they have an account or not.
-RESETS = ("account/email/password_reset_key", "account/email/unknown_account")
+RESET_LINK = "account/email/password_reset_key"
+RESETS = (RESET_LINK, "account/email/unknown_account")
 #: Characters that the page where one was going may add to the link of a message.
 LONGEST_NEXT = 400
 #: Characters of that page's address, once encoded.
@@ -166,7 +167,7 @@ class AccountAdapter(DefaultAccountAdapter):
         if template_prefix in RESETS:
             journal.record(Kind.RESET_ASKED, user=context.get("user"))
         # An address typed wrong is a stranger's: it is not sent the personal link that one came from.
-        if "user" not in context and holds_token(get_next_redirect_url(self.request) or ""):
+        if template_prefix != RESET_LINK and holds_token(get_next_redirect_url(self.request) or ""):
             return super().send_mail(template_prefix, email, context)
         links = {name: self._with_next(address) for name, address in context.items() if name.endswith("_url")}
         return super().send_mail(template_prefix, email, context | links)

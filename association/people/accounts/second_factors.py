@@ -76,8 +76,8 @@ def still_opens(request):
     Removing a key or a card, and setting up a first factor, end the sessions in the list: not a sign-in that
     was under way.
     """
-    user = User.objects.select_for_update().get(pk=request.user.pk)  # a removal under way holds it
-    if not user.is_active:
+    user = User.objects.select_for_update().filter(pk=request.user.pk).first()  # a removal under way holds it
+    if user is None or not user.is_active:  # None: erased meanwhile
         return False
     records = get_authentication_records(request, user)
     cards = [one["uid"] for one in records if one["method"] == "socialaccount"]

@@ -25,7 +25,6 @@ from django.views.generic import FormView, TemplateView
 from association.people.accounts import security_events
 from association.people.accounts.forms import FirstAdministratorForm, InvitationForm
 from association.people.accounts.middleware import asked_who_is_there, lock_own_account
-from association.people.accounts.second_factors import second_factors
 from association.people.models import User
 from association.people.rules.browser_names import device
 from association.people.services import administrator, invitations, staff
@@ -117,10 +116,10 @@ class AcceptInvitationView(FormView):
         }
 
     def dispatch(self, request, *args, **kwargs):
-        """Joining takes the second factors of an account away: not by a session left unattended."""
+        """Joining replaces the password and the factors of an account: not by a session left unattended."""
         invitation = invitations.find_invitation(self.kwargs["key"])
         is_theirs = invitation and invitations.is_addressed_to(invitation, request.user)
-        asked = is_theirs and second_factors(request.user).exists() and asked_who_is_there(request)
+        asked = is_theirs and asked_who_is_there(request)
         return asked or super().dispatch(request, *args, **kwargs)
 
     def form_valid(self, form):

@@ -1,4 +1,4 @@
-"""The names and addresses that a person had before, or gave themselves.
+"""The names, addresses and RPPS number that a person had before, or gave themselves.
 
 They serve to look for what an erasure left, never to erase: they may have been mistakes, and be another's.
 """
@@ -28,6 +28,7 @@ def with_other_names(subject):
     former = [one for name in {*present, *merged} for one in list(_former_names(name, changes))[:MOST]]
     return replace(
         subject,
+        rpps=Person.objects.filter(pk=subject.person_id).values_list("rpps", flat=True).first() or "",
         names=tuple(sorted({*present, *typed, *merged, *former})),
         emails=tuple(sorted({*subject.emails, *_former_addresses(changes), *_unproved_addresses(subject)})),
     )

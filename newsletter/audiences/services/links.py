@@ -10,13 +10,14 @@ from functools import cache
 from cryptography.fernet import InvalidToken
 from django.conf import settings
 from django.core import signing
+from django.db.models import Q
 from django.urls import reverse
 
 from association.people.models import Person
 from cms.backoffice import merged_records
 from cms.cleaners import plain_address
 from cms.keys import cipher, signatures, signing_keys
-from newsletter.audiences.models import Contact, Suppression
+from newsletter.audiences.models import Contact, Suppression, Wish
 from newsletter.audiences.models.suppressions import address_hash
 from newsletter.letters.models import Letter
 
@@ -107,8 +108,8 @@ def request_token(address, letter):
 
 
 def request_of(token):
-    """(address, Letter) of a request, or None: damaged, too old, made before its address was set aside, or a
-    letter that is over."""
+    """(address, Letter) of a request, or None: damaged, too old, made before its address was set aside or
+    its reader refused that letter, or of a letter that is over."""
     try:
         said = _sealed().decrypt(token.encode(), ttl=int(CONFIRMED_WITHIN.total_seconds()))
     except InvalidToken:
@@ -116,6 +117,9 @@ def request_of(token):
     address, key = json.loads(said)
     made_at = datetime.fromtimestamp(_sealed().extract_timestamp(token.encode()) + 1, UTC)  # rounded up
     if Suppression.objects.filter(address_hash=address_hash(address), at__gte=made_at).exists():
+        return None
+    theirs = Q(contact__address=address) | Q(person__emails__address=address)
+    if Wish.objects.filter(theirs, Q(letter=key) | Q(letter=None), wants=False, at__gte=made_at).exists():
         return None
     letter = Letter.objects.filter(pk=key, in_use=True).first()
     return (address, letter) if letter else None

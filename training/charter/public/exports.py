@@ -85,6 +85,8 @@ def signed_charter(request, index, pk):
     """GET <register>/charte-12.pdf: the charter of a course as it was signed, once it was public."""
     public_page(request, index, FundingRegisterPage)
     charter = get_object_or_404(FundingCharter.objects.shown(), pk=pk)
-    return document_download(
+    response = document_download(
         charter.document, f"charte-{charter.year}-{charter.course_id}-v{charter.version}"
     )
+    response["X-Robots-Tag"] = "noindex"  # it names the trainers, and outlives their erasure
+    return response

@@ -6,6 +6,7 @@ from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from allauth.socialaccount.providers.base.constants import AuthProcess
 from django.contrib import messages
+from django.db import IntegrityError, transaction
 from django.shortcuts import redirect
 
 from association.people.accounts.psc.claims import identity
@@ -104,6 +105,15 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         # An address claimed by the provider proves nothing: the person types theirs, and confirms it.
         user.email, sociallogin.email_addresses = "", []
         return user
+
+    def save_user(self, request, sociallogin, form=None):
+        """All or nothing: the same card may have opened an account in another browser meanwhile."""
+        try:
+            with transaction.atomic():
+                return super().save_user(request, sociallogin, form)
+        except IntegrityError:
+            messages.warning(request, "Ce compte vient déjà d’être ouvert\u00a0: connectez-vous.")
+            raise ImmediateHttpResponse(redirect("account_login")) from None
 
     def get_connect_redirect_url(self, request, socialaccount):
         """Once an account is joined to a Pro Santé Connect identity, its person is known too."""
