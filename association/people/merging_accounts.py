@@ -134,7 +134,7 @@ def after_separation(kept, absorbed, before, merged_at):
         merged_at,
     )
     # Some went to an organisation, or to a third record that a later merge, undone since, had joined.
-    theirs = PersonEmail.objects.filter(person__in=(kept, absorbed)).values_list("address", flat=True)
+    theirs = [row.address for one in (kept, absorbed) for row in one.emails.trusted()]
     sent = _messages_to(kept) | Message.objects.filter(address__in={*written, *theirs})
     links = sent.filter(secret=True, created_at__gte=merged_at)
     linked = set(links.values_list("address", flat=True))

@@ -110,8 +110,9 @@ class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
 
 
 def _print_of(context):
-    """A hash of what the page of an act announces."""
-    return sha256(repr([context["consequences"], context.get("rows")]).encode()).hexdigest()
+    """A hash of what the page of an act announces, in whatever order the database gave its rows."""
+    rows = sorted(map(repr, context.get("rows", ())))
+    return sha256(repr([context["consequences"], rows]).encode()).hexdigest()
 
 
 class TransitionView(BaseObjectMixin, ActView):

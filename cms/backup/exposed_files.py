@@ -1,5 +1,6 @@
 """Private files that other accounts of the machine can read: `manage.py check --deploy` looks for them."""
 
+import os
 import pwd
 import stat
 from contextlib import suppress
@@ -58,9 +59,9 @@ def _lets_others_pass(folder):
 
 
 def _rights_of_others(status):
-    """Those of everybody, and those of the group where it is not the owner's own (www-data, say)."""
+    """Those of everybody, and those of the group where it is neither the owner's nor ours (www-data)."""
     with suppress(KeyError):  # a container may run as a number that has no account
-        if status.st_gid != pwd.getpwuid(status.st_uid).pw_gid:
+        if status.st_gid not in (os.getegid(), pwd.getpwuid(status.st_uid).pw_gid):
             return status.st_mode | (status.st_mode & stat.S_IRWXG) >> 3
     return status.st_mode
 

@@ -236,10 +236,8 @@ def _parsed(value):
 
 
 def _without_loss(pairs):
-    """A dictionary. Raises ValueError for a key that stands twice: its first value would not be read."""
-    if len(found := dict(pairs)) < len(pairs):
-        raise ValueError
-    return found
+    """A dictionary; a list where a key stands twice, whose first value would not be read."""
+    return found if len(found := dict(pairs)) == len(pairs) else [list(pair) for pair in pairs]
 
 
 def _is_sound(value, levels):

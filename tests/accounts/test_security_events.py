@@ -257,7 +257,9 @@ def test_so_is_the_right_password_of_an_account_that_was_never_confirmed(client)
     assert SecurityEvent.objects.get().kind == Kind.FIRST_FACTOR_PASSED
 
 
-def test_an_address_typed_wrong_is_not_sent_the_invitation_one_came_from(client, site):
-    client.post("/compte/password/reset/?next=/compte/invitation/SECRET/", {"email": "autre@essai.invalid"})
+@pytest.mark.parametrize("by", ["", "/compte/reauthenticate/%3Fnext="])
+def test_an_address_typed_wrong_is_not_sent_the_invitation_one_came_from(client, site, by):
+    page = f"/compte/password/reset/?next={by}/compte/invitation/SECRET/"
+    client.post(page, {"email": "autre@essai.invalid"})
     (message,) = mailed("autre@essai.invalid")
     assert "SECRET" not in link_in(message, "/compte/signup/")

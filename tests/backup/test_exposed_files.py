@@ -46,6 +46,7 @@ def test_so_does_one_that_another_group_can_read(data_dir, monkeypatch, is_own_g
     write(data_dir / "private/minutes.pdf", 0o640, 0o750)
     own = data_dir.stat().st_gid + (not is_own_group)
     monkeypatch.setattr(exposed_files.pwd, "getpwuid", lambda uid: SimpleNamespace(pw_gid=own))
+    monkeypatch.setattr(exposed_files.os, "getegid", lambda: own)
     assert bool(exposed_files.private_files_are_private(None)) != is_own_group
 
 

@@ -88,6 +88,16 @@ def test_staff_prepare_preview_then_open(staffer, new_text):
     assert "L’article 4 change." in letter.text
 
 
+def test_a_message_changed_since_the_preview_is_read_again_before_it_leaves(staffer, campaign, members):
+    address = reverse("signaturecampaign:ouvrir", args=[campaign.pk])
+    form = {"previewed": staffer.get(address).context["previewed"]}
+    SignatureCampaign.objects.update(message="Un autre mot.")
+    again = staffer.post(address, form)
+    assert "a changé" in shown(again) and not Message.objects.exists()
+    staffer.post(address, {"previewed": again.context["previewed"]})
+    assert Message.objects.exists()
+
+
 def test_opening_twice_writes_once(staffer, campaign, members):
     campaigns.open_campaign(campaign=campaign, user=None)
     with pytest.raises(Refusal, match="ouverte"):

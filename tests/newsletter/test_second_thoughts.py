@@ -7,12 +7,12 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import Profession
+from association.people.models import PersonEmail, Profession
 from association.people.services.consents import record_consent
 from cms.backoffice.roles import Role
 from cms.jobs.models import Worker
 from newsletter.audiences.models import Contact, Segment, Suppression, Wish
-from newsletter.audiences.services.links import request_token
+from newsletter.audiences.services.links import request_of, request_token
 from newsletter.audiences.services.recipients import recipients
 from newsletter.audiences.services.suppressing import suppress
 from newsletter.letters.models import Letter
@@ -138,6 +138,25 @@ def test_nor_does_it_undo_a_refusal_made_since(client, letter):
     Wish.objects.create(contact=Wish.objects.get().contact, wants=False, source="link", at=timezone.now())
     client.post(link)
     assert not Wish.objects.standing().exists()
+
+
+def test_who_had_objected_confirms_two_letters_one_after_the_other(client, letter):
+    other = Letter.objects.create(name="Une autre lettre", slug="autre")
+    with time_machine.travel(timezone.now() - timedelta(hours=2)):
+        suppress(address="lou@exemple.invalid", reason="objection")
+    with time_machine.travel(timezone.now() - timedelta(hours=1)):
+        tokens = [request_token("lou@exemple.invalid", one) for one in (letter, other)]
+    for token in tokens:
+        client.post(f"/lettre/confirmer/{token}/")
+    assert Wish.objects.filter(wants=True).count() == 2
+
+
+def test_the_refusal_of_who_only_typed_an_address_ends_no_link_sent_there(letter, reader):
+    with time_machine.travel(timezone.now() - timedelta(hours=1)):
+        token = request_token("lou@exemple.invalid", letter)
+    PersonEmail.objects.create(person=reader, address="lou@exemple.invalid", source=PersonEmail.FROM_SPACE)
+    Wish.objects.create(person=reader, wants=False, source="space", at=timezone.now())
+    assert request_of(token)
 
 
 def test_a_letter_of_agreement_goes_to_who_accepts_the_letters_of_the_network(letter, reader):

@@ -82,7 +82,7 @@ def test_half_of_a_double_name_is_found_afterwards_and_not_blanked(name):
 
 
 def test_a_name_is_not_hidden_by_a_key_that_stands_twice():
-    mentions, typed = Mentions(Subject(names=(("Eva", "Durand"),))), '{"a":"Eva Durand","a":""}'
+    mentions, typed = Mentions(Subject(names=(("Eva", "Durand"),))), r'{"a":"\u00c9va Durand","a":""}'
     assert mentions.found_in(typed)
     assert "Durand" not in mentions.blanked(typed)
 

@@ -29,7 +29,7 @@ from cms.cleaners import plain_address, untagged
 from cms.outbox.backend import KIND, UNCOUNTED
 from cms.outbox.rendering import render
 from cms.pages.rate_limits import DAY, is_over_limit_for, too_many_requests
-from cms.token_addresses import holds_token
+from cms.token_addresses import without_tokens
 from cms.visitor_networks import network_of
 
 Kind = SecurityEvent.Kind
@@ -166,8 +166,9 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         if template_prefix in RESETS:
             journal.record(Kind.RESET_ASKED, user=context.get("user"))
+        going_to = get_next_redirect_url(self.request) or ""
         # An address typed wrong is a stranger's: it is not sent the personal link that one came from.
-        if template_prefix != RESET_LINK and holds_token(get_next_redirect_url(self.request) or ""):
+        if template_prefix != RESET_LINK and without_tokens(going_to) != going_to:
             return super().send_mail(template_prefix, email, context)
         links = {name: self._with_next(address) for name, address in context.items() if name.endswith("_url")}
         return super().send_mail(template_prefix, email, context | links)

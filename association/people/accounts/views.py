@@ -25,7 +25,6 @@ from django.views.generic import FormView, TemplateView
 from association.people.accounts import security_events
 from association.people.accounts.forms import FirstAdministratorForm, InvitationForm
 from association.people.accounts.middleware import asked_who_is_there, lock_own_account
-from association.people.models import User
 from association.people.rules.browser_names import device
 from association.people.services import administrator, invitations, staff
 from cms.backoffice.errors import Refusal
@@ -174,7 +173,8 @@ class OneChangeOfFactorsAtATime:
 
     @transaction.atomic
     def dispatch(self, request, *args, **kwargs):
-        User.objects.select_for_update().filter(pk=request.user.pk).first()
+        if request.method == "POST" and request.user.is_authenticated:
+            lock_own_account(request)
         return super().dispatch(request, *args, **kwargs)
 
 

@@ -13,7 +13,7 @@ from django.core import signing
 from django.db.models import Q
 from django.urls import reverse
 
-from association.people.models import Person
+from association.people.models import Person, PersonEmail
 from cms.backoffice import merged_records
 from cms.cleaners import plain_address
 from cms.keys import cipher, signatures, signing_keys
@@ -118,8 +118,14 @@ def request_of(token):
     made_at = datetime.fromtimestamp(_sealed().extract_timestamp(token.encode()) + 1, UTC)  # rounded up
     if Suppression.objects.filter(address_hash=address_hash(address), at__gte=made_at).exists():
         return None
-    theirs = Q(contact__address=address) | Q(person__emails__address=address)
-    if Wish.objects.filter(theirs, Q(letter=key) | Q(letter=None), wants=False, at__gte=made_at).exists():
+    if _refusals(address).filter(Q(letter=key) | Q(letter=None), at__gte=made_at).exists():
         return None
     letter = Letter.objects.filter(pk=key, in_use=True).first()
     return (address, letter) if letter else None
+
+
+def _refusals(address):
+    """What the reader of an address refused; not what confirming one letter says of the others."""
+    people = PersonEmail.objects.trusted().filter(address=address).values("person")
+    theirs = Wish.objects.filter(Q(contact__address=address) | Q(person__in=people), wants=False)
+    return theirs.exclude(source=Wish.Source.FORM)

@@ -15,6 +15,7 @@ from association.membership.joining.rules.campaigns import State, progress
 from association.membership.joining.services import campaigns as services
 from association.membership.models import SignatureCampaign
 from association.records.dated import today
+from cms.backoffice.changes import fingerprint
 from cms.backoffice.columns import DayColumn
 from cms.backoffice.display import link_to_record
 from cms.backoffice.exports import XLSX, attachment, write_xlsx
@@ -74,8 +75,17 @@ class OpenView(WritingView):
     done = "la campagne est ouverte, "
     only_as_previewed = True
 
+    @cached_property
+    def unsigned(self):
+        return [line for line in services.lines(self.object) if not line.signed]
+
+    def get_context_data(self, **kwargs):
+        """The addresses and the message are read on the sheet: they must not have changed either."""
+        addresses = [line.recipient.address for line in self.unsigned if line.recipient]
+        return super().get_context_data(**kwargs) | {"rows": [fingerprint(self.object), *addresses]}
+
     def consequences(self):
-        rows = [line for line in services.lines(self.object) if not line.signed]
+        rows = self.unsigned
         sent = sum(line.recipient is not None for line in rows)
         said = [
             f"{letters(sent)} aujourd’hui, chacune avec son lien de signature. La liste est sur la fiche.",

@@ -10,14 +10,12 @@ from django.db import IntegrityError, transaction
 from django.shortcuts import redirect
 
 from association.people.accounts.psc.claims import identity
-from association.people.accounts.psc.provider import ProSanteConnect, refuse_another_visit
+from association.people.accounts.psc.provider import ProSanteConnect, note_refused_card, refuse_another_visit
 from association.people.models import Person
 from association.people.rules.names import name_key
 from association.people.services import account_linking
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
-from cms.backoffice.security.alerts import FROM_ONE_ADDRESS
-from cms.pages.rate_limits import HOUR, is_over_limit
 
 ALREADY_THERE = (
     "Un compte à votre nom porte déjà ce numéro RPPS. S’il est à vous, connectez-vous plutôt avec votre mot "
@@ -60,9 +58,8 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
     def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
         """Log an answer of the service that is refused; not a cancellation, nor a visit that never left."""
-        is_answer = exception and request.resolver_match.url_name == "openid_connect_callback"
-        if is_answer and not is_over_limit(request, "refused cards", limit=FROM_ONE_ADDRESS, seconds=HOUR):
-            journal.record(SecurityEvent.Kind.REFUSED)
+        if exception and request.resolver_match.url_name == "openid_connect_callback":
+            note_refused_card(request)
 
     def _refuse_another_account(self, request, sociallogin):
         if request.user.pk is None or sociallogin.state.get("begun_by") != request.user.pk:

@@ -20,6 +20,8 @@ from association.people.accounts.middleware import asked_who_is_there
 from association.people.accounts.psc.claims import NotAProfessional, identity, kept
 from cms.backoffice.models import SecurityEvent
 from cms.backoffice.security import journal
+from cms.backoffice.security.alerts import FROM_ONE_ADDRESS
+from cms.pages.rate_limits import HOUR, is_over_limit
 
 #: How long the configuration is kept: any stranger may begin a sign-in, again and again.
 CONFIGURATION_SECONDS = 300
@@ -86,7 +88,7 @@ class ProSanteConnect(OpenIDConnectProvider):
         try:
             identity(userinfo)
         except NotAProfessional as refusal:
-            journal.record(SecurityEvent.Kind.REFUSED)
+            note_refused_card(request)
             messages.error(request, str(refusal))
             raise ImmediateHttpResponse(redirect("account_login")) from None
         said = {"userinfo": kept(userinfo), "id_token": {"nonce": token.get("nonce", "")}}
@@ -99,3 +101,9 @@ def refuse_another_visit(sociallogin):
     expected = sociallogin.state.get("nonce")
     if not expected or not constant_time_compare(str(token.get("nonce", "")), expected):
         raise ProviderException("The ID token was not made for this visit.")
+
+
+def note_refused_card(request):
+    """Such a refusal costs little to send: only enough to raise the alerts are logged."""
+    if not is_over_limit(request, "refused cards", limit=FROM_ONE_ADDRESS, seconds=HOUR):
+        journal.record(SecurityEvent.Kind.REFUSED)
