@@ -8,6 +8,7 @@ from django.core.cache import cache
 from django.db import transaction
 from django.test import Client
 
+from association.people.accounts import second_factors
 from association.people.services import staff as team
 from association.privacy.services.erasure import erase_person
 from cms.backoffice.models import SecurityEvent
@@ -263,3 +264,15 @@ def test_an_address_typed_wrong_is_not_sent_the_invitation_one_came_from(client,
     client.post(page, {"email": "autre@essai.invalid"})
     (message,) = mailed("autre@essai.invalid")
     assert "SECRET" not in link_in(message, "/compte/signup/")
+
+
+def test_who_is_erased_as_they_sign_in_is_turned_away_and_the_journal_names_nobody(client, site, monkeypatch):
+    user, still_opens = UserFactory(), second_factors.still_opens
+
+    def erased_meanwhile(request):
+        erase_person(user=user)
+        return still_opens(request)
+
+    monkeypatch.setattr(second_factors, "still_opens", erased_meanwhile)
+    assert sign_in(client, user).url == "/compte/login/"
+    assert SecurityEvent.objects.get(kind=Kind.REFUSED).user_id is None

@@ -302,8 +302,8 @@ class AccountAdapter(DefaultAccountAdapter):
         """Link the account to a person recorded since it was opened; end its oldest sessions."""
         response = super().post_login(request, user, **kwargs)
         if not second_factors.still_opens(request):
-            journal.record(Kind.REFUSED, user=user)
             logout(request)
+            journal.record(Kind.REFUSED, user=User.objects.filter(pk=user.pk).first())  # it may be erased
             messages.warning(request, "Ce compte vient de changer\u00a0: reconnectez-vous.")
             return redirect("account_login")
         staff.end_oldest_sessions(user=user)
