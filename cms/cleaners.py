@@ -149,7 +149,7 @@ def holds_web_address(text: str) -> bool:
 
 
 def holds_link(text: str) -> bool:
-    """The same, or the address of a mailbox."""
+    """Whether a text holds the beginning of a web address, or that of a mailbox, however it is spelt."""
     return holds_web_address(text) or "@" in normalized("NFKC", text)
 
 

@@ -55,14 +55,14 @@ class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
 
     def post(self, request, *args, **kwargs):
         seen = self.only_as_previewed and request.POST.get("previewed")
-        if not seen or seen == _print_of(self.get_context_data()):
+        if not seen or seen == _preview_hash(self.get_context_data()):
             return super().post(request, *args, **kwargs)
         form = self.get_form()
         form.add_error(None, CHANGED_SINCE)
         return self.form_invalid(form)
 
     def render_to_response(self, context, **kwargs):
-        previewed = _print_of(context) if self.only_as_previewed else ""
+        previewed = _preview_hash(context) if self.only_as_previewed else ""
         return super().render_to_response(context | {"previewed": previewed}, **kwargs)
 
     def form_valid(self, form):
@@ -109,7 +109,7 @@ class ActView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         }
 
 
-def _print_of(context):
+def _preview_hash(context):
     """A hash of what the page of an act announces, in whatever order the database gave its rows."""
     rows = sorted(map(repr, context.get("rows", ())))
     return sha256(repr([context["consequences"], rows]).encode()).hexdigest()

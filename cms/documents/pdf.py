@@ -26,7 +26,7 @@ UNDRAWN = re.compile(r'the text `"(?P<text>.+?)"` could not be displayed', re.DO
 ESCAPED = re.compile(r"\\u\{([0-9a-f]+)\}")
 #: Drawn in the place of such a character.
 BOX = "\u25a1"
-#: Never replaced so, whatever somebody joined to one: every « € » of the document would be.
+#: Never replaced by BOX: Typst names « € » when a sign is joined to it, and every amount would lose its own.
 FRENCH = re.compile("[\x00-\xffŒœŸ’…–—\u202f€]")
 #: Beyond so many different ones, or seconds spent on them, only the letters of our own alphabet are kept.
 TRIES, SECONDS = 12, 3

@@ -230,13 +230,13 @@ def _parsed(value):
     if not isinstance(value, str) or not value.startswith(("[", "{")):
         return None
     try:
-        return json.loads(value, object_pairs_hook=_without_loss)
+        return json.loads(value, object_pairs_hook=_dict_or_pairs)
     except (ValueError, RecursionError):
         return None
 
 
-def _without_loss(pairs):
-    """A dictionary; a list where a key stands twice, whose first value would not be read."""
+def _dict_or_pairs(pairs):
+    """A JSON object as a dictionary; as a list of pairs where a key stands twice, so as to lose no value."""
     return found if len(found := dict(pairs)) == len(pairs) else [list(pair) for pair in pairs]
 
 

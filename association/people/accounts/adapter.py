@@ -50,8 +50,8 @@ KINDS = {
     "account_already_exists": "people.no_new_account",
     "unknown_account": "people.no_new_account",
 }
-#: What answers somebody who forgot their password, whether they have an account or not.
 RESET_LINK = "account/email/password_reset_key"
+#: What answers somebody who forgot their password, whether they have an account or not.
 RESETS = (RESET_LINK, "account/email/unknown_account")
 #: Characters that the page where one was going may add to the link of a message.
 LONGEST_NEXT = 400
@@ -166,12 +166,15 @@ class AccountAdapter(DefaultAccountAdapter):
         """
         if template_prefix in RESETS:
             journal.record(Kind.RESET_ASKED, user=context.get("user"))
-        going_to = get_next_redirect_url(self.request) or ""
         # An address typed wrong is a stranger's: it is not sent the personal link that one came from.
-        if template_prefix != RESET_LINK and without_tokens(going_to) != going_to:
-            return super().send_mail(template_prefix, email, context)
-        links = {name: self._with_next(address) for name, address in context.items() if name.endswith("_url")}
-        return super().send_mail(template_prefix, email, context | links)
+        if template_prefix == RESET_LINK or not self._next_holds_token():
+            links = {name: self._with_next(url) for name, url in context.items() if name.endswith("_url")}
+            context = context | links
+        return super().send_mail(template_prefix, email, context)
+
+    def _next_holds_token(self):
+        going_to = get_next_redirect_url(self.request) or ""
+        return without_tokens(going_to) != going_to
 
     def _with_next(self, address):
         """Not where the link would be too long to open: anybody may ask for it in somebody else's name."""

@@ -4,6 +4,7 @@ from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 
+from allauth.account import app_settings as account_settings
 from allauth.account import signals as account
 from allauth.account.adapter import get_adapter
 from allauth.mfa import signals as mfa
@@ -53,8 +54,10 @@ def password_reset(request, user, **kwargs):
 
 
 def password_given_again(user, method, reauthenticated=False, **kwargs):
-    """Once in five minutes, the time that it counts for: nobody fills the journal with their own password."""
-    if method == "password" and reauthenticated and cache.add(f"password-again:{user.pk}", True, 300):
+    """Log a password that confirms who is there; once for as long as it holds, so as not to fill the
+    journal."""
+    seconds = account_settings.REAUTHENTICATION_TIMEOUT
+    if method == "password" and reauthenticated and cache.add(f"password-again:{user.pk}", True, seconds):
         journal.record(Kind.FIRST_FACTOR_PASSED, user=user, again=True)
 
 

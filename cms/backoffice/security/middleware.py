@@ -65,7 +65,7 @@ def has_taken_enough(user):
 
 def note(request, written):
     asked = QueryDict(request.GET.urlencode().replace("%00", ""))  # PostgreSQL keeps no NUL
-    filters = [(name, kept) for name, values in asked.lists() if any(kept := _kept(name, values))]
+    filters = [(name, kept) for name, values in asked.lists() if any(kept := _logged_values(name, values))]
     left_out = len(filters[MOST_FILTERS:]) + sum(len(values[MOST_VALUES:]) for _, values in filters)
     cut = {"filters_left_out": left_out} if left_out else {}
     journal.record(
@@ -80,10 +80,11 @@ def note(request, written):
     )
 
 
-def _kept(name, values):
-    """The values of a filter, once each, the last one last: it is the one that counts, where only one does.
+def _logged_values(name, values):
+    """What the journal keeps of the values of a filter: each once, and « … » for those somebody typed.
 
-    Lists are filtered by keys, codes and days: what has a space or an « @ » was typed.
+    The last value stays last: a filter that takes only one reads that one. Lists are filtered by keys, codes
+    and days, so a value with a space or an « @ » was typed.
     """
     if name in TYPED:
         return ["…"] if values[-1] else []

@@ -7,6 +7,7 @@ from association.governance.meetings.services.meeting_state import locked, log
 from association.governance.meetings.services.vote_warnings import warn_of_act
 from association.governance.models import Interest
 from cms.backoffice.errors import Refusal
+from cms.cleaners import one_line
 
 
 @transaction.atomic
@@ -22,7 +23,7 @@ def declare_interest(*, item, participant, reason, user=None):
         raise Refusal(f"Un intérêt de {participant} est déjà déclaré pour ce point.")
     _check_not_voting(item)
     made = Interest.objects.create(
-        item=item, participant=participant, reason=" ".join(reason.split())[:300], declared_by=user
+        item=item, participant=participant, reason=one_line(reason)[:300], declared_by=user
     )
     log(meeting, "governance.declare_interest", user, data={"interest": made.pk})
     return made

@@ -82,7 +82,7 @@ class ProSanteConnect(OpenIDConnectProvider):
             raise ProviderException("No ID token or no userinfo.")
         if not token.get("sub") or userinfo.get("sub") != token["sub"]:
             raise ProviderException("The userinfo is not about the subject of the ID token.")
-        # Where it is for several, it says which asked for it (§3.1.3.7).
+        # A token for several clients (aud) must name ours as the one that asked for it (azp): §3.1.3.7.
         if token.get("azp", token.get("aud")) not in (self.app.client_id, [self.app.client_id]):
             raise ProviderException("The ID token was made for another client.")
         try:
@@ -104,6 +104,6 @@ def refuse_another_visit(sociallogin):
 
 
 def note_refused_card(request):
-    """Such a refusal costs little to send: only enough to raise the alerts are logged."""
+    """Log a card that is refused: from one address, only as many an hour as raise the alerts."""
     if not is_over_limit(request, "refused cards", limit=FROM_ONE_ADDRESS, seconds=HOUR):
         journal.record(SecurityEvent.Kind.REFUSED)
