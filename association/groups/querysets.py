@@ -57,10 +57,10 @@ class WorkingGroupQuerySet(models.QuerySet):
         roles = self.model._meta.get_field("roles").related_model.Role
         return self._with_user_role(user, on, role__in=roles.insiders())
 
-    def _roles(self):
-        return self.model._meta.get_field("roles").related_model.objects
+    def _roles(self) -> "GroupRoleQuerySet":
+        return self.model._meta.get_field("roles").related_model.objects.all()
 
-    def _with_user_role(self, user: User, on: date | None, **role) -> Self:
+    def _with_user_role(self, user: User, on: date | None, **role: object) -> Self:
         user_roles = self._roles().active(on).filter(person__user=user, group=OuterRef("pk"), **role)
         return self.filter(Exists(user_roles))
 

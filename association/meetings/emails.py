@@ -47,7 +47,7 @@ def make_calendar_file(meeting: BaseMeeting, *, withdrawn: bool = False) -> Atta
 class NotificationResult:
     """The result of e-mailing the invitees of a meeting. `written` is the number of e-mails queued."""
 
-    meeting: object
+    meeting: BaseMeeting
     written: int = 0
     #: The people who have no e-mail address and must be contacted another way.
     without_address: list = field(default_factory=list)

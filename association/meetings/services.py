@@ -4,6 +4,7 @@ The caller locks the meeting, checks its state, sends the e-mails and writes to 
 """
 
 from collections.abc import Sized
+from datetime import date
 
 from django.db.models import Model
 from django.utils import timezone
@@ -58,8 +59,8 @@ def get_reminder_error(meeting: BaseMeeting, unanswered: Sized) -> str | None:
     return None
 
 
-def record_reminder(meeting: BaseMeeting, unanswered: Sized) -> None:
-    """Record that the invitees who have not answered are reminded today.
+def record_reminder(meeting: BaseMeeting, unanswered: Sized) -> date:
+    """Record that the invitees who have not answered are reminded today, and return that date.
 
     Raises:
         BusinessRuleError: Everybody has answered, or a reminder was already sent today.
@@ -68,6 +69,7 @@ def record_reminder(meeting: BaseMeeting, unanswered: Sized) -> None:
         raise BusinessRuleError(error)
     meeting.reminded_on = timezone.localdate()
     meeting.save(update_fields=["reminded_on", "updated_at"])
+    return meeting.reminded_on
 
 
 def record_cancellation(meeting: BaseMeeting, reason: str) -> None:

@@ -6,18 +6,22 @@ from collections.abc import Collection, Iterable
 from contextlib import AbstractContextManager, nullcontext
 from copy import copy
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Generic, TypeVar
 
 from django.db import transaction
 from django.db.models import Model, QuerySet
 
-from association.records.terms import TermConflict, find_term_conflict, get_superseded_terms
+from association.records.terms import ConflictRules, TermConflict, find_term_conflict, get_superseded_terms
 from cms.core import audit
 from cms.core.dated import ends_after_q, today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    # The user model is in an app above this one. django-stubs knows it under this name.
+    from django.contrib.auth.models import _User as User
+
+TermT = TypeVar("TermT", bound=Model)
+ParentT = TypeVar("ParentT", bound=Model)
 
 
 def get_remaining_terms(rows: Iterable[Model]) -> set[tuple[int, str, date, date | None]]:
@@ -29,7 +33,7 @@ def get_remaining_terms(rows: Iterable[Model]) -> set[tuple[int, str, date, date
     return {(row.person_id, row.kind, max(row.start_on, today()), row.end_on) for row in rows}
 
 
-class TermService:
+class TermService(Generic[TermT, ParentT]):
     """The actions on one model of terms: representatives of members, roles in groups, or mandates on seats.
 
     A term belongs to a parent (an organisation, a group or a seat), and is checked against the other terms of
@@ -48,17 +52,17 @@ class TermService:
             and {since} describe the conflicting term.
     """
 
-    model = None
+    model: type[TermT]
     within, role = "", "kind"
-    clashes = {}
-    replaced = None
+    clashes: ConflictRules = {}
+    replaced: str | None = None
     designated = ended = corrected = ""
-    logged = ()
-    end_all_options = {}
-    refusals = {}
+    logged: tuple[str, ...] = ()
+    end_all_options: dict[str, object] = {}
+    refusals: dict[str, str] = {}
 
     @transaction.atomic
-    def designate(self, *, replace: bool = False, user: AbstractUser | None = None, **values) -> Model:
+    def designate(self, *, replace: bool = False, user: User | None = None, **values: object) -> TermT:
         """Create a term, which may start in the past or in the future, and return it.
 
         Args:
@@ -84,8 +88,8 @@ class TermService:
 
     @transaction.atomic
     def replace(
-        self, *, row: Model, person: Model, on: date, user: AbstractUser | None = None, **values
-    ) -> Model:
+        self, *, row: TermT, person: Model, on: date, user: User | None = None, **values: object
+    ) -> TermT:
         """End a term and start one for another person on the same day, and return the new term.
 
         Args:
@@ -108,7 +112,7 @@ class TermService:
         return new_row
 
     @transaction.atomic
-    def end(self, *, row: Model, on: date, user: AbstractUser | None = None, **values) -> Model:
+    def end(self, *, row: TermT, on: date, user: User | None = None, **values: object) -> TermT:
         """End a term and return it. Its last day is the day before `on`.
 
         Args:
@@ -124,7 +128,7 @@ class TermService:
         return row
 
     @transaction.atomic
-    def correct(self, *, row: Model, user: AbstractUser | None = None, **values) -> Model:
+    def correct(self, *, row: TermT, user: User | None = None, **values: object) -> TermT:
         """Correct the fields of a term that was entered wrongly, and return it.
 
         Raises:
@@ -144,16 +148,16 @@ class TermService:
         self.follow_up(row, user)
         return row
 
-    def held_by(self, person: Model) -> QuerySet:
+    def held_by(self, person: Model) -> QuerySet[TermT]:
         """Return the current and future terms of a person."""
         return self._get_terms_ending_after(today(), person=person)
 
-    def _get_terms_ending_after(self, day: date, **filters) -> QuerySet:
+    def _get_terms_ending_after(self, day: date, **filters: object) -> QuerySet[TermT]:
         rows = self.model.objects.filter(ends_after_q(day), **filters)
         return rows.select_related(self.within).order_by("pk")
 
     @transaction.atomic
-    def end_all(self, *, on: date, user: AbstractUser | None = None, **filters) -> list[Model]:
+    def end_all(self, *, on: date, user: User | None = None, **filters: object) -> list[TermT]:
         """End all the current and future terms that match, for example when a person dies or leaves.
 
         A term that was to start on that day or later is deleted.
@@ -176,7 +180,7 @@ class TermService:
         return original_rows
 
     @transaction.atomic
-    def give_back(self, *, row: Model, user: AbstractUser | None = None) -> None:
+    def give_back(self, *, row: TermT, user: User | None = None) -> None:
         """Restore a term as it was before `end_all()`, which returned this copy.
 
         Raises:
@@ -190,7 +194,7 @@ class TermService:
         self._log(row, self.corrected, user, {"end_on": [ended_on, row.end_on]})
         self.follow_up(row, user)
 
-    def end_locked(self, row: Model, on: date, user: AbstractUser | None, **changes) -> None:
+    def end_locked(self, row: TermT, on: date, user: User | None, **changes) -> None:
         """End a term without any check. The caller must have locked its parent.
 
         Args:
@@ -201,7 +205,7 @@ class TermService:
         row.save()
         self._log(row, self.ended, user, changes)
 
-    def objection(self, row: Model, others: Iterable[Model]) -> str | None:
+    def objection(self, row: TermT, others: Iterable[TermT]) -> str | None:
         """Return the French message that explains why a term, saved or not, is invalid, or None.
 
         A term is invalid if its person dies or leaves before it ends, if it does not end after it starts, or
@@ -222,7 +226,7 @@ class TermService:
         role = getattr(other, f"get_{self.role}_display")().lower()
         return self.refusals[reason].format(row=other, role=role, since=since)
 
-    def get_superseded_terms(self, row: Model, others: Collection[Model]) -> list[Model]:
+    def get_superseded_terms(self, row: TermT, others: Collection[TermT]) -> list[TermT]:
         """Return those of the other terms that must end so that this one can start."""
         superseded_keys = {
             term.key
@@ -232,46 +236,46 @@ class TermService:
             other for other in others if other.pk in superseded_keys and self.is_superseded_by(other, row)
         ]
 
-    def is_superseded_by(self, other: Model, row: Model) -> bool:
+    def is_superseded_by(self, other: TermT, row: TermT) -> bool:
         """Return whether the conflicting term `other` ends when `row` starts. If not, `row` is refused."""
         return False
 
-    def warning(self, place: Model) -> AbstractContextManager:
+    def warning(self, parent: ParentT) -> AbstractContextManager:
         """Return a context manager that notifies the people affected by changes to a parent's terms.
 
         By default, nobody is notified.
         """
         return nullcontext()
 
-    def follow_up(self, row: Model, user: AbstractUser | None) -> None:
+    def follow_up(self, row: TermT, user: User | None) -> None:
         """Apply a subclass's side effects after a term is ended, replaced, corrected or restored."""
 
-    def _lock(self, record: Model) -> Model:
+    def _lock(self, record: ParentT) -> ParentT:
         return type(record).objects.select_for_update(of=("self",)).get(pk=record.pk)
 
-    def _lock_and_reload(self, row: Model) -> Model:
+    def _lock_and_reload(self, row: TermT) -> TermT:
         """Lock the parent of a term until the end of the transaction, and return the term, reloaded."""
         parent = self._lock(getattr(row, self.within))
         row = self.model.objects.select_related("person").get(pk=row.pk)
         setattr(row, self.within, parent)
         return row
 
-    def _get_parent_terms(self, row: Model) -> QuerySet:
+    def _get_parent_terms(self, row: TermT) -> QuerySet[TermT]:
         """Return all the saved terms that have the same parent as this one."""
         rows = self.model.objects.filter(**{self.within: getattr(row, self.within)})
         return rows.select_related("person")
 
-    def _refuse(self, row: Model, changed: Collection[str]) -> None:
+    def _refuse(self, row: TermT, changed: Collection[str]) -> None:
         """Raise BusinessRuleError if a term breaks a rule. `changed` names the fields that were just set."""
         if error := self.objection(row, self._get_parent_terms(row)):
             raise BusinessRuleError(error)
 
-    def _validate_end_date(self, row: Model, on: date, too_early_key: str) -> None:
+    def _validate_end_date(self, row: TermT, on: date, too_early_key: str) -> None:
         if row.end_on and row.end_on <= on:
             raise BusinessRuleError(self.refusals["over"].format(row=row))
         if on <= row.start_on:
             raise BusinessRuleError(self.refusals[too_early_key].format(row=row))
 
-    def _log(self, row: Model, action: str, user: AbstractUser | None, changes: dict[str, list]) -> None:
+    def _log(self, row: TermT, action: str, user: User | None, changes: dict[str, list]) -> None:
         data = {name: getattr(row, f"{name}_id") for name in self.logged}
         audit.record(row, action, user=user, data=data, changes=changes)

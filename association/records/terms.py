@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import Self
 
 from django.db.models import Q, QuerySet, TextChoices
 
@@ -50,14 +51,14 @@ class Term:
         """Return whether the two terms have at least one day in common."""
         return self.start_on < (other.end_on or date.max) and other.start_on < (self.end_on or date.max)
 
-    def outside(self, others: Iterable[Term]) -> list[Term]:
+    def outside(self, others: Iterable[Term]) -> list[Self]:
         """Return the parts of this term that none of the others overlaps, in date order."""
         remaining = [self]
         for other in others:
             remaining = [piece for part in remaining for piece in part._cut(other)]
         return sorted(remaining, key=lambda piece: piece.start_on)
 
-    def _cut(self, other: Term) -> list[Term]:
+    def _cut(self, other: Term) -> list[Self]:
         """Return the parts of this term that are before and after another one."""
         if not self.overlaps(other):
             return [self]

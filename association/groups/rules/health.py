@@ -42,7 +42,7 @@ class HealthWarning:
     sentence: str
     names: tuple[str, ...] = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.sentence} ({', '.join(self.names)})" if self.names else self.sentence
 
 

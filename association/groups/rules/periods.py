@@ -87,7 +87,7 @@ def plan_status_change(
     if status not in SOURCE_STATUSES[action]:
         return StatusChangeProblem.NOT_FROM_HERE
     if status is None:
-        last_end = max((period.end_on for period in periods), default=None)
+        last_end = max((period.end_on for period in periods if period.end_on), default=None)
         if last_end is not None and on < last_end:
             return StatusChangeProblem.TOO_EARLY
         return Step(ends=False, begins=TARGET_STATUSES[action])

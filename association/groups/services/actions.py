@@ -45,12 +45,12 @@ def add_action(
         raise BusinessRuleError("Cette échéance est déjà passée.")
     if meeting is not None and meeting.group_id != group.pk:
         raise BusinessRuleError("Cette réunion n’est pas de ce groupe.")
-    check_row_limit(filter_last_year(group.actions), "actions notées en un an")
+    check_row_limit(filter_last_year(group.actions.all()), "actions notées en un an")
     action = Action.objects.create(
         group=group, meeting=meeting, text=text.strip(), owner=owner, due_on=due_on
     )
     _outdate_minutes(action)
-    changes = {"text": [None, action.text], "due_on": [None, due_on]}
+    changes: dict[str, list] = {"text": [None, action.text], "due_on": [None, due_on]}
     _log(action, "groups.add_action", user, changes)
     return action
 
@@ -78,7 +78,7 @@ def drop_action(*, action: Action, user: User | None = None) -> Action:
 
 
 def _outdate_minutes(action: Action) -> None:
-    published = GroupMeeting.objects.filter(pk=action.meeting_id, minutes_version__gt=0)
+    published = GroupMeeting.objects.filter(actions=action, minutes_version__gt=0)
     published.update(minutes_outdated=True)
 
 

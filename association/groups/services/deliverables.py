@@ -27,9 +27,13 @@ def add_deliverable(
         BusinessRuleError: The group is not active or has too many deliverables.
     """
     group = lock_active_group(group)
-    check_row_limit(group.deliverables, "livrables")
+    check_row_limit(group.deliverables.all(), "livrables")
     deliverable = Deliverable.objects.create(group=group, title=title.strip(), kind=kind, due_on=due_on)
-    changes = {"title": [None, deliverable.title], "kind": [None, kind], "due_on": [None, due_on]}
+    changes: dict[str, list] = {
+        "title": [None, deliverable.title],
+        "kind": [None, kind],
+        "due_on": [None, due_on],
+    }
     _log(deliverable, "groups.add_deliverable", user, changes)
     return deliverable
 
@@ -57,7 +61,7 @@ def deliver(
         raise BusinessRuleError("Cette date est dans l’avenir.")
     current.delivered_on, current.link, current.public = on, link, public
     current.save(update_fields=["delivered_on", "link", "public", "updated_at"])
-    changes = {"delivered_on": [None, on], "link": ["", link], "public": [False, public]}
+    changes: dict[str, list] = {"delivered_on": [None, on], "link": ["", link], "public": [False, public]}
     _log(current, "groups.deliver", user, changes)
     return current
 

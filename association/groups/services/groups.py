@@ -67,7 +67,7 @@ def create_group(
     required_specialties: Iterable[Specialty] = (),
     required_professions: Iterable[Profession] = (),
     user: User | None = None,
-    **fields,
+    **fields: object,
 ) -> WorkingGroup:
     """Create a group that is active from `start_on`.
 
@@ -154,7 +154,7 @@ def _change_status(
     change = plan_status_change(history, action, on)
     if isinstance(change, StatusChangeProblem):
         raise BusinessRuleError(describe_status_problem(change, history, group))
-    data = {}
+    data: dict[str, object] = {}
     if action == StatusAction.CLOSE:
         data["roles"] = _end_roles(group, on, user)
     if change.ends:
@@ -169,7 +169,7 @@ def _change_status(
             group=group, status=change.begins, start_on=on, decision=decision, reason=reason
         )
         data["period"] = new_period.pk
-    changes = {"status": [get_last_status(history), change.begins], "on": [None, on]}
+    changes: dict[str, list] = {"status": [get_last_status(history), change.begins], "on": [None, on]}
     changes |= {name: ["", text] for name, text in (("decision", decision), ("reason", reason)) if text}
     audit.record(group, AUDIT_ACTIONS[action], user=user, data=data, changes=changes)
     return group
@@ -185,7 +185,7 @@ def describe_status_problem(
         since = f" depuis le {closed_on:%d/%m/%Y}" if status is None and closed_on else ""
         return f"« {group} » est {STATUS_LABELS[status]}{since}."
     if status is None:
-        last = max(period.end_on for period in history)
+        last = max(period.end_on for period in history if period.end_on)
         return f"« {group} » est clos le {last:%d/%m/%Y} : choisissez ce jour ou plus tard."
     last = max(period.start_on for period in history)
     return (

@@ -29,6 +29,7 @@ class MeetingAnswerLink(PersonalLink):
 
     purpose = "groups.answer"
     url_name = "meeting_answer"
+    target: Invitee
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Invitee]:
@@ -46,7 +47,7 @@ def send_emails(
     *,
     occasion: str | int,
     off: bool = False,
-    **context,
+    **context: object,
 ) -> NotificationResult:
     """Queue one kind of e-mail, such as "convocation", for each invitee who has an e-mail address.
 

@@ -76,14 +76,16 @@ def plan(
     )
     validate_meeting(meeting, allow_past=True)
     _check_group_exists(meeting)
-    check_row_limit(filter_last_year(group.meetings), "réunions préparées en un an")
+    check_row_limit(filter_last_year(group.meetings.all()), "réunions préparées en un an")
     meeting.save()
     _log(meeting, "groups.plan_meeting", user)
     return meeting
 
 
 @transaction.atomic
-def change(*, meeting: GroupMeeting, user: User | None = None, **values) -> NotificationResult:
+def change(
+    *, meeting: GroupMeeting, user: User | None = None, **values: str | datetime
+) -> NotificationResult:
     """Change any of the EDITABLE_FIELDS of a meeting.
 
     If the meeting is convened, the invitees get an e-mail with an updated calendar file, and their answers
@@ -229,8 +231,8 @@ def remind(*, meeting: GroupMeeting, user: User | None = None) -> NotificationRe
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.REMIND)
     unanswered = list(recipients.get_unanswered(meeting))
-    record_reminder(meeting, unanswered)
-    result = send_emails(meeting, unanswered, "meeting_reminder", occasion=meeting.reminded_on.isoformat())
+    reminded_on = record_reminder(meeting, unanswered)
+    result = send_emails(meeting, unanswered, "meeting_reminder", occasion=reminded_on.isoformat())
     _log(meeting, "groups.remind_meeting", user, data=_get_email_counts(result))
     return result
 
@@ -248,11 +250,12 @@ def answer(*, invitee: Invitee, answer: str, user: User | None = None) -> Invite
     if answer not in ANSWERS_BY_MODE[meeting.mode]:
         raise BusinessRuleError("Choisissez l’une des réponses proposées.")
     rows = Invitee.objects.standing().select_related("meeting__group", "person")
-    invitee = rows.filter(pk=invitee.pk).first()
-    if invitee is None:
+    try:
+        invitee = rows.get(pk=invitee.pk)
+    except Invitee.DoesNotExist:
         raise BusinessRuleError(
             "Cette invitation est retirée : la personne ne fait plus partie du groupe ce jour-là."
-        )
+        ) from None
     if invitee.answer != answer:
         invitee.answer, invitee.answered_at = answer, timezone.now()
         invitee.save(update_fields=["answer", "answered_at"])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db.models import Prefetch, QuerySet
 
@@ -12,12 +13,20 @@ from association.groups.rules.meetings import get_main_role
 from association.people.models import Affiliation, Person
 from cms.core.dated import active_on_q
 
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
+    class Posts(TypedDict):
+        posts_that_day: list[Affiliation]
+
+    PersonWithPosts = WithAnnotations[Person, Posts]
+
 
 def build_member_invitees(meeting: GroupMeeting) -> list[Invitee]:
     """Return one unsaved invitee per member of the group on the day of the meeting, in alphabetical order."""
     on = meeting.day
     roles = GroupRole.objects.active(on).excluding_guests().filter(group=meeting.group_id)
-    roles_by_person = {}
+    roles_by_person: dict[int, dict[str, GroupRole]] = {}
     for role in roles.select_related("organisation"):
         roles_by_person.setdefault(role.person_id, {})[role.role] = role
     return [
@@ -66,7 +75,9 @@ def build_invitee(meeting: GroupMeeting, person: Person) -> Invitee:
     return _build_invitee(meeting, get_people_with_posts(on).get(pk=person.pk), held_roles)
 
 
-def _build_invitee(meeting: GroupMeeting, person: Person, held_roles: Mapping[str, GroupRole]) -> Invitee:
+def _build_invitee(
+    meeting: GroupMeeting, person: PersonWithPosts, held_roles: Mapping[str, GroupRole]
+) -> Invitee:
     """Build an unsaved invitee for a person loaded with `get_people_with_posts()`."""
     role = get_main_role(held_roles) if held_roles else GroupRole.Role.GUEST
     organisation = held_roles[role].organisation if held_roles else None
@@ -75,10 +86,9 @@ def _build_invitee(meeting: GroupMeeting, person: Person, held_roles: Mapping[st
     return Invitee(meeting=meeting, person=person, role=role, organisation=organisation)
 
 
-def get_people_with_posts(on: date) -> QuerySet[Person]:
+def get_people_with_posts(on: date) -> QuerySet[PersonWithPosts]:
     """Return all people, prefetching their e-mail addresses and their posts on a day, main post first."""
     posts = Affiliation.objects.filter(active_on_q(on)).select_related("organisation")
     posts = posts.order_by("-main", "-start_on", "pk")
-    return Person.objects.prefetch_related(
-        "emails", Prefetch("affiliations", queryset=posts, to_attr="posts_that_day")
-    )
+    prefetch = Prefetch("affiliations", queryset=posts, to_attr="posts_that_day")
+    return Person.objects.prefetch_related("emails").prefetch_related(prefetch)

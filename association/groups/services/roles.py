@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
-from association.groups.models import GroupRole
+from association.groups.models import GroupRole, WorkingGroup
 from association.groups.rules.periods import exists_throughout
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from association.records.term_services import TermService
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from association.people.models import Person, User
 
 
-class RoleService(TermService):
+class RoleService(TermService[GroupRole, WorkingGroup]):
     """The term service for group roles.
 
     A person cannot hold the same role twice on one day, nor a role while the group does not exist. When their

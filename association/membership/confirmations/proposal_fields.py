@@ -24,6 +24,10 @@ CONTACT_FIELDS = ("label", "phone", "email", "public")
 CLEANERS = {"postcode": clean_postcode} | {detail.name: detail.clean for detail in CONTACT_DETAILS}
 
 
+#: A text, or the list of contacts. None stands for an empty value.
+ProposedValue = str | list[dict] | None
+
+
 def sort_field_names(names: Collection[str]) -> list[str]:
     """Return field names in form order. This is needed because PostgreSQL reorders JSON object keys."""
     return [name for name in (*PROPOSABLE_FIELDS, CONTACTS) if name in names]
@@ -42,7 +46,7 @@ def get_current_field_values(organisation: Organisation) -> dict[str, str | list
     return values | {CONTACTS: [{name: getattr(row, name) for name in CONTACT_FIELDS} for row in rows]}
 
 
-def clean_proposed_values(values: Mapping[str, str | list[dict] | None]) -> dict[str, str | list[dict]]:
+def clean_proposed_values(values: Mapping[str, ProposedValue]) -> dict[str, str | list[dict]]:
     """Return the values normalised, by field name.
 
     Raises:

@@ -63,7 +63,7 @@ def build_proposed_changes(
         values: The stored proposal, as {field name: [old value, new value]}.
     """
     return [
-        ProposedChange(field, *values[field], present)
+        ProposedChange(field, old=values[field][0], new=values[field][1], now=present)
         for field, present in current_values.items()
         if field in values
     ]

@@ -79,6 +79,10 @@ class Due(models.Model):
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
+    # Annotations of DueQuerySet.with_account().
+    paid_sum: Decimal
+    state: str
+
     objects = DueQuerySet.as_manager()
 
     class Meta:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-MONEY_OUTPUT_FIELD = models.DecimalField(max_digits=11, decimal_places=2)
+MONEY_OUTPUT_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
 
 
 class DueQuerySet(models.QuerySet):

@@ -49,7 +49,7 @@ class VotingRight:
 
     may_vote: bool
     explanation: str
-    overdue: list = field(default_factory=list)
+    overdue: list[UnpaidDue] = field(default_factory=list)
 
 
 def evaluate_voting_right(overdue: Iterable[UnpaidDue], rule: ArrearsRule, on: date) -> VotingRight:
@@ -216,12 +216,12 @@ def _set_amount(
     result: DueImportResult, present: DueAccount | None, imported: ImportedDue, college_rate: Decimal | None
 ) -> None:
     recorded = present.amount if present else college_rate
-    result.amount = recorded if imported.amount is None else imported.amount
-    if result.amount is None:
+    amount = recorded if imported.amount is None else imported.amount
+    if amount is None:
         result.reasons.append("Indiquez le montant : aucun n’est fixé pour ce collège cette année-là.")
-    elif (
-        present and result.amount != present.amount and (present.called_on or present.paid or present.exempt)
-    ):
+        return
+    result.amount = amount
+    if present and amount != present.amount and (present.called_on or present.paid or present.exempt):
         result.reasons.append(
             f"Cette cotisation est enregistrée à {euros(present.amount)}, et déjà appelée, payée ou exonérée."
         )

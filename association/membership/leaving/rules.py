@@ -57,9 +57,9 @@ def check_summons(
     return ExclusionObstacle.NOTICE if hearing_at.date() < get_earliest_hearing_date(today, notice) else None
 
 
-def check_hearing(procedure: ProcedureSnapshot, outcome: str, now: datetime) -> ExclusionObstacle | None:
+def check_hearing(procedure: ProcedureSnapshot, outcome: State, now: datetime) -> ExclusionObstacle | None:
     """Return why the hearing cannot be recorded now as held or missed, or None."""
-    if procedure.state not in SOURCE_STATES[outcome]:
+    if procedure.state not in SOURCE_STATES[outcome] or procedure.hearing_at is None:
         return ExclusionObstacle.STATE
     return ExclusionObstacle.NOT_YET if now < procedure.hearing_at else None
 
@@ -68,7 +68,7 @@ def check_exclusion(
     procedure: ProcedureSnapshot, decided_on: date, now: datetime
 ) -> ExclusionObstacle | None:
     """Return why the member cannot be excluded by a decision of that date, or None."""
-    if procedure.state not in SOURCE_STATES[State.EXCLUDED]:
+    if procedure.state not in SOURCE_STATES[State.EXCLUDED] or procedure.hearing_at is None:
         return ExclusionObstacle.STATE
     if now < procedure.hearing_at:
         return ExclusionObstacle.NOT_YET

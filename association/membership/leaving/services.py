@@ -135,7 +135,7 @@ def summon(
         user,
         {"hearing_at": [previous_hearing_at, hearing_at], "hearing_place": [None, procedure.hearing_place]},
     )
-    _send_hearing_emails(procedure)
+    _send_hearing_emails(procedure, hearing_at)
     return procedure
 
 
@@ -214,25 +214,27 @@ def drop_procedure(*, procedure: ExclusionProcedure, reason: str, user: User | N
     """Close a procedure without excluding the member. An upcoming hearing is cancelled by e-mail."""
     procedure = _lock_procedure(procedure)
     _raise_if_error(check_drop(_make_snapshot(procedure)), procedure)
-    has_upcoming_hearing = procedure.state == State.SUMMONED and procedure.hearing_at > timezone.now()
+    hearing_at = procedure.hearing_at if procedure.state == State.SUMMONED else None
     procedure.state, procedure.closing_reason = State.DROPPED, reason.strip()
     procedure.decided_on = timezone.localdate()
     procedure.save(update_fields=["state", "closing_reason", "decided_on"])
     _log(procedure, "membership.drop_exclusion", user, {"closing_reason": [None, procedure.closing_reason]})
-    if has_upcoming_hearing:
-        _send_hearing_emails(procedure, cancelled=True)
+    if hearing_at and hearing_at > timezone.now():
+        _send_hearing_emails(procedure, hearing_at, cancelled=True)
     return procedure
 
 
-def _send_hearing_emails(procedure: ExclusionProcedure, *, cancelled: bool = False) -> None:
+def _send_hearing_emails(
+    procedure: ExclusionProcedure, hearing_at: datetime, *, cancelled: bool = False
+) -> None:
     membership = procedure.membership
     # The iCalendar SEQUENCE must increase with each e-mail about the event, including its cancellation.
     sequence = procedure.summons - (0 if cancelled else 1)
     ics_file = make_calendar_attachment(
         uid=f"audition-{procedure.pk}@maillage",
         summary=f"Audition : {membership}",
-        start=procedure.hearing_at,
-        end=procedure.hearing_at + HEARING_DURATION,
+        start=hearing_at,
+        end=hearing_at + HEARING_DURATION,
         place=procedure.hearing_place,
         sequence=sequence,
         cancelled=cancelled,
@@ -259,9 +261,7 @@ def _make_snapshot(procedure: ExclusionProcedure) -> ProcedureSnapshot:
     return ProcedureSnapshot(procedure.state, timezone.localtime(hearing_at) if hearing_at else None)
 
 
-def _raise_if_error(
-    error: ExclusionObstacle | None, procedure: ExclusionProcedure, notice: int | None = None
-) -> None:
+def _raise_if_error(error: ExclusionObstacle | None, procedure: ExclusionProcedure, notice: int = 0) -> None:
     """Raise BusinessRuleError with the French message for an error, unless it is None."""
     if error is None:
         return

@@ -35,6 +35,10 @@ class Representative(Dated):
 
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
+    # Annotations of services.get_unexpired_terms().
+    speaks: bool
+    was_member: bool
+
     objects = RepresentativeQuerySet.as_manager()
 
     class Meta:

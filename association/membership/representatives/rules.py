@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from dataclasses import dataclass, replace
 
 from association.records.terms import DEPUTY, HOLDER, Term
@@ -23,14 +23,15 @@ def resolve_term_conflicts(terms: Iterable[MergedTerm]) -> list[MergedTerm]:
     kept term of the same person and role is joined to it.
     """
     terms = sorted(terms, key=lambda term: (not term.stays, term.start_on))
-    holders, deputies = [], []
+    holders: list[MergedTerm] = []
+    deputies = []
     for term in (term for term in terms if term.role == HOLDER):
         remaining = term.outside(holders)
         same_person = [other for other in holders if other.person == term.person]
         demoted = [piece for part in term.outside(remaining) for piece in part.outside(same_person)]
         holders += remaining
         deputies += [replace(piece, role=DEPUTY) for piece in demoted]
-    deputy_terms = []
+    deputy_terms: list[MergedTerm] = []
     for term in [*(term for term in terms if term.role == DEPUTY), *deputies]:
         deputy_terms += term.outside(
             other for other in [*holders, *deputy_terms] if other.person == term.person
@@ -38,7 +39,7 @@ def resolve_term_conflicts(terms: Iterable[MergedTerm]) -> list[MergedTerm]:
     return _join_extensions([*holders, *deputy_terms], {term.key: term for term in terms})
 
 
-def _join_extensions(pieces: list[MergedTerm], originals: dict[int, MergedTerm]) -> list[MergedTerm]:
+def _join_extensions(pieces: list[MergedTerm], originals: dict[Hashable, MergedTerm]) -> list[MergedTerm]:
     """Join each piece of the absorbed record to the kept term that it extends, if there is one."""
     kept = [piece for piece in pieces if piece.stays]
     remaining = []
@@ -48,14 +49,12 @@ def _join_extensions(pieces: list[MergedTerm], originals: dict[int, MergedTerm])
             remaining.append(piece)
             continue
         term = kept[position]
-        ends = (term.end_on, piece.end_on)
-        kept[position] = replace(
-            term, start_on=min(term.start_on, piece.start_on), end_on=None if None in ends else max(ends)
-        )
+        end_on = max(term.end_on, piece.end_on) if term.end_on and piece.end_on else None
+        kept[position] = replace(term, start_on=min(term.start_on, piece.start_on), end_on=end_on)
     return [*kept, *remaining]
 
 
-def _is_extension(piece: MergedTerm, term: MergedTerm, originals: dict[int, MergedTerm]) -> bool:
+def _is_extension(piece: MergedTerm, term: MergedTerm, originals: dict[Hashable, MergedTerm]) -> bool:
     touching = piece.start_on == term.end_on or piece.end_on == term.start_on
     same = (piece.person, piece.role) == (term.person, term.role)
     return touching and same and originals[piece.key].overlaps(originals[term.key])

@@ -7,7 +7,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
-from typing import Any
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef
@@ -140,7 +139,7 @@ def get_invitations() -> list[Invitation]:
     """
     rows = Representative.objects.active().filter(person__user=None)
     rows = rows.select_related("person", "organisation").prefetch_related("person__emails")
-    names_by_person = {}
+    names_by_person: dict[Person, list[str]] = {}
     for row in rows.order_by("person__search_text", "person", "organisation__search_text"):
         names_by_person.setdefault(row.person, []).append(str(row.organisation))
     invitations = [
@@ -173,7 +172,8 @@ def _get_email_owners(addresses: set[str | None]) -> dict[str, set[int]]:
     address, which a member entered for somebody, counts only if it has no verified owner.
     """
     emails = PersonEmail.objects.trusted().filter(address__in=addresses - {None})
-    verified, unverified = defaultdict(set), defaultdict(set)
+    verified: dict[str, set[int]] = defaultdict(set)
+    unverified: dict[str, set[int]] = defaultdict(set)
     for email in emails:
         (unverified if email.is_unverified_third_party else verified)[email.address].add(email.person_id)
     return unverified | verified
@@ -233,7 +233,7 @@ class Recipient:
 
     address: str
     name: str
-    record: Any
+    record: Person | Organisation
 
     @property
     def reader(self) -> Person | str:
@@ -310,7 +310,7 @@ def revoke_stale_signing_links(organisations: Collection[int]) -> None:
     links.filter(signatures=None).update(revoked_at=timezone.now())
 
 
-class RepresentativeService(TermService):
+class RepresentativeService(TermService[Representative, Organisation]):
     """The service that designates, replaces and ends representatives.
 
     On any day, an organisation has at most one holder and a person represents it at most once. A new holder
@@ -345,8 +345,8 @@ class RepresentativeService(TermService):
     def is_superseded_by(self, other: Representative, row: Representative) -> bool:
         return row.kind == HOLDER
 
-    def warning(self, place: Organisation) -> AbstractContextManager:
-        return notify_holders_of_changes([place.pk])
+    def warning(self, parent: Organisation) -> AbstractContextManager:
+        return notify_holders_of_changes([parent.pk])
 
     def follow_up(self, row: Representative, user: User | None) -> None:
         revoke_stale_signing_links([row.organisation_id])

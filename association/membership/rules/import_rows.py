@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import cast
 
 from association.membership.rules.founding_texts import TextKind, format_signatory, get_missing_requirements
 from association.membership.rules.lifecycle import (
@@ -16,6 +17,7 @@ from association.membership.rules.lifecycle import (
     ENDING_EVENTS,
     DatedEvent,
     EventKind,
+    Status,
     compute_membership_state,
     get_activation_date,
     get_end_date,
@@ -77,7 +79,7 @@ class MembershipHistory:
 
     def signed(self) -> dict[str, date]:
         """Return the date of the first signature of each kind of text."""
-        first_dates = {}
+        first_dates: dict[str, date] = {}
         for signing in self.signings:
             first_dates[signing.kind] = min(signing.on, first_dates.get(signing.kind, signing.on))
         return first_dates
@@ -104,7 +106,7 @@ class MembershipAdditions:
     #: French labels of what the membership would still need to be active today, if every text were required.
     missing: list[str] = field(default_factory=list)
 
-    def __bool__(self):
+    def __bool__(self) -> bool:
         return bool(self.happenings or self.signings or self.period)
 
 
@@ -190,26 +192,26 @@ def _add_period(
         if history.is_new:
             result.reasons.append("Indiquez le collège.")
     elif history.is_new:
-        _enter_college(row, result)
+        _enter_college(row.college, row, result)
     elif history.period is None or history.period.college != row.college:
-        _change_college(history.period, row, result)
+        _change_college(history.period, row.college, row, result)
     elif row.college_since and row.college_since != history.period.start_on:
         result.reasons.append(f"Ce collège est enregistré depuis le {_format_date(history.period.start_on)}.")
     if result.period and result.period.start_on > today:
         result.reasons.append("L’entrée dans le collège est dans l’avenir.")
 
 
-def _enter_college(row: MembershipRowData, result: MembershipAdditions) -> None:
+def _enter_college(college: int, row: MembershipRowData, result: MembershipAdditions) -> None:
     if not row.happenings:
         return
     applied_on = row.happenings[0].on
-    result.period = CollegePeriodData(row.college, row.college_since or applied_on)
+    result.period = CollegePeriodData(college, row.college_since or applied_on)
     if result.period.start_on < applied_on:
         result.reasons.append("L’entrée dans le collège ne peut pas précéder la candidature.")
 
 
 def _change_college(
-    current: CollegePeriodData | None, row: MembershipRowData, result: MembershipAdditions
+    current: CollegePeriodData | None, college: int, row: MembershipRowData, result: MembershipAdditions
 ) -> None:
     if row.college_since is None:
         result.reasons.append("Le collège change : indiquez « Collège depuis le ».")
@@ -217,7 +219,7 @@ def _change_college(
         day = _format_date(current.start_on)
         result.reasons.append(f"Le collège actuel court depuis le {day} : choisissez un jour plus tard.")
     else:
-        result.period = CollegePeriodData(row.college, row.college_since)
+        result.period = CollegePeriodData(college, row.college_since)
 
 
 def _validate_event_sequence(
@@ -237,12 +239,10 @@ def _validate_event_sequence(
             return
         if past:
             signed = MembershipHistory(signings=[s for s in signings if s.on <= event.on]).signed()
-            state = compute_membership_state(past, signed, event.on, required)
-            if (
-                event.kind not in ALLOWED_STATUSES_BY_EVENT
-                or state.status not in ALLOWED_STATUSES_BY_EVENT[event.kind]
-            ):
-                yield f"{label} impossible : à cette date, l’adhésion est « {state.status.label} »."
+            # The status is not None, because the earlier events are all dated on or before this one.
+            status = cast("Status", compute_membership_state(past, signed, event.on, required).status)
+            if status not in ALLOWED_STATUSES_BY_EVENT.get(event.kind, ()):
+                yield f"{label} impossible : à cette date, l’adhésion est « {status.label} »."
                 return
         start = get_activation_date(past, MembershipHistory(signings=signings).signed(), required)
         if event.kind in ENDING_EVENTS and start and event.on <= start:

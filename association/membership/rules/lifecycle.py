@@ -39,7 +39,7 @@ class Status(TextChoices):
 
 
 #: The events that end a membership, each with the resulting status.
-ENDING_EVENTS = {
+ENDING_EVENTS: dict[str, Status] = {
     EventKind.REFUSAL: Status.REFUSED,
     EventKind.RESIGNATION: Status.RESIGNED,
     EventKind.EXCLUSION: Status.EXCLUDED,
@@ -48,7 +48,7 @@ ENDING_EVENTS = {
 }
 
 #: The statuses from which each event is allowed.
-ALLOWED_STATUSES_BY_EVENT = {
+ALLOWED_STATUSES_BY_EVENT: dict[str, frozenset[Status]] = {
     EventKind.ADMISSION: frozenset({Status.CANDIDATE}),
     EventKind.REFUSAL: frozenset({Status.CANDIDATE}),
     EventKind.SUSPENSION: frozenset({Status.ACTIVE}),

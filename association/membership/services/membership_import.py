@@ -31,7 +31,11 @@ if TYPE_CHECKING:
 
 
 BULK_BATCH_SIZE = 500
-CHILD_MODELS = {"events": MembershipEvent, "signatures": Signature, "periods": CollegePeriod}
+CHILD_MODELS: dict[str, type[MembershipEvent | Signature | CollegePeriod]] = {
+    "events": MembershipEvent,
+    "signatures": Signature,
+    "periods": CollegePeriod,
+}
 MAX_ISO_DATE = date.max.isoformat()
 STATUS_FIELDS = ["status", "active_from", "ended_on"]
 
@@ -93,7 +97,7 @@ def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> 
     snapshots = [
         _make_snapshot(m) if plan.membership else None for plan, m in zip(plans, memberships, strict=True)
     ]
-    created = [defaultdict(list) for _ in plans]
+    created: list[dict] = [defaultdict(list) for _ in plans]
     _add_events(plans, memberships, created, user)
     _add_signatures(plans, memberships, created)
     _change_colleges(plans, memberships, created, snapshots)
@@ -192,7 +196,7 @@ def _change_colleges(
         if not plan.period:
             continue
         start = date.fromisoformat(plan.period["start_on"])
-        if membership.pk in open_periods:
+        if snapshot is not None and membership.pk in open_periods:
             period = open_periods[membership.pk]
             period.end_on = start
             snapshot["reopened"].append(period.pk)
@@ -241,7 +245,7 @@ def _end_representatives(
 ) -> None:
     """End the terms of the representatives of each existing membership that a row ends."""
     for plan, membership, snapshot in zip(plans, memberships, snapshots, strict=True):
-        if snapshot is not None and plan.ended_on:
+        if snapshot is not None and plan.ended_on and membership.ended_on:
             ended = representatives.end_with_membership(
                 organisation=membership.organisation, on=membership.ended_on, user=user
             )
@@ -250,7 +254,9 @@ def _end_representatives(
 
 def _get_child_ids(memberships: Iterable[Membership]) -> dict[int, dict[str, list[int]]]:
     """Return the primary keys of the events, signatures and periods of each membership, by membership id."""
-    child_ids = {m.pk: {name: [] for name in CHILD_MODELS} for m in memberships}
+    child_ids: dict[int, dict[str, list[int]]] = {
+        m.pk: {name: [] for name in CHILD_MODELS} for m in memberships
+    }
     for name, model in CHILD_MODELS.items():
         rows = model.objects.filter(membership__in=list(child_ids)).order_by("pk")
         for pk, membership in rows.values_list("pk", "membership_id"):

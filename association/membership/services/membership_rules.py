@@ -22,10 +22,10 @@ if TYPE_CHECKING:
 class RuleChangeEffects:
     """The memberships that stop waiting for a signature (`joining`) and those that start to (`leaving`)."""
 
-    joining: list
-    leaving: list
+    joining: list[Membership]
+    leaving: list[Membership]
 
-    def __bool__(self):
+    def __bool__(self) -> bool:
         return bool(self.joining or self.leaving)
 
 
@@ -49,7 +49,7 @@ def change_rules(
     rules = MembershipRules.objects.select_for_update(of=("self",)).get(pk=MembershipRules.load().pk)
     # A concurrent signature or admission waits for these locks, and then reads the new rules.
     memberships = list(Membership.objects.select_for_update(of=("self",)).order_by("pk"))
-    changes = {
+    changes: dict[str, list] = {
         "required_texts": [format_text_kinds(rules.required_texts), format_text_kinds(required_texts)],
         "hearing_notice": [rules.hearing_notice, hearing_notice],
     }

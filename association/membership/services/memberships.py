@@ -296,7 +296,7 @@ def _add_event(
     MembershipEvent.objects.create(
         membership=membership, kind=kind, on=on, reason=reason, decision=decision, recorded_by=user
     )
-    changes = {"on": [None, on]}
+    changes: dict[str, list] = {"on": [None, on]}
     if decision:
         changes["decision"] = [None, decision]
     if reason:

@@ -31,7 +31,7 @@ def init_site() -> list[Page]:
     created = []
     home = HomePage.objects.first()
     is_new_site = home is None
-    if is_new_site:
+    if home is None:
         home = root.add_child(instance=HomePage(title="Accueil", slug="accueil"))
         created.append(home)
         _set_site_root(home)
@@ -64,11 +64,9 @@ def _set_site_host(url: str) -> None:
     A database that is restored on a server still has those of the computer that it came from.
     """
     url_parts = urlsplit(url)
-    host_and_port = {
-        "hostname": url_parts.hostname,
-        "port": url_parts.port or (443 if url_parts.scheme == "https" else 80),
-    }
+    hostname = url_parts.hostname or "localhost"
+    port = url_parts.port or (443 if url_parts.scheme == "https" else 80)
     site = Site.objects.filter(is_default_site=True).first()
-    if site and not Site.objects.filter(**host_and_port).exists():
-        site.hostname, site.port = host_and_port.values()
+    if site and not Site.objects.filter(hostname=hostname, port=port).exists():
+        site.hostname, site.port = hostname, port
         site.save()

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection
+from datetime import date
 
 from django.utils import timezone
 
@@ -20,7 +21,8 @@ def compute_statuses(memberships: Collection[Membership], *, required: Collectio
     if required is None:
         required = MembershipRules.current().required_texts
     membership_ids = [membership.pk for membership in memberships]
-    events_by_membership, signed = defaultdict(list), defaultdict(dict)
+    events_by_membership = defaultdict(list)
+    signed: dict[int, dict[str, date]] = defaultdict(dict)
     events = MembershipEvent.objects.filter(membership__in=membership_ids).order_by("on", "id")
     for membership_id, kind, day in events.values_list("membership", "kind", "on"):
         events_by_membership[membership_id].append(DatedEvent(kind, day))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from django.contrib.contenttypes.models import ContentType
@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.membership.confirmations.confirmed_parts import mark_parts_confirmed
+from association.membership.confirmations.proposal_fields import ProposedValue
 from association.membership.confirmations.services import proposals
 from association.membership.models import Confirmation, ConfirmationCampaign, Membership
 from association.membership.representatives.services import get_link_recipients, get_organisation_recipients
@@ -32,15 +33,16 @@ class ConfirmationLink(PersonalLink):
 
     purpose = "membership.confirmation"
     url_name = "confirm_organisation"
+    target: Confirmation
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Confirmation]:
         return Confirmation.objects.select_related("campaign", "organisation")
 
-    def get_allowed_recipients(self):
+    def get_allowed_recipients(self) -> Iterable[Person | str]:
         return get_link_recipients(self.target.organisation)
 
-    def is_valid(self):
+    def is_valid(self) -> bool:
         return self.target.campaign.accepts_answers()
 
 
@@ -152,7 +154,7 @@ def confirm(*, confirmation: Confirmation) -> Confirmation:
 
 @transaction.atomic
 def correct(
-    *, confirmation: Confirmation, values: Mapping[str, object], remarks: str = "", comment: str = ""
+    *, confirmation: Confirmation, values: Mapping[str, ProposedValue], remarks: str = "", comment: str = ""
 ) -> Confirmation:
     """Record a member's answer with corrections, which become a change proposal for staff to review.
 

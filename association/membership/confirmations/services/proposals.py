@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from association.membership.confirmations.proposal_fields import (
     CONTACTS,
+    ProposedValue,
     clean_proposed_values,
     format_proposal_value,
     get_current_field_values,
@@ -50,7 +51,7 @@ REPRESENTATIVE_PROPOSAL_PENDING = (
 
 @transaction.atomic
 def propose(
-    *, organisation: Organisation, values: Mapping[str, object], comment: str = "", user: User
+    *, organisation: Organisation, values: Mapping[str, ProposedValue], comment: str = "", user: User
 ) -> ChangeProposal:
     """Create a change proposal for an organisation that the user represents.
 
@@ -84,7 +85,7 @@ class NoChangeError(BusinessRuleError):
 
 @transaction.atomic
 def propose_by_link(
-    *, organisation: Organisation, values: Mapping[str, object], comment: str = ""
+    *, organisation: Organisation, values: Mapping[str, ProposedValue], comment: str = ""
 ) -> ChangeProposal:
     """Create a change proposal from a confirmation link, which takes the place of a signed-in user.
 
@@ -111,7 +112,7 @@ def propose_by_link(
 
 @transaction.atomic
 def revise(
-    *, proposal: ChangeProposal, values: Mapping[str, object], comment: str = "", user: User
+    *, proposal: ChangeProposal, values: Mapping[str, ProposedValue], comment: str = "", user: User
 ) -> ChangeProposal:
     """Edit a pending proposal. The user becomes its author and will receive the answer.
 
@@ -207,7 +208,9 @@ def get_not_pending_message(proposal: ChangeProposal) -> str:
     return f"Cette proposition a déjà reçu sa réponse : {state}{by_whom} le {day:%d/%m/%Y}."
 
 
-def _diff_with_organisation(organisation: Organisation, values: Mapping[str, object]) -> dict[str, list]:
+def _diff_with_organisation(
+    organisation: Organisation, values: Mapping[str, ProposedValue]
+) -> dict[str, list]:
     """Clean the values and return {field name: [current value, wanted value]} for those that differ."""
     present = get_current_field_values(organisation)
     try:
@@ -226,7 +229,7 @@ def _diff_with_organisation(organisation: Organisation, values: Mapping[str, obj
     return changes
 
 
-def _is_same_once_cleaned(name: str, present: object, wanted: object) -> bool:
+def _is_same_once_cleaned(name: str, present: ProposedValue, wanted: ProposedValue) -> bool:
     try:
         return clean_proposed_values({name: present})[name] == wanted
     except ValidationError:

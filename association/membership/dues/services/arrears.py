@@ -28,11 +28,11 @@ def get_voting_rights(
 ) -> dict[int, rules.VotingRight]:
     """Return the VotingRight of several organisations, given and keyed by primary key, in two queries."""
     on = on or today()
-    overdue = {pk: [] for pk in organisations}
-    owed = Due.objects.owed(on).filter(membership__organisation__in=overdue).select_related("membership")
+    unpaid: dict[int, list[rules.UnpaidDue]] = {pk: [] for pk in organisations}
+    owed = Due.objects.owed(on).filter(membership__organisation__in=unpaid).select_related("membership")
     for due in owed:
-        overdue[due.membership.organisation_id].append(
+        unpaid[due.membership.organisation_id].append(
             rules.UnpaidDue(due.year, due.amount - due.paid, due.due_on)
         )
     rule = DuesSettings.current().arrears_rule
-    return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in overdue.items()}
+    return {pk: rules.evaluate_voting_right(unpaid_dues, rule, on) for pk, unpaid_dues in unpaid.items()}

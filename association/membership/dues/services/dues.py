@@ -49,7 +49,7 @@ class CollegeTotal:
 
     college: College
     amount: Decimal | None
-    members: list = field(default_factory=list)
+    members: list[Membership] = field(default_factory=list)
 
     @property
     def total(self) -> Decimal:
@@ -61,11 +61,11 @@ class DuesPreparationPlan:
     """The dues that preparing a year creates or updates, and the members that it has to skip."""
 
     year: int
-    colleges: list
+    colleges: list[CollegeTotal]
     #: A (due, new college id, new amount) tuple for each uncalled, unpaid due that will be updated.
-    changed: list
+    changed: list[tuple[Due, int, Decimal]]
     #: The memberships that have no college on the reference date.
-    without_college: list
+    without_college: list[Membership]
     existing_count: int
 
     @property
@@ -206,7 +206,7 @@ def get_dues_to_call(year: int, on: date | None = None) -> QuerySet[Due]:
 
 
 @transaction.atomic
-def set_payment_instructions(*, how_to_pay: str, user=None) -> None:
+def set_payment_instructions(*, how_to_pay: str, user: User | None = None) -> None:
     """Save the payment instructions that are printed on calls and reminders, and log the change."""
     settings = DuesSettings.objects.select_for_update().get(pk=DuesSettings.load().pk)
     changes = {"how_to_pay": [settings.how_to_pay, how_to_pay]}
@@ -363,7 +363,7 @@ def exempt_due(*, due: Due, reason: str, on: date | None = None, user: User | No
         )
     due.exempt_on, due.exempt_reason = on or timezone.localdate(), reason
     due.save(update_fields=["exempt_on", "exempt_reason", "updated_at"])
-    changes = {"exempt_on": [None, due.exempt_on], "exempt_reason": ["", reason]}
+    changes: dict[str, list] = {"exempt_on": [None, due.exempt_on], "exempt_reason": ["", reason]}
     audit.record(due, "membership.exempt_due", user=user, changes=changes)
     return due
 
@@ -378,7 +378,7 @@ def lift_exemption(*, due: Due, user: User | None = None) -> Due:
     due = lock_due(due)
     if due.exempt_on is None:
         raise BusinessRuleError(f"« {due} » n’est pas exonérée.")
-    changes = {"exempt_on": [due.exempt_on, None], "exempt_reason": [due.exempt_reason, ""]}
+    changes: dict[str, list] = {"exempt_on": [due.exempt_on, None], "exempt_reason": [due.exempt_reason, ""]}
     due.exempt_on, due.exempt_reason = None, ""
     due.save(update_fields=["exempt_on", "exempt_reason", "updated_at"])
     audit.record(due, "membership.lift_exemption", user=user, changes=changes)

@@ -59,7 +59,7 @@ def record_payment(
     )
     _issue_receipt(payment, today)
     data = {"payment": payment.pk}
-    changes = {"amount": [None, amount], "received_on": [None, received_on]}
+    changes: dict[str, list] = {"amount": [None, amount], "received_on": [None, received_on]}
     audit.record(due, "membership.record_payment", user=user, data=data, changes=changes)
     return payment
 

@@ -112,7 +112,7 @@ class ApplicationLink(PersonalLink):
     url_name = "follow_application"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Application]:
         applications = Application.objects.select_related("membership", "type", "college")
         return applications.exclude(contact_email=ERASED_CONTACT_EMAIL)
 

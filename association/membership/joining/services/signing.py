@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from django.core.files.base import ContentFile
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.membership.models import (
@@ -105,7 +106,7 @@ def get_texts_in_force(kinds: Collection[str], on: date) -> list[FoundingText]:
 
 def get_texts_to_sign(link: SigningLink) -> list[FoundingText]:
     """Return the texts still to be signed through a link: the campaign's text, or else the required texts."""
-    if link.campaign_id:
+    if link.campaign:
         signed = link.membership.signatures.filter(text=link.campaign.text_id).exists()
         return [] if signed else [link.campaign.text]
     return get_unsigned_texts(link.membership)
@@ -122,13 +123,14 @@ class SignatureLink(PersonalLink):
 
     purpose = "membership.signing"
     url_name = "sign_texts"
+    target: SigningLink
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[SigningLink]:
         requests = SigningLink.objects.filter(revoked_at=None, expires_on__gte=timezone.localdate())
         return requests.select_related("membership__organisation", "campaign__text__document", "person")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person | None:
         return self.target.person
 
 
@@ -152,9 +154,9 @@ def is_recipient_still_authorised(link: SigningLink) -> bool:
     own, or that of the contact of the confirmed application that created the membership.
     """
     membership = link.membership
-    if link.person_id:
+    if link.person:
         terms = Representative.objects.active().of(membership.organisation_id)
-        return terms.for_person(link.person_id).exists() and _can_still_use_email(link.person, link.address)
+        return terms.for_person(link.person).exists() and _can_still_use_email(link.person, link.address)
     application = getattr(membership, "application", None)
     member_emails = {membership.organisation.email.lower()}
     if application and application.confirmed_at:
@@ -206,7 +208,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
 
 
 def send_link_email(
-    link: SigningLink, recipient: SigningRecipient, kind: str, template: str, **context
+    link: SigningLink, recipient: SigningRecipient, kind: str, template: str, **context: object
 ) -> None:
     """Queue the e-mail that contains a link, in the transaction that created or renewed the link."""
     queue_email(
@@ -276,9 +278,10 @@ def sign_online(
             represents the member, the texts to sign have changed, or sign_text() rejects a signature.
     """
     membership = Membership.objects.select_for_update(of=("self",)).get(pk=link.membership_id)
-    link = SignatureLink.get_target(link.pk)
-    if link is None:
+    current_link = SignatureLink.get_target(link.pk)
+    if current_link is None:
         raise BusinessRuleError("Ce lien n’est plus valable : demandez-en un autre au réseau.")
+    link = current_link
     texts_due = get_texts_to_sign(link)
     if not texts_due:
         raise BusinessRuleError("C’est déjà signé : il n’y a plus rien à faire.")
