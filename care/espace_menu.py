@@ -28,7 +28,7 @@ def can_manage_boards(request: HttpRequest) -> bool:
         Q(Exists(Keeper.objects.active().filter(**same_person)))
         | Q(
             Exists(
-                Representative.objects.speaking().filter(
+                Representative.objects.authorised().filter(
                     **same_person, organisation__type__code=CENTRE_TYPE_CODE
                 )
             )

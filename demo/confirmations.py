@@ -31,7 +31,7 @@ def make(secretary):
         row = Confirmation(
             campaign=campaign,
             organisation=organisation,
-            asked_id=holders.get(organisation.pk),
+            recipient_id=holders.get(organisation.pk),
             asked_on=OPENED if organisation.pk in holders or organisation.email else None,
         )
         _answer(row, organisation)
@@ -47,7 +47,7 @@ def _answer(row, organisation):
     if row.asked_on is None:
         return
     if rng.random() < 0.52:
-        row.answered_at, row.exact = local_datetime(OPENED + timedelta(days=rng.randint(0, 20)), 10), True
+        row.answered_at, row.is_exact = local_datetime(OPENED + timedelta(days=rng.randint(0, 20)), 10), True
     else:
         row.reminded_on = REMINDED
 
@@ -55,7 +55,7 @@ def _answer(row, organisation):
 def _correct(rows):
     """The first two ask for a change of people, the third proposes a new telephone number."""
     for row in rows:
-        row.exact = False
+        row.is_exact = False
         row.remarks = REMARKS
     if rows:
         row = rows[-1]

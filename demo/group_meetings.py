@@ -109,7 +109,7 @@ def _slot(group, on, rng, user, state=None):
         meeting.summary = f"{INVENTED}\n" + "\n".join(rng.sample(SUMMARY, 3))
         waiting = on < WRITTEN_SINCE or (group.code in TO_PUBLISH and on > NOW - timedelta(days=100))
         meeting.minutes_version = 0 if waiting else 1
-        meeting.minutes_at = None if waiting else starts_at + timedelta(days=9, hours=16)
+        meeting.minutes_published_at = None if waiting else starts_at + timedelta(days=9, hours=16)
     held = {}
     for role in group.insiders:
         if role.holds(on):
@@ -177,8 +177,8 @@ def _decisions(meeting):
         return
     rng = seeded_random(f"decisions {meeting.group.slug} {meeting.starts_at:%Y-%m-%d}")
     for order, text in enumerate(rng.sample(DECISIONS, rng.choice((0, 1, 1, 2, 3))), 1):
-        how = rng.choices(Decision.How.values, weights=(7, 1, 2))[0]
-        yield Decision(meeting=meeting, text=text, how=how, order=order)
+        method = rng.choices(Decision.Method.values, weights=(7, 1, 2))[0]
+        yield Decision(meeting=meeting, text=text, method=method, order=order)
 
 
 def _publish(meetings):

@@ -39,7 +39,7 @@ def make():
                 kind=kind,
                 delivered_on=delivered,
                 due_on=due,
-                public=True,
+                is_public=True,
             )
             for slug, title, kind, delivered, due in DELIVERABLES
             if slug in groups

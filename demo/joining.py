@@ -116,7 +116,7 @@ def _campaign():
                     membership=line.membership,
                     campaign=campaign,
                     person=line.recipient.person,
-                    address=line.recipient.address,
+                    email=line.recipient.address,
                     sent_at=opened_at,
                     expires_on=DEADLINE + timedelta(days=60),
                 )

@@ -29,7 +29,7 @@ def has_governance_role(request: HttpRequest) -> bool:
     """Return whether the user holds or has held a mandate, represents a member, or was invited as a guest."""
     person = OuterRef("pk")
     has_role = (
-        Exists(Representative.objects.speaking().filter(person=person))
+        Exists(Representative.objects.authorised().filter(person=person))
         | Exists(Mandate.objects.filter(person=person))
         | Exists(Participant.objects.filter(guest=True, invited_at__isnull=False, person=person))
     )

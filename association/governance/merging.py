@@ -39,7 +39,7 @@ def merge_mandates(sides: Sides) -> list[Add | Change | Collision | Drop | Move]
     drops, shortened, moved, adds, collisions = [], [], [], [], []
     for row in rows:
         holders = tuple(other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER)
-        pieces = [row.term] if row.kind == HOLDER else row.term.outside([other.term for other in holders])
+        pieces = [row.term] if row.kind == HOLDER else row.term.subtract([other.term for other in holders])
         if pieces == [row.term]:
             moved += [] if row.pk in kept_ids else [row]
             continue

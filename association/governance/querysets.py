@@ -229,7 +229,7 @@ class ParticipantQuerySet(models.QuerySet):
         representatives = organisation._meta.get_field("representatives").related_model.objects
         mandates = seat._meta.get_field("mandates").related_model.objects
         return (
-            representatives.speaking(day).filter(organisation=OuterRef("organisation")),
+            representatives.authorised(day).filter(organisation=OuterRef("organisation")),
             mandates.active(day).filter(seat=OuterRef("seat")),
         )
 

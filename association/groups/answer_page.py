@@ -40,7 +40,7 @@ class AnswerView(PersonalLinkMixin, FormView):
     template_name = "groups/answer.html"
     link_class = MeetingAnswerLink
     target_name = "invitee"
-    invalid_link_template = "groups/answer_gone.html"
+    invalid_link_template = "groups/answer_invalid_link.html"
     form_class = AnswerForm
 
     def get_form_kwargs(self):

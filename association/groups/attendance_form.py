@@ -20,7 +20,7 @@ DEFAULT_PRESENCE_BY_ANSWER = {
     Invitee.Answer.REMOTE: Presence.REMOTE,
     Invitee.Answer.NO: Presence.EXCUSED,
 }
-PRESENT_CHOICES = [(one.value, one.label) for one in (Presence.ON_SITE, Presence.REMOTE)]
+PRESENT_CHOICES = [(choice.value, choice.label) for choice in (Presence.ON_SITE, Presence.REMOTE)]
 
 
 class AttendanceForm(forms.Form):
@@ -59,5 +59,5 @@ class AttendanceForm(forms.Form):
         added = [(invitee.person, presence) for invitee, presence in chosen if presence and not invitee.pk]
         return {
             "presences": {invitee.pk: presence for invitee, presence in chosen if invitee.pk},
-            "added": [*added, *self.others(data)],
+            "added": [*added, *self.get_extra_attendees(data)],
         }

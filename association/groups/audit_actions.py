@@ -55,7 +55,7 @@ FIELDS = {
     "dropped_on": "abandonnée le",
     "delivered_on": "livré le",
     "link": "adresse",
-    "public": "montré au public",
+    "is_public": "montré au public",
 }
 
 audit.register({**GROUPS, **ROLES, **MEETINGS, **WORK}, fields=FIELDS)

@@ -48,7 +48,9 @@ def build_minutes_data(
         ],
         "agenda": split_agenda(meeting.agenda),
         "summary": meeting.summary,
-        "decisions": [{"text": row.text, "how": row.get_how_display()} for row in meeting.decisions.all()],
+        "decisions": [
+            {"text": row.text, "method": row.get_method_display()} for row in meeting.decisions.all()
+        ],
         "actions": [
             {"text": row.text, "owner": row.owner.formal_name, "due": format_due_date(row)}
             for row in meeting.actions.all()
@@ -66,7 +68,7 @@ def format_minutes_version(
     meeting: GroupMeeting, *, correction: str = "", replaces: datetime | None = None
 ) -> str:
     """Format the version and publication date of the minutes, with what they replace and correct."""
-    published = f"publiée le {format_long_date(meeting.minutes_at)}"
+    published = f"publiée le {format_long_date(meeting.minutes_published_at)}"
     if meeting.minutes_version == 1:
         return f"Version 1, {published}"
     former = f" remplace celle du {format_long_date(replaces)}" if replaces else " remplace la précédente"

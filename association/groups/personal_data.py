@@ -33,7 +33,7 @@ MINUTES_POLICY = {
 
 def get_subject_meetings(subject: Subject) -> QuerySet[GroupMeeting]:
     """Return the meetings that a data subject created, or whose texts or published minutes name them."""
-    texts = ("title", "place", "agenda", "summary", "cancelled_because")
+    texts = ("title", "place", "agenda", "summary", "cancellation_reason")
     mentioning = Mentions(subject).rows(GroupMeeting.objects.all(), *texts)
     condition = Q(created_by=subject.user_id or 0) | Q(pk__in=mentioning.values("pk"))
     if subject.person_id and subject.quoted:  # Being an invitee does not make the texts one's own data.

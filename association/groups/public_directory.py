@@ -19,7 +19,7 @@ from association.people.services.public_profiles import get_published_profiles
 
 
 @dataclass(frozen=True)
-class Participant:
+class PublicMember:
     """A group member who agreed to be named publicly. `role` is the French label of their role."""
 
     profile: PublicProfile
@@ -35,25 +35,25 @@ class Participant:
 class PublicGroupMembers:
     """The leads and other members of a group who agreed to be named, and the total number of members."""
 
-    leads: list[Participant]
-    members: list[Participant]
+    leads: list[PublicMember]
+    members: list[PublicMember]
     total: int
 
     @property
-    def others(self) -> int:
+    def unlisted_count(self) -> int:
         """The number of members who are not named."""
         return self.total - len(self.leads) - len(self.members)
 
 
 def get_public_groups() -> QuerySet[WorkingGroup]:
     """Return today's published groups, annotated with their status and member count."""
-    return WorkingGroup.objects.filter(published=True).running().with_status().with_member_count()
+    return WorkingGroup.objects.filter(is_published=True).running().with_status().with_member_count()
 
 
 def get_public_groups_for_person(person: Person) -> QuerySet[WorkingGroup]:
     """Return the published groups to which a person belongs today."""
     group_ids = get_member_roles().filter(person=person).values("group")
-    return WorkingGroup.objects.filter(published=True, pk__in=group_ids)
+    return WorkingGroup.objects.filter(is_published=True, pk__in=group_ids)
 
 
 def get_public_groups_by_kind() -> list[tuple[str, list[WorkingGroup]]]:
@@ -85,7 +85,7 @@ def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
         .order_by("person__search_text", "pk")
     )
     named = [
-        (roles[profile.person_id], Participant(profile, GroupRole.Role(roles[profile.person_id]).label))
+        (roles[profile.person_id], PublicMember(profile, GroupRole.Role(roles[profile.person_id]).label))
         for profile in profiles
     ]
     return PublicGroupMembers(
@@ -98,7 +98,7 @@ def get_public_members(group: WorkingGroup) -> PublicGroupMembers:
 def get_public_deliverables(group: WorkingGroup) -> tuple[list[Deliverable], list[Deliverable]]:
     """Return a group's public deliverables: those pending (soonest first) and delivered (latest first)."""
     rows = list(
-        Deliverable.objects.filter(group=group, public=True).order_by(
+        Deliverable.objects.filter(group=group, is_public=True).order_by(
             F("delivered_on").desc(nulls_first=True), F("due_on").asc(nulls_last=True), "pk"
         )
     )

@@ -37,7 +37,7 @@ class WorkingGroupQuerySet(models.QuerySet):
         rows = self._roles().active(on).filter(role="lead").select_related("person")
         return self.prefetch_related(Prefetch("roles", rows.order_by("person__search_text"), to_attr="leads"))
 
-    def begun(self, on: date | None = None) -> Self:
+    def started(self, on: date | None = None) -> Self:
         """Filter on the groups that had started by a date, including those that are closed."""
         periods = self.model._meta.get_field("periods").related_model.objects
         on = on or today()
@@ -55,7 +55,7 @@ class WorkingGroupQuerySet(models.QuerySet):
     def visible_to(self, user: User, on: date | None = None) -> Self:
         """Filter on the groups whose pages a user may open: those where they have a role other than guest."""
         roles = self.model._meta.get_field("roles").related_model.Role
-        return self._with_user_role(user, on, role__in=roles.insiders())
+        return self._with_user_role(user, on, role__in=roles.member_roles())
 
     def _roles(self) -> "GroupRoleQuerySet":
         return self.model._meta.get_field("roles").related_model.objects.all()
@@ -68,10 +68,10 @@ class WorkingGroupQuerySet(models.QuerySet):
 class GroupRoleQuerySet(DatedQuerySet):
     def excluding_guests(self) -> Self:
         """Exclude guests, who are not counted as members and cannot open the pages of the group."""
-        return self.filter(role__in=self.model.Role.insiders())
+        return self.filter(role__in=self.model.Role.member_roles())
 
     def with_represented_organisation(self, on: date | None = None) -> Self:
-        """Annotate `behalf_id`: the organisation on whose behalf the role is held.
+        """Annotate `represented_organisation_id`: the organisation on whose behalf the role is held.
 
         It is the role's own organisation, or else that of the person's main affiliation on the date `on`.
         """
@@ -79,7 +79,7 @@ class GroupRoleQuerySet(DatedQuerySet):
             "-main", "-start_on", "pk"
         )
         return self.annotate(
-            behalf_id=Coalesce(
+            represented_organisation_id=Coalesce(
                 "organisation_id",
                 Subquery(affiliations.values("organisation_id")[:1]),
                 output_field=models.BigIntegerField(),
@@ -92,13 +92,13 @@ class GroupMeetingQuerySet(models.QuerySet):
         """Filter on the meetings of a user's groups, and those to which they have a valid invitation."""
         group = self.model._meta.get_field("group").related_model
         group_ids = group.objects.visible_to(user, on).values("pk")
-        invitations = self.model._meta.get_field("invitees").related_model.objects.standing(on)
+        invitations = self.model._meta.get_field("invitees").related_model.objects.still_valid(on)
         invited = invitations.filter(person__user=user, meeting=OuterRef("pk"))
         return self.filter(models.Q(group__in=group_ids) | Exists(invited))
 
 
 class InviteeQuerySet(models.QuerySet):
-    def standing(self, on: date | None = None) -> Self:
+    def still_valid(self, on: date | None = None) -> Self:
         """Filter on the valid sent invitations: those of guests, and of members on the day of the meeting.
 
         A role that has ended by the date `on` gives no access, even to a meeting held during that role.

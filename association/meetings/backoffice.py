@@ -65,7 +65,7 @@ class Addressee:
 def report_emails(request: HttpRequest, result: NotificationResult, prefix: str = "") -> None:
     """Add a message with the number of queued e-mails, and the people who must be contacted another way."""
     if result:
-        show = messages.warning if result.without_address else messages.info
+        show = messages.warning if result.without_email else messages.info
         show(request, f"{prefix}{result}.")
 
 

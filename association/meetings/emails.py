@@ -45,26 +45,26 @@ def make_calendar_file(meeting: BaseMeeting, *, withdrawn: bool = False) -> Atta
 
 @dataclass
 class NotificationResult:
-    """The result of e-mailing the invitees of a meeting. `written` is the number of e-mails queued."""
+    """The result of e-mailing the invitees of a meeting. `queued_count` is the number of e-mails queued."""
 
     meeting: BaseMeeting
-    written: int = 0
+    queued_count: int = 0
     #: The people who have no e-mail address and must be contacted another way.
-    without_address: list = field(default_factory=list)
+    without_email: list = field(default_factory=list)
 
     def __bool__(self) -> bool:
         """Return whether there was anybody to notify, by e-mail or another way."""
-        return bool(self.written or self.without_address)
+        return bool(self.queued_count or self.without_email)
 
     def __add__(self, other: "NotificationResult") -> "NotificationResult":
         return NotificationResult(
-            self.meeting, self.written + other.written, self.without_address + other.without_address
+            self.meeting, self.queued_count + other.queued_count, self.without_email + other.without_email
         )
 
     def __str__(self) -> str:
-        text = describe_email_count(self.written)
-        if self.without_address:
-            names = ", ".join(str(person) for person in self.without_address)
+        text = describe_email_count(self.queued_count)
+        if self.without_email:
+            names = ", ".join(str(person) for person in self.without_email)
             text += f" ; sans adresse e-mail, à prévenir autrement : {names}"
         return text
 

@@ -29,7 +29,7 @@ class BaseMeeting(models.Model):
     mode = models.CharField("modalité", max_length=8, choices=Mode, default=Mode.ON_SITE)
     place = models.CharField("lieu", max_length=200, blank=True)
     link = models.URLField("lien de visioconférence", blank=True)
-    cancelled_because = models.CharField("motif d’annulation", max_length=300, blank=True, editable=False)
+    cancellation_reason = models.CharField("motif d’annulation", max_length=300, blank=True, editable=False)
     #: The revision of the calendar file (RFC 5545 §3.8.7.4). It grows with each change that is announced.
     sequence = models.PositiveIntegerField(default=0, editable=False)
     convened_at = models.DateTimeField("convoquée le", null=True, blank=True, editable=False)

@@ -80,6 +80,6 @@ def record_cancellation(meeting: BaseMeeting, reason: str) -> None:
     """
     if not reason.strip():
         raise BusinessRuleError(f"Dites pourquoi la {meeting.noun} est annulée : les invités le liront.")
-    meeting.cancelled_because = reason.strip()[:300]
+    meeting.cancellation_reason = reason.strip()[:300]
     meeting.sequence += 1
-    meeting.save(update_fields=["cancelled_because", "sequence"])
+    meeting.save(update_fields=["cancellation_reason", "sequence"])

@@ -38,7 +38,7 @@ def pending_proposal_panels(request: HttpRequest) -> list[EspacePanel]:
 def pending_confirmation_panels(request: HttpRequest) -> list[EspacePanel]:
     """Return a panel for each unanswered yearly confirmation of an organisation the user represents."""
     organisation_ids = Organisation.objects.represented_by(request.user).order_by().values("pk")
-    unanswered = Confirmation.objects.silent().filter(
+    unanswered = Confirmation.objects.unanswered().filter(
         organisation__in=organisation_ids, campaign__in=ConfirmationCampaign.objects.running()
     )
     return [

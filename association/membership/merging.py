@@ -321,7 +321,7 @@ registry.register_relations(
     Relation("membership.SigningLink", "person", singular="lien de signature", plural="liens de signature"),
     Relation(
         "membership.Confirmation",
-        "asked",
+        "recipient",
         singular="confirmation demandée",
         plural="confirmations demandées",
     ),

@@ -92,7 +92,7 @@ declare_table(
     why=DIRECTORY_PURPOSE,
     kept="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
-    person=("asked",),
+    person=("recipient",),
     texts=("remarks", "settlement"),
     describe={
         "Organisation": "organisation",
@@ -101,7 +101,7 @@ declare_table(
         "Suite donnée": "settlement",
     },
     on_request=("Changements de personnes", "Suite donnée"),
-    cleared={"asked": None},
+    cleared={"recipient": None},
 )
 declare_table(
     "membership.DuesRate",

@@ -51,7 +51,7 @@ class OrganisationQuerySet(models.QuerySet):
     def represented_by(self, user: AbstractUser, on: date | None = None) -> Self:
         """Return the organisations that a user represents on a date, as main or deputy representative."""
         representatives = self.model._meta.get_field("representatives").related_model.objects
-        mandates = representatives.speaking(on).filter(person__user=user, organisation=OuterRef("pk"))
+        mandates = representatives.authorised(on).filter(person__user=user, organisation=OuterRef("pk"))
         return self.filter(Exists(mandates))
 
     def visible_to(self, user: AbstractUser, on: date | None = None) -> Self:

@@ -105,7 +105,7 @@ class TermDepartureHandler(DepartureHandler):
             _follow_merges(row)
             try:
                 self.check_place(row)
-                self.terms.give_back(row=row, user=user)
+                self.terms.restore(row=row, user=user)
             except BusinessRuleError as error:
                 failures.append(f"{self._place(row)} : {error}")
         return failures
@@ -115,19 +115,19 @@ class TermDepartureHandler(DepartureHandler):
 
     def _place(self, row: Model) -> Model:
         """Return the body or group in which the term is held."""
-        return getattr(row, self.terms.within)
+        return getattr(row, self.terms.parent_field)
 
     def _code(self, row: Model) -> str:
-        return getattr(row, self.terms.role)
+        return getattr(row, self.terms.role_field)
 
     def _role(self, row: Model) -> str:
-        return getattr(row, f"get_{self.terms.role}_display")()
+        return getattr(row, f"get_{self.terms.role_field}_display")()
 
     def _is_sole_holder(self, row: Model) -> bool:
         """Return whether the role must be filled and nobody else holds it in the same body."""
         if self._code(row) not in self.missing:
             return False
-        same_role = {self.terms.within: self._place(row), self.terms.role: self._code(row)}
+        same_role = {self.terms.parent_field: self._place(row), self.terms.role_field: self._code(row)}
         return not type(row).objects.active().filter(**same_role).exclude(pk=row.pk).exists()
 
 

@@ -5,11 +5,11 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
 
-from association.reference.models import Shipped
+from association.reference.models import ShippedDataModel
 from cms.core.account_field import account_field
 
 
-class ProcessingActivity(Shipped):
+class ProcessingActivity(ShippedDataModel):
     """An entry in the register of processing activities (GDPR art. 30), which is shipped pre-filled."""
 
     class LegalBasis(models.TextChoices):

@@ -41,25 +41,25 @@ class TermService(Generic[TermT, ParentT]):
     Terms that have ended are kept. End dates are exclusive.
 
     Attributes:
-        within: The name of the foreign key to the parent.
-        role: The name of the field that holds the role.
-        clashes: The rules that say which terms may not overlap (see terms.py).
-        replaced: The role whose holder `replace()` can replace, if any.
-        designated: The audit log action for a new term; `ended` and `corrected` are the two others.
-        logged: The foreign keys whose ids are stored in each audit log entry.
+        parent_field: The name of the foreign key to the parent.
+        role_field: The name of the field that holds the role.
+        conflict_rules: The rules that say which terms may not overlap (see terms.py).
+        replaceable_role: The role whose holder `replace()` can replace, if any.
+        designate_action: The audit log action for a new term, like `end_action` and `correct_action`.
+        logged_fields: The foreign keys whose ids are stored in each audit log entry.
         end_all_options: The extra arguments that `end_all()` passes to `end_locked()`.
-        refusals: The French error messages, by TermConflict or by case. In those of a conflict, {row}, {role}
-            and {since} describe the conflicting term.
+        error_messages: The French error messages, by TermConflict or by case. In those of a conflict, {row},
+            {role} and {since} describe the conflicting term.
     """
 
     model: type[TermT]
-    within, role = "", "kind"
-    clashes: ConflictRules = {}
-    replaced: str | None = None
-    designated = ended = corrected = ""
-    logged: tuple[str, ...] = ()
+    parent_field, role_field = "", "kind"
+    conflict_rules: ConflictRules = {}
+    replaceable_role: str | None = None
+    designate_action = end_action = correct_action = ""
+    logged_fields: tuple[str, ...] = ()
     end_all_options: dict[str, object] = {}
-    refusals: dict[str, str] = {}
+    error_messages: dict[str, str] = {}
 
     @transaction.atomic
     def designate(self, *, replace: bool = False, user: User | None = None, **values: object) -> TermT:
@@ -70,17 +70,17 @@ class TermService(Generic[TermT, ParentT]):
             **values: The fields of the new term.
 
         Raises:
-            BusinessRuleError: The term breaks a rule (see `objection()`).
+            BusinessRuleError: The term breaks a rule (see `get_error()`).
         """
-        row = self.model(**values | {self.within: self._lock(values[self.within])})
+        row = self.model(**values | {self.parent_field: self._lock(values[self.parent_field])})
         for other in self.get_superseded_terms(row, self._get_parent_terms(row)) if replace else ():
             self.end_locked(other, row.start_on, user)
-        self._refuse(row, values)
+        self._validate(row, values)
         row.save(force_insert=True)
-        logged_values = {name: getattr(row, name) for name in (self.role, "start_on", "end_on")}
+        logged_values = {name: getattr(row, name) for name in (self.role_field, "start_on", "end_on")}
         self._log(
             row,
-            self.designated,
+            self.designate_action,
             user,
             {name: [None, value] for name, value in logged_values.items() if value},
         )
@@ -100,15 +100,15 @@ class TermService(Generic[TermT, ParentT]):
                 day or starts on or after it, or the new term breaks a rule.
         """
         row = self._lock_and_reload(row)
-        if getattr(row, self.role) != self.replaced:
-            raise BusinessRuleError(self.refusals["not_replaced"])
+        if getattr(row, self.role_field) != self.replaceable_role:
+            raise BusinessRuleError(self.error_messages["not_replaced"])
         if row.person_id == person.pk:
-            raise BusinessRuleError(self.refusals["same"].format(person=person))
+            raise BusinessRuleError(self.error_messages["same"].format(person=person))
         self._validate_end_date(row, on, "replaced_early")
         self.end_locked(row, on, user)
-        values |= {self.within: getattr(row, self.within), self.role: self.replaced}
+        values |= {self.parent_field: getattr(row, self.parent_field), self.role_field: self.replaceable_role}
         new_row = self.designate(replace=True, person=person, start_on=on, user=user, **values)
-        self.follow_up(new_row, user)
+        self.after_change(new_row, user)
         return new_row
 
     @transaction.atomic
@@ -124,7 +124,7 @@ class TermService(Generic[TermT, ParentT]):
         row = self._lock_and_reload(row)
         self._validate_end_date(row, on, "early")
         self.end_locked(row, on, user, **values)
-        self.follow_up(row, user)
+        self.after_change(row, user)
         return row
 
     @transaction.atomic
@@ -142,10 +142,10 @@ class TermService(Generic[TermT, ParentT]):
             raise BusinessRuleError("Rien ne change.")
         for name, value in values.items():
             setattr(row, name, value)
-        self._refuse(row, changes)
+        self._validate(row, changes)
         row.save()
-        self._log(row, self.corrected, user, changes)
-        self.follow_up(row, user)
+        self._log(row, self.correct_action, user, changes)
+        self.after_change(row, user)
         return row
 
     def held_by(self, person: Model) -> QuerySet[TermT]:
@@ -154,7 +154,7 @@ class TermService(Generic[TermT, ParentT]):
 
     def _get_terms_ending_after(self, day: date, **filters: object) -> QuerySet[TermT]:
         rows = self.model.objects.filter(ends_after_q(day), **filters)
-        return rows.select_related(self.within).order_by("pk")
+        return rows.select_related(self.parent_field).order_by("pk")
 
     @transaction.atomic
     def end_all(self, *, on: date, user: User | None = None, **filters: object) -> list[TermT]:
@@ -174,25 +174,25 @@ class TermService(Generic[TermT, ParentT]):
             if row.start_on < on:
                 self.end_locked(row, on, user, **self.end_all_options)
             else:
-                self._log(row, self.ended, user, {"start_on": [row.start_on, None]})
+                self._log(row, self.end_action, user, {"start_on": [row.start_on, None]})
                 row.delete()
-            self.follow_up(row, user)
+            self.after_change(row, user)
         return original_rows
 
     @transaction.atomic
-    def give_back(self, *, row: TermT, user: User | None = None) -> None:
+    def restore(self, *, row: TermT, user: User | None = None) -> None:
         """Restore a term as it was before `end_all()`, which returned this copy.
 
         Raises:
             BusinessRuleError: The term now breaks a rule, for example because somebody else has the role.
         """
-        setattr(row, self.within, parent := self._lock(getattr(row, self.within)))
-        self._refuse(row, ())
+        setattr(row, self.parent_field, parent := self._lock(getattr(row, self.parent_field)))
+        self._validate(row, ())
         ended_on = self.model.objects.filter(pk=row.pk).values_list("end_on", flat=True).first()
-        with self.warning(parent):
+        with self.notify_changes(parent):
             row.save()
-        self._log(row, self.corrected, user, {"end_on": [ended_on, row.end_on]})
-        self.follow_up(row, user)
+        self._log(row, self.correct_action, user, {"end_on": [ended_on, row.end_on]})
+        self.after_change(row, user)
 
     def end_locked(self, row: TermT, on: date, user: User | None, **changes) -> None:
         """End a term without any check. The caller must have locked its parent.
@@ -203,9 +203,9 @@ class TermService(Generic[TermT, ParentT]):
         changes = {"end_on": [row.end_on, on]} | changes
         row.end_on = on
         row.save()
-        self._log(row, self.ended, user, changes)
+        self._log(row, self.end_action, user, changes)
 
-    def objection(self, row: TermT, others: Iterable[TermT]) -> str | None:
+    def get_error(self, row: TermT, others: Iterable[TermT]) -> str | None:
         """Return the French message that explains why a term, saved or not, is invalid, or None.
 
         A term is invalid if its person dies or leaves before it ends, if it does not end after it starts, or
@@ -214,7 +214,7 @@ class TermService(Generic[TermT, ParentT]):
         if row.person.has_departed(row.end_on):
             return row.person.departure_message
         rows = {other.term: other for other in others}
-        conflict = find_term_conflict(rows, row.term, self.clashes)
+        conflict = find_term_conflict(rows, row.term, self.conflict_rules)
         if conflict is None:
             return None
         reason, term = conflict
@@ -223,14 +223,14 @@ class TermService(Generic[TermT, ParentT]):
         other = rows[term]
         since = f"depuis le {other.start_on:%d/%m/%Y}"
         since += f" jusqu’au {other.end_on:%d/%m/%Y}" if other.end_on else ""
-        role = getattr(other, f"get_{self.role}_display")().lower()
-        return self.refusals[reason].format(row=other, role=role, since=since)
+        role = getattr(other, f"get_{self.role_field}_display")().lower()
+        return self.error_messages[reason].format(row=other, role=role, since=since)
 
     def get_superseded_terms(self, row: TermT, others: Collection[TermT]) -> list[TermT]:
         """Return those of the other terms that must end so that this one can start."""
         superseded_keys = {
             term.key
-            for term in get_superseded_terms([other.term for other in others], row.term, self.clashes)
+            for term in get_superseded_terms([other.term for other in others], row.term, self.conflict_rules)
         }
         return [
             other for other in others if other.pk in superseded_keys and self.is_superseded_by(other, row)
@@ -240,14 +240,14 @@ class TermService(Generic[TermT, ParentT]):
         """Return whether the conflicting term `other` ends when `row` starts. If not, `row` is refused."""
         return False
 
-    def warning(self, parent: ParentT) -> AbstractContextManager:
+    def notify_changes(self, parent: ParentT) -> AbstractContextManager:
         """Return a context manager that notifies the people affected by changes to a parent's terms.
 
         By default, nobody is notified.
         """
         return nullcontext()
 
-    def follow_up(self, row: TermT, user: User | None) -> None:
+    def after_change(self, row: TermT, user: User | None) -> None:
         """Apply a subclass's side effects after a term is ended, replaced, corrected or restored."""
 
     def _lock(self, record: ParentT) -> ParentT:
@@ -255,27 +255,27 @@ class TermService(Generic[TermT, ParentT]):
 
     def _lock_and_reload(self, row: TermT) -> TermT:
         """Lock the parent of a term until the end of the transaction, and return the term, reloaded."""
-        parent = self._lock(getattr(row, self.within))
+        parent = self._lock(getattr(row, self.parent_field))
         row = self.model.objects.select_related("person").get(pk=row.pk)
-        setattr(row, self.within, parent)
+        setattr(row, self.parent_field, parent)
         return row
 
     def _get_parent_terms(self, row: TermT) -> QuerySet[TermT]:
         """Return all the saved terms that have the same parent as this one."""
-        rows = self.model.objects.filter(**{self.within: getattr(row, self.within)})
+        rows = self.model.objects.filter(**{self.parent_field: getattr(row, self.parent_field)})
         return rows.select_related("person")
 
-    def _refuse(self, row: TermT, changed: Collection[str]) -> None:
+    def _validate(self, row: TermT, changed: Collection[str]) -> None:
         """Raise BusinessRuleError if a term breaks a rule. `changed` names the fields that were just set."""
-        if error := self.objection(row, self._get_parent_terms(row)):
+        if error := self.get_error(row, self._get_parent_terms(row)):
             raise BusinessRuleError(error)
 
     def _validate_end_date(self, row: TermT, on: date, too_early_key: str) -> None:
         if row.end_on and row.end_on <= on:
-            raise BusinessRuleError(self.refusals["over"].format(row=row))
+            raise BusinessRuleError(self.error_messages["over"].format(row=row))
         if on <= row.start_on:
-            raise BusinessRuleError(self.refusals[too_early_key].format(row=row))
+            raise BusinessRuleError(self.error_messages[too_early_key].format(row=row))
 
     def _log(self, row: TermT, action: str, user: User | None, changes: dict[str, list]) -> None:
-        data = {name: getattr(row, f"{name}_id") for name in self.logged}
+        data = {name: getattr(row, f"{name}_id") for name in self.logged_fields}
         audit.record(row, action, user=user, data=data, changes=changes)

@@ -2,8 +2,8 @@
 
 The representatives of a member, the roles in a group and the mandates on a seat are all terms: a person has a
 role (holder, deputy, lead…) from a start date, inclusive, to an end date, exclusive. Each kind of term gives
-its own conflict rules as `clashes`: {TermConflict: function that says whether two overlapping terms
-conflict}.
+its own conflict rules as `conflict_rules`: {TermConflict: function that says whether two
+overlapping terms conflict}.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ class Term:
     end_on: date | None = None
     key: Hashable = None
     #: Whether the term ended early, because the person resigned or left.
-    cut_short: bool = False
+    ended_early: bool = False
 
     def covers(self, day: date) -> bool:
         return self.start_on <= day and (self.end_on is None or day < self.end_on)
@@ -51,7 +51,7 @@ class Term:
         """Return whether the two terms have at least one day in common."""
         return self.start_on < (other.end_on or date.max) and other.start_on < (self.end_on or date.max)
 
-    def outside(self, others: Iterable[Term]) -> list[Self]:
+    def subtract(self, others: Iterable[Term]) -> list[Self]:
         """Return the parts of this term that none of the others overlaps, in date order."""
         remaining = [self]
         for other in others:
@@ -71,7 +71,7 @@ ConflictRules = dict[TermConflict, Callable[[Term, Term], bool]]
 
 
 def find_term_conflict(
-    terms: Iterable[Term], wanted: Term, clashes: ConflictRules
+    terms: Iterable[Term], wanted: Term, conflict_rules: ConflictRules
 ) -> tuple[TermConflict, Term | None] | None:
     """Return the reason why the wanted term is refused and the term that it conflicts with, or None.
 
@@ -85,12 +85,17 @@ def find_term_conflict(
         term for term in terms if term.overlaps(wanted) and (term.key is None or term.key != wanted.key)
     ]
     return next(
-        ((reason, term) for reason, clash in clashes.items() for term in overlapping if clash(term, wanted)),
+        (
+            (reason, term)
+            for reason, clash in conflict_rules.items()
+            for term in overlapping
+            if clash(term, wanted)
+        ),
         None,
     )
 
 
-def get_superseded_terms(terms: Iterable[Term], wanted: Term, clashes: ConflictRules) -> list[Term]:
+def get_superseded_terms(terms: Iterable[Term], wanted: Term, conflict_rules: ConflictRules) -> list[Term]:
     """Return the conflicting terms that must end when the wanted term starts, with their new end date.
 
     A term that starts on that day or later is never shortened: it remains a conflict.
@@ -100,7 +105,7 @@ def get_superseded_terms(terms: Iterable[Term], wanted: Term, clashes: ConflictR
         for term in terms
         if term.start_on < wanted.start_on
         and term.covers(wanted.start_on)
-        and any(clash(term, wanted) for clash in clashes.values())
+        and any(clash(term, wanted) for clash in conflict_rules.values())
     ]
 
 

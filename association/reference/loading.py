@@ -31,13 +31,13 @@ class LoadResult:
     """The numbers of rows that a load read, added and updated.
 
     Attributes:
-        kept: The number of rows in which a value changed by staff was not overwritten.
+        customised: The number of rows in which a value changed by staff was not overwritten.
     """
 
     rows: int = 0
     added: int = 0
     updated: int = 0
-    kept: int = 0
+    customised: int = 0
 
     def __add__(self, other: LoadResult) -> LoadResult:
         return LoadResult(*(a + b for a, b in zip(vars(self).values(), vars(other).values(), strict=True)))
@@ -137,7 +137,7 @@ class _VocabularyLoader:
             unedited_fields = [f for f in changed_fields if self.has_shipped_value(obj, f)]
             for column in unedited_fields:
                 setattr(obj, column.attname, self.parse_cell(column, shipped_now[column.name]))
-            result.kept += len(unedited_fields) < len(changed_fields)
+            result.customised += len(unedited_fields) < len(changed_fields)
             result.updated += bool(unedited_fields)
             obj.shipped = shipped_now
             changed.append(obj)

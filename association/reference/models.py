@@ -3,7 +3,7 @@
 from django.db import models
 
 
-class Shipped(models.Model):
+class ShippedDataModel(models.Model):
     """A row of reference data that stores its last shipped values, so that edits by staff can be detected."""
 
     shipped = models.JSONField(default=dict, editable=False)
@@ -12,7 +12,7 @@ class Shipped(models.Model):
         abstract = True
 
 
-class ReferenceEntry(Shipped):
+class ReferenceEntry(ShippedDataModel):
     """A coded value of a list that ships with the product. Staff can add, rename and retire values."""
 
     code = models.SlugField("code", max_length=30, unique=True)

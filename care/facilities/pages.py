@@ -55,7 +55,10 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
                 "attached_facilities", attached.select_related("facility").order_by("facility__search_text")
             ),
         )
-        context = {"centres": centres, "breadcrumbs": self.trail(request, "Centres de coordination")}
+        context = {
+            "centres": centres,
+            "breadcrumbs": self.get_breadcrumbs_to(request, "Centres de coordination"),
+        }
         return self.render(request, template="care/centres.html", context_overrides=context)
 
     @path("carte/lieux/", name="points")
@@ -73,7 +76,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         ]
         return JsonResponse({"points": points})
 
-    def mapped(self):
+    def get_map_positions(self):
         return maps.get_positions_without_sites(
             [facility.organisation.pk for facility in Search({}).facilities()]
         )
@@ -110,7 +113,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "professional": is_professional(request),
             "located": bool(organisation.map_position),
             "sources": members.get_public_sources([organisation.source]),
-            "breadcrumbs": self.trail(request, str(organisation)),
+            "breadcrumbs": self.get_breadcrumbs_to(request, str(organisation)),
         }
         return self.render(request, template="care/facility.html", context_overrides=context)
 

@@ -58,7 +58,9 @@ class MemberSummaries:
     def _get_group_rows(self) -> dict[int, list[tuple]]:
         people, presences = defaultdict(set), Counter()
         roles = composition.get_member_roles(on=self.year.day).with_represented_organisation(self.year.day)
-        for organisation, group, person in roles.values_list("behalf_id", "group__name", "person"):
+        for organisation, group, person in roles.values_list(
+            "represented_organisation_id", "group__name", "person"
+        ):
             for key in self._with_parent(organisation):
                 people[key, group].add(person)
         attendances = participation.get_past_invitees(year=self.year.number).filter(

@@ -56,7 +56,7 @@ def get_round_audience(round: ReadingRound) -> tuple[str, set[int]]:
     if round.bound == Bound.STAFF:
         staff = User.objects.filter(is_active=True, groups__permissions__codename="access_admin")
         return "account_id", set(staff.values_list("pk", flat=True))
-    roles = Representative.objects.speaking()
+    roles = Representative.objects.authorised()
     if round.bound == Bound.GROUP:
         roles = GroupRole.objects.active().filter(group=round.group).exclude(role=GroupRole.Role.GUEST)
     return "person_id", set(roles.filter(person__gone_on=None).values_list("person", flat=True))

@@ -35,7 +35,7 @@
 
 == Décisions
 #if data.decisions.len() == 0 [Aucune décision n’a été prise.] else {
-  enum(..data.decisions.map(one => [#one.text (#one.how)]))
+  enum(..data.decisions.map(one => [#one.text (#one.method)]))
 }
 
 #if data.actions.len() > 0 [

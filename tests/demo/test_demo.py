@@ -18,7 +18,7 @@ from association.membership.models import (
     MembershipEvent,
     Signature,
 )
-from association.membership.models.membership_rules import both_texts
+from association.membership.models.membership_rules import get_default_required_texts
 from association.membership.rules.lifecycle import (
     ALLOWED_STATUSES_BY_EVENT,
     DatedEvent,
@@ -101,7 +101,9 @@ class TestHistories(DemoTestCase):
             signed = {signature.text.kind: signature.signed_on for signature in signatures}
             past_events = []
             for event in membership.events.all():
-                before = compute_membership_state(past_events, signed, event.on, both_texts()).status
+                before = compute_membership_state(
+                    past_events, signed, event.on, get_default_required_texts()
+                ).status
                 if event.kind != EventKind.APPLICATION:
                     assert before in ALLOWED_STATUSES_BY_EVENT[event.kind], f"{membership} : {event}"
                 assert not past_events or event.on >= past_events[-1].on

@@ -30,5 +30,5 @@ class TestProposals(DemoTestCase):
         assert [change.field for change in changes if change.is_conflict] == ["phone"]
 
     def test_a_deputy_works_elsewhere(self):
-        departed = Representative.objects.active().with_contact().filter(works_there=False)
+        departed = Representative.objects.active().with_contact().filter(is_affiliated=False)
         assert departed.get().person.user.email == "medecin@demo.invalid"

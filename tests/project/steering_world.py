@@ -29,7 +29,7 @@ def build(canary):
         founding_text=FoundingText.objects.first(), bound="representants", due_on=making.day(9)
     )
     reader = factories.person(email="lecteur@exemple.invalid")
-    factories.representative(reader, Representative.objects.speaking().first().organisation, kind="deputy")
+    factories.representative(reader, Representative.objects.authorised().first().organisation, kind="deputy")
     reading_round.readings.create(person=reader)
     Routine.objects.create(kind="page", page=home, every="monthly")
     WatchItem.objects.create(title="Un décret", source="JO", url="https://exemple.invalid/decret")

@@ -232,7 +232,7 @@ class LinksSurvive(TestCase):
             PersonEmail.objects.create(
                 person=person, address=unverified_email, source=PersonEmail.FROM_TRAINING
             )
-        members.SigningLink.objects.update(address=self.known["sign_texts"][1].emails.get().address)
+        members.SigningLink.objects.update(email=self.known["sign_texts"][1].emails.get().address)
         unverified_links = {name: link for name, link in get_sent_links().items() if link[1]}
         assert self.closed(unverified_links) == {"guideline_review"}  # It needs a trusted e-mail address.
         for person in people:

@@ -253,10 +253,10 @@ def joining():
     campaign = members.SignatureCampaign.objects.create(text=text, deadline=date(2035, 1, 1))
     organisations.Organisation.objects.filter(pk=member.organisation_id).update(email="signe@exemple.invalid")
     members.OnlineSignature.objects.create(
-        signature=member.signatures.first(), address="canari.signe@exemple.invalid", at=factories.now()
+        signature=member.signatures.first(), email="canari.signe@exemple.invalid", signed_at=factories.now()
     )
     members.SigningLink.objects.create(
-        membership=member, campaign=campaign, address="signe@exemple.invalid", sent_at=factories.now(),
+        membership=member, campaign=campaign, email="signe@exemple.invalid", sent_at=factories.now(),
         expires_on=date(2035, 3, 1),
     )  # fmt: skip
     members.ExclusionProcedure.objects.create(

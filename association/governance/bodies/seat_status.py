@@ -123,5 +123,5 @@ def _explain_status(seat: Seat, holder: Mandate | None, on: date) -> str:
     if not holders:
         return "jamais pourvu"
     last = max(holders, key=lambda row: row.end_on)
-    reason = f" ({last.get_end_reason_display().lower()})" if last.term.cut_short else ""
+    reason = f" ({last.get_end_reason_display().lower()})" if last.term.ended_early else ""
     return f"depuis le {french_date(last.end_on)}{reason}"

@@ -168,7 +168,7 @@ class Convocation:
         """Return the banner at the top of the page as (level, title, text), or None."""
         meeting = self.meeting
         if meeting.state == State.CANCELLED:
-            return "warning", "Cette séance est annulée", meeting.cancelled_because
+            return "warning", "Cette séance est annulée", meeting.cancellation_reason
         if meeting.state in State.over():
             quorum_note = " Le quorum n’était pas atteint." if meeting.without_quorum else ""
             return "info", "Cette séance a eu lieu", f"{self._describe_past_attendance()}{quorum_note}"

@@ -30,7 +30,7 @@ TEXTS = {"why": PURPOSE, "kept": "Aussi longtemps que l’instance", "erasure": 
 def get_subject_meetings(subject: Subject) -> QuerySet[Meeting]:
     """Return the meetings that a person created, or whose minutes or text fields name them."""
     attended = Presence.objects.filter(person=subject.person_id or 0).values("participant__meeting")
-    texts = ("title", "place", "convocation_note", "cancelled_because")
+    texts = ("title", "place", "convocation_note", "cancellation_reason")
     named = Mentions(subject).rows(Meeting.objects.all(), *texts)
     convened = Participant.objects.filter(person=subject.person_id or 0).values(
         "meeting"
@@ -54,7 +54,7 @@ declare_table(
         "Lieu": "place",
         "Mot joint à la convocation": "convocation_note",
         "Procès-verbal": "minutes",
-        "Motif d’annulation": "cancelled_because",
+        "Motif d’annulation": "cancellation_reason",
     },
 )
 declare_table(

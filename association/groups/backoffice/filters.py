@@ -46,7 +46,7 @@ class GroupFilterSet(AsOfDateFilterSet):
 
     def filter_on(self, queryset, name, value):
         """Exclude the groups that start after the date. The viewset already annotates as of that date."""
-        return queryset.begun(value)
+        return queryset.started(value)
 
 
 def get_represented_organisations(request: HttpRequest) -> QuerySet[Organisation]:
@@ -91,4 +91,4 @@ class RoleFilterSet(AsOfDateFilterSet):
         return queryset.active(value)
 
     def filter_organisation(self, queryset, name, value):
-        return queryset.filter(behalf_id=value.pk)
+        return queryset.filter(represented_organisation_id=value.pk)

@@ -49,7 +49,7 @@ class GroupTransitionForm(forms.Form):
 
 
 class SuspendForm(GroupTransitionForm):
-    call_off = forms.BooleanField(
+    cancel_meetings = forms.BooleanField(
         label="Annuler les réunions déjà convoquées pour ce jour ou après",
         help_text="Leurs invités sont prévenus.",
         required=False,
@@ -156,13 +156,13 @@ class ProposeView(ActionView):
 class GroupTransitionView(TransitionView):
     """Base view for a change of a group's status. The group's latest status decides if it is allowed."""
 
-    act = None
+    transition = None
     permission_required = "decide"
     form_class = GroupTransitionForm
 
     @classmethod
     def possible(cls, group: WorkingGroup) -> bool:
-        return group.last_status in SOURCE_STATUSES[cls.act]
+        return group.last_status in SOURCE_STATUSES[cls.transition]
 
     def perform(self, data):
         return self.service(group=self.object, user=self.request.user, **data)
@@ -177,7 +177,7 @@ class BaseStopGroupView(GroupTransitionView):
             report_emails(self.request, report, f"« {report.meeting.title} », annulée : ")
         return group
 
-    def convened(self) -> list[str]:
+    def describe_convened_meetings(self) -> list[str]:
         """Return a French sentence for each upcoming meeting that is already convened."""
         upcoming = get_meetings_convened_from(self.object, today())
         return [
@@ -187,7 +187,7 @@ class BaseStopGroupView(GroupTransitionView):
 
 class SuspendView(BaseStopGroupView):
     slug, label, icon = "suspendre", "Suspendre", "no-view"
-    act = StatusAction.SUSPEND
+    transition = StatusAction.SUSPEND
     form_class = SuspendForm
     service = staticmethod(groups.suspend)
     done_message = "le groupe est suspendu."
@@ -196,13 +196,13 @@ class SuspendView(BaseStopGroupView):
         return [
             "Le groupe ne se réunit plus, jusqu’à sa réouverture. Les rôles de ses membres courent toujours.",
             "Sa page publique dit qu’il est suspendu ; le motif n’est jamais montré.",
-            *self.convened(),
+            *self.describe_convened_meetings(),
         ]
 
 
 class ResumeView(GroupTransitionView):
     slug, label, icon = "rouvrir", "Rouvrir", "view"
-    act = StatusAction.RESUME
+    transition = StatusAction.RESUME
     main = True
     service = staticmethod(groups.resume)
     done_message = "le groupe est de nouveau actif."
@@ -218,7 +218,7 @@ class ResumeView(GroupTransitionView):
 
 class CloseView(BaseStopGroupView):
     slug, label, icon = "clore", "Clore", "circle-xmark"
-    act = StatusAction.CLOSE
+    transition = StatusAction.CLOSE
     serious = True
     form_class = CloseForm
     service = staticmethod(groups.close)
@@ -229,7 +229,7 @@ class CloseView(BaseStopGroupView):
             "Le groupe existe jusqu’à la veille. Les rôles en cours se terminent le même jour.",
             "Son histoire, ses réunions et ses documents restent. On peut le rouvrir.",
             "Ce qui était convoqué pour ce jour ou après est annulé, et les invités prévenus.",
-            *self.convened(),
+            *self.describe_convened_meetings(),
         ]
 
 

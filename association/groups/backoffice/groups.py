@@ -81,7 +81,7 @@ PANELS = [
         heading="Identité",
     ),
     MultiFieldPanel(
-        [FieldPanel("mission"), FieldPanel("referral_guidance"), FieldPanel("published"), SlugPanel()],
+        [FieldPanel("mission"), FieldPanel("referral_guidance"), FieldPanel("is_published"), SlugPanel()],
         heading="Sur le site",
     ),
     MultiFieldPanel(
@@ -153,7 +153,7 @@ class GroupInspectView(RecordInspectView):
                     ("État", format_group_status),
                     "mission",
                     "referral_guidance",
-                    "published",
+                    "is_published",
                     ("Spécialités attendues", lambda group: list(group.required_specialties.all())),
                     ("Professions attendues", lambda group: list(group.required_professions.all())),
                 ],
@@ -196,9 +196,11 @@ def get_group_roles(group: WorkingGroup) -> list[GroupRole]:
     """Return all the roles in a group, ended or not, each with the organisation it represents as `behalf`."""
     rows = group.roles.select_related("person").with_represented_organisation()
     ordered = sorted(rows, key=lambda row: (ROLE_ORDER[row.role], row.person.search_text, row.start_on))
-    organisations = Organisation.objects.in_bulk({row.behalf_id for row in ordered} - {None})
+    organisations = Organisation.objects.in_bulk(
+        {row.represented_organisation_id for row in ordered} - {None}
+    )
     for row in ordered:
-        row.behalf = organisations.get(row.behalf_id)
+        row.represented_organisation = organisations.get(row.represented_organisation_id)
     return ordered
 
 
@@ -226,7 +228,7 @@ def get_role_cells(row: GroupRole) -> list[str]:
     return [
         link_to_record(row, row.get_role_display()),
         link_to_record(row.person),
-        link_to_record(row.behalf) if row.behalf else "",
+        link_to_record(row.represented_organisation) if row.represented_organisation else "",
         french_date(row.start_on),
         french_date(row.end_on - ONE_DAY) if row.end_on else "",
         row.decision,
@@ -274,7 +276,7 @@ class GroupViewSet(RecordViewSet):
         ("État", format_group_status),
         ("Animation", format_leads),
         ("Personnes", "member_count"),
-        ("Page publique", "published"),
+        ("Page publique", "is_published"),
         ("Mission", "mission"),
     ]
 

@@ -89,13 +89,13 @@ class StaffAttendanceForm(AttendanceForm):
                 initial="on_site",
             )
 
-    def strangers(self) -> list[tuple[BoundField, BoundField]]:
+    def extra_attendee_fields(self) -> list[tuple[BoundField, BoundField]]:
         """Return the (person, presence) fields of the extra attendees, for the template."""
         return [
             (self[f"stranger_{number}"], self[f"manner_{number}"]) for number in range(EXTRA_ATTENDEE_ROWS)
         ]
 
-    def others(self, data: dict[str, Any]) -> list[tuple[Person, str]]:
+    def get_extra_attendees(self, data: dict[str, Any]) -> list[tuple[Person, str]]:
         attendees = [
             (data[f"stranger_{number}"], data[f"manner_{number}"]) for number in range(EXTRA_ATTENDEE_ROWS)
         ]
@@ -123,7 +123,7 @@ class MinutesForm(NotesForm):
             submitted = (number for number in range(MAX_DECISIONS) if f"text_{number}" in self.data)
             self.lines = max(submitted, default=-1) + 1
         for number in range(self.lines):
-            text, how = known[number] if number < len(known) else ("", Decision.How.CONSENSUS)
+            text, method = known[number] if number < len(known) else ("", Decision.Method.CONSENSUS)
             self.fields[f"text_{number}"] = forms.CharField(
                 label=f"Décision {number + 1}",
                 widget=forms.Textarea(attrs={"rows": 2}),
@@ -131,20 +131,20 @@ class MinutesForm(NotesForm):
                 required=False,
                 initial=text,
             )
-            self.fields[f"how_{number}"] = forms.ChoiceField(
-                label=f"Mode de la décision {number + 1}", choices=Decision.How, initial=how
+            self.fields[f"method_{number}"] = forms.ChoiceField(
+                label=f"Mode de la décision {number + 1}", choices=Decision.Method, initial=method
             )
 
     def clean(self):
         data = super().clean()
         if self.errors:
             return data
-        decisions = [(data[f"text_{number}"], data[f"how_{number}"]) for number in range(self.lines)]
-        return {"seen": data["seen"], "summary": data["summary"], "decisions": decisions}
+        decisions = [(data[f"text_{number}"], data[f"method_{number}"]) for number in range(self.lines)]
+        return {"notes_hash": data["notes_hash"], "summary": data["summary"], "decisions": decisions}
 
     def rows(self) -> list[tuple[BoundField, BoundField]]:
         """Return the (text, method) fields of each decision, for the template."""
-        return [(self[f"text_{number}"], self[f"how_{number}"]) for number in range(self.lines)]
+        return [(self[f"text_{number}"], self[f"method_{number}"]) for number in range(self.lines)]
 
 
 class PublishForm(forms.Form):
@@ -189,11 +189,11 @@ class PlanView(ActionView):
 class MeetingTransitionView(TransitionView):
     """Base view for an action on a meeting. The meeting rules decide whether it is allowed."""
 
-    act = None
+    transition = None
 
     @classmethod
     def possible(cls, meeting: GroupMeeting) -> bool:
-        return meetings.is_action_allowed(meeting, cls.act)
+        return meetings.is_action_allowed(meeting, cls.transition)
 
 
 class InviteesView(NotifyingView, MeetingTransitionView):
@@ -217,7 +217,7 @@ class InviteesView(NotifyingView, MeetingTransitionView):
 
 class ConveneView(RecipientListView, InviteesView):
     slug, label, icon = "convoquer", "Convoquer", "mail"
-    act = GroupMeetingAction.CONVENE
+    transition = GroupMeetingAction.CONVENE
     service = staticmethod(meetings.convene)
     main = True
     get_invitees = staticmethod(recipients.get_invitees_to_convene)
@@ -248,7 +248,7 @@ class ConveneView(RecipientListView, InviteesView):
 
 class ChangeView(InviteesView):
     slug, label, icon = "modifier", "Modifier la réunion", "edit"
-    act = GroupMeetingAction.CHANGE
+    transition = GroupMeetingAction.CHANGE
     service = staticmethod(meetings.change)
     form_class = MeetingForm
     done_message = "la réunion est modifiée."
@@ -268,7 +268,7 @@ class ChangeView(InviteesView):
 
 class InviteView(InviteesView):
     slug, label, icon = "inviter", "Inviter quelqu’un", "user"
-    act = GroupMeetingAction.INVITE
+    transition = GroupMeetingAction.INVITE
     service = staticmethod(meetings.invite)
     form_class = InviteForm
     done_message = "la personne est dans la liste."
@@ -280,21 +280,21 @@ class InviteView(InviteesView):
 
 
 class RemindView(BaseRemindView, InviteesView):
-    act = GroupMeetingAction.REMIND
+    transition = GroupMeetingAction.REMIND
     service = staticmethod(meetings.remind)
     get_invitees = staticmethod(recipients.get_unanswered)
 
 
 class CancelView(BaseCancelView, InviteesView):
     label = "Annuler la réunion"
-    act = GroupMeetingAction.CANCEL
+    transition = GroupMeetingAction.CANCEL
     service = staticmethod(meetings.cancel)
     done_message = "la réunion est annulée."
 
 
 class AttendanceView(MeetingTransitionView):
     slug, label, icon = "emarger", "Émarger", "tick-inverse"
-    act = GroupMeetingAction.ATTENDANCE
+    transition = GroupMeetingAction.ATTENDANCE
     form_class = StaffAttendanceForm
     template_name = "backoffice/groups/roll_call.html"
     done_message = "l’émargement est enregistré."
@@ -317,17 +317,17 @@ class AttendanceView(MeetingTransitionView):
 
 class NotesView(MeetingNotesMixin, MeetingTransitionView):
     slug, label, icon = "noter", "Décisions et compte rendu", "list-ol"
-    act = GroupMeetingAction.NOTE
+    transition = GroupMeetingAction.NOTE
     form_class = MinutesForm
     template_name = "backoffice/groups/notes.html"
     done_message = "les notes sont enregistrées."
 
     def get_form_kwargs(self):
-        saved_decisions = [(row.text, row.how) for row in self.object.decisions.all()]
+        saved_decisions = [(row.text, row.method) for row in self.object.decisions.all()]
         return super().get_form_kwargs() | {"known": saved_decisions}
 
     def get_initial(self):
-        return {"summary": self.object.summary, "seen": get_notes_hash(self.object)}
+        return {"summary": self.object.summary, "notes_hash": get_notes_hash(self.object)}
 
     def consequences(self):
         sentences = ["Ce qui est écrit ici paraîtra dans le compte rendu, une fois publié."]
@@ -343,7 +343,7 @@ class NotesView(MeetingNotesMixin, MeetingTransitionView):
 
 class PublishView(MeetingTransitionView):
     slug, label, icon = "publier", "Publier le compte rendu", "doc-full"
-    act = GroupMeetingAction.PUBLISH
+    transition = GroupMeetingAction.PUBLISH
     form_class = PublishForm
     done_message = "le compte rendu est publié."
 

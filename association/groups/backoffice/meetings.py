@@ -81,7 +81,7 @@ def awaiting_minutes_q(now: datetime | None = None) -> Q:
     """
     cutoff = (now or timezone.now()) - MAX_MINUTES_DELAY
     return Q(state=State.HELD) & (
-        Q(minutes_version=0, starts_at__gte=cutoff) | Q(minutes_version__gt=0, minutes_outdated=True)
+        Q(minutes_version=0, starts_at__gte=cutoff) | Q(minutes_version__gt=0, has_outdated_minutes=True)
     )
 
 
@@ -153,8 +153,8 @@ class MeetingInspectView(RecordInspectView):
         if meeting.state == State.CONVENED and has_started:
             return [Notice("Cette réunion est passée : il reste à l’émarger.")]
         if meeting.state == State.CANCELLED:
-            return [Notice(f"Annulée : {meeting.cancelled_because}", "info")]
-        if meeting.minutes_outdated:
+            return [Notice(f"Annulée : {meeting.cancellation_reason}", "info")]
+        if meeting.has_outdated_minutes:
             return [Notice("Le compte rendu publié ne dit pas ce qui a changé depuis : corrigez-le.")]
         if meeting.state == State.HELD and not meeting.minutes_version:
             return [Notice("Le compte rendu n’est pas encore publié.", "info")]
@@ -191,10 +191,12 @@ class MeetingInspectView(RecordInspectView):
             TableSection(
                 "Décisions",
                 ["Décision", "Mode"],
-                [[row.text, row.get_how_display()] for row in meeting.decisions.all()],
+                [[row.text, row.get_method_display()] for row in meeting.decisions.all()],
                 "Aucune décision notée.",
             ),
-            self.facts("Compte rendu", ["summary", "minutes_at", ("Version", format_version_number)]),
+            self.facts(
+                "Compte rendu", ["summary", "minutes_published_at", ("Version", format_version_number)]
+            ),
         ]
 
     def totals(self) -> list[tuple[str, str]]:
@@ -288,7 +290,7 @@ class MeetingViewSet(RecordViewSet):
         ("Présents", "number_present"),
         ("Sur place", "number_on_site"),
         ("Décisions", "number_decisions"),
-        ("Compte rendu publié le", "minutes_at"),
+        ("Compte rendu publié le", "minutes_published_at"),
     ]
 
     def get_queryset(self, request):

@@ -56,7 +56,7 @@ def build_organisation_groups_section(organisation: Organisation, user: User) ->
     rows = (
         GroupRole.objects.active()
         .with_represented_organisation()
-        .filter(behalf_id=organisation.pk)
+        .filter(represented_organisation_id=organisation.pk)
         .select_related("person", "group")
         .order_by("group__name", "person__search_text")
     )

@@ -95,7 +95,7 @@ class RoleViewSet(RecordViewSet):
 
     def get_queryset(self, request):
         """Return the roles with the organisation represented on the date in the filter, today by default."""
-        names = Organisation.objects.filter(pk=OuterRef("behalf_id")).values("display_name")
+        names = Organisation.objects.filter(pk=OuterRef("represented_organisation_id")).values("display_name")
         rows = GroupRole.objects.select_related("group", "person", "organisation")
         rows = rows.prefetch_related("person__emails").with_represented_organisation(get_as_of_date(request))
         return rows.annotate(behalf_name=Subquery(names[:1]))

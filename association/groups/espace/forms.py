@@ -60,7 +60,7 @@ class DeliveredForm(forms.Form):
         label="Adresse", max_length=200, required=False, assume_scheme="https",
         help_text="Où on le trouve, s’il est publié.",
     )  # fmt: skip
-    public = forms.BooleanField(label="Le montrer sur la page publique du groupe", required=False)
+    is_public = forms.BooleanField(label="Le montrer sur la page publique du groupe", required=False)
 
 
 class PersonLookupForm(forms.Form):
@@ -71,7 +71,7 @@ class PersonLookupForm(forms.Form):
     reveal who is in the database.
     """
 
-    who = forms.CharField(
+    person = forms.CharField(
         label=PERSON_LOOKUP_LABEL, max_length=254, help_text="En entier : on ne cherche pas ici par le nom."
     )
 
@@ -81,9 +81,9 @@ class PersonLookupForm(forms.Form):
         Otherwise, a lead could test e-mail addresses without leaving any trace.
         """
         if not self.errors:
-            self.cleaned_data["who"] = find_verified_person(self.cleaned_data["who"])
-            if self.cleaned_data["who"] is None:
-                raise ValidationError({"who": PERSON_NOT_FOUND_MESSAGE})
+            self.cleaned_data["person"] = find_verified_person(self.cleaned_data["person"])
+            if self.cleaned_data["person"] is None:
+                raise ValidationError({"person": PERSON_NOT_FOUND_MESSAGE})
 
 
 class MemberForm(PersonLookupForm):

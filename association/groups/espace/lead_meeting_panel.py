@@ -36,7 +36,7 @@ class LeadMeetingPanel:
         return list(rows.defer("summary").order_by("starts_at", "pk"))
 
     @cached_property
-    def begun(self) -> list[GroupMeeting]:
+    def started_meetings(self) -> list[GroupMeeting]:
         """The meetings whose start time has passed, except cancelled ones, latest first."""
         rows = self.group.meetings.exclude(state=State.CANCELLED).filter(starts_at__lte=self.at)
         return list(rows.order_by("-starts_at", "-pk")[:MAX_PAST_MEETINGS_SHOWN])
@@ -49,7 +49,9 @@ class LeadMeetingPanel:
     @cached_property
     def last(self) -> GroupMeeting | None:
         """The meeting to write up: the selected one if it has started, otherwise the latest."""
-        return self._find_selected(self.begun) or (self.begun[0] if self.begun else None)
+        return self._find_selected(self.started_meetings) or (
+            self.started_meetings[0] if self.started_meetings else None
+        )
 
     def _find_selected(self, meetings: Iterable[GroupMeeting]) -> GroupMeeting | None:
         return next((meeting for meeting in meetings if meeting.pk == self.wanted), None)
@@ -74,15 +76,15 @@ class LeadMeetingPanel:
         return list(recipients.get_invited(self.next))
 
     @property
-    def coming(self) -> list[Invitee]:
+    def accepted(self) -> list[Invitee]:
         return [row for row in self.invited if row.answer in (Invitee.Answer.ON_SITE, Invitee.Answer.REMOTE)]
 
     @property
-    def away(self) -> list[Invitee]:
+    def declined(self) -> list[Invitee]:
         return [row for row in self.invited if row.answer == Invitee.Answer.NO]
 
     @property
-    def silent(self) -> list[Invitee]:
+    def unanswered(self) -> list[Invitee]:
         return [row for row in self.invited if not row.answer]
 
     def blank_forms(self) -> dict[str, Form]:
@@ -98,7 +100,7 @@ class LeadMeetingPanel:
             forms_by_name["attendance"] = forms.AttendanceForm(meeting=self.last, auto_id="presence-%s")
             forms_by_name["minutes"] = forms.CorrectionForm(auto_id="compte-rendu-%s")
             forms_by_name["record"] = forms.MeetingNotesForm(
-                initial={"summary": self.last.summary, "seen": get_notes_hash(self.last)},
+                initial={"summary": self.last.summary, "notes_hash": get_notes_hash(self.last)},
                 decisions=self.last.decisions.all(),
                 auto_id="releve-%s",
             )

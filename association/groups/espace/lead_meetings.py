@@ -90,10 +90,10 @@ class InviteView(RateLimitedMeetingActionView):
 
     def perform(self, data):
         if (
-            data["who"] == self.person
+            data["person"] == self.person
         ):  # As a guest, the lead could still read the meeting after their role ends.
             raise BusinessRuleError("On ne s’invite pas soi-même.")
-        result = meetings.invite(meeting=self.meeting, person=data["who"], user=self.request.user)
+        result = meetings.invite(meeting=self.meeting, person=data["person"], user=self.request.user)
         return format_notification_message(f"{data['who'].formal_name} est dans la liste des invités", result)
 
 
@@ -109,7 +109,7 @@ class CancelView(LeadMeetingActionView):
 
     def perform(self, data):
         result = meetings.cancel(meeting=self.meeting, reason=data["reason"], user=self.request.user)
-        if not result.meeting.announced:
+        if not result.meeting.is_announced:
             return "La réunion est annulée : personne n’avait été convoqué, personne n’est prévenu."
         return format_notification_message("La réunion est annulée", result)
 

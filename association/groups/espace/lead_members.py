@@ -25,13 +25,13 @@ class AddMemberView(LeadActionView):
     anchor = "membre"
 
     def perform(self, data):
-        if data["who"] == self.person:  # The new role would outlast their role as lead.
+        if data["person"] == self.person:  # The new role would outlast their role as lead.
             raise BusinessRuleError("Pour avoir vous-même un autre rôle, écrivez à la coordination.")
         if is_rate_limited(self.request, "group_add_member"):
             raise BusinessRuleError("Vous avez ajouté beaucoup de monde aujourd’hui : continuez demain.")
         row = roles.designate(
             group=self.group,
-            person=data["who"],
+            person=data["person"],
             role=data["role"],
             start_on=today(),
             source="Animateur du groupe",

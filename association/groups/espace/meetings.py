@@ -23,18 +23,18 @@ class MeetingView(MeetingPage, TemplateView):
     template_name = "groups/espace/meeting.html"
 
     def get_context_data(self, **kwargs):
-        meeting, invitee, inside = self.meeting, self.invitee, self.inside
+        meeting, invitee, is_member = self.meeting, self.invitee, self.is_member
         return super().get_context_data(**kwargs) | {
             "page_title": meeting.title,
             "meeting": meeting,
             "group": meeting.group,
-            "inside": inside,
+            "is_member": is_member,
             "invitee": invitee,
             "answers": get_answer_choices(meeting) if can_answer(meeting, invitee) else [],
             "over": meeting.state == GroupMeeting.State.HELD,
             "decisions": meeting.decisions.all(),
             # Documents are for members only. A guest can read the meeting and its minutes.
-            "documents": meeting.documents.all() if inside else [],
+            "documents": meeting.documents.all() if is_member else [],
         }
 
 
@@ -50,7 +50,7 @@ class AnswerView(MeetingPage, View):
             lambda: answer(invitee=invitee, answer=request.POST.get("answer", ""), user=request.user),
             "Votre réponse est notée. Vous pouvez en changer jusqu’à la réunion.",
         )
-        if self.inside and request.POST.get("back") == "room":
+        if self.is_member and request.POST.get("back") == "room":
             return redirect("espace_group", slug=slug)
         return redirect("espace_meeting", slug=slug, pk=pk)
 
@@ -108,12 +108,12 @@ class CancelForm(forms.Form):
 class AttendanceForm(attendance_form.AttendanceForm):
     """The attendance form, with one extra attendee identified by exact e-mail address or RPPS number."""
 
-    also = forms.CharField(
+    extra_attendee = forms.CharField(
         label="Autre personne venue : son e-mail ou n° RPPS",
         max_length=254,
         required=False,
     )
-    also_presence = forms.ChoiceField(
+    extra_attendee_presence = forms.ChoiceField(
         label="Elle était", choices=attendance_form.PRESENT_CHOICES, required=False
     )
 
@@ -121,14 +121,18 @@ class AttendanceForm(attendance_form.AttendanceForm):
         """Look up the extra attendee only if all the other fields are valid, as `forms.PersonLookupForm`
         does.
         """
-        if not self.errors and (text := self.cleaned_data["also"]):
-            self.cleaned_data["also"] = find_verified_person(text)
-            if self.cleaned_data["also"] is None:
-                raise ValidationError({"also": PERSON_NOT_FOUND_MESSAGE})
+        if not self.errors and (text := self.cleaned_data["extra_attendee"]):
+            self.cleaned_data["extra_attendee"] = find_verified_person(text)
+            if self.cleaned_data["extra_attendee"] is None:
+                raise ValidationError({"extra_attendee": PERSON_NOT_FOUND_MESSAGE})
         return super().clean()
 
-    def others(self, data):
-        return [(data["also"], data["also_presence"] or "on_site")] if data["also"] else []
+    def get_extra_attendees(self, data):
+        return (
+            [(data["extra_attendee"], data["extra_attendee_presence"] or "on_site")]
+            if data["extra_attendee"]
+            else []
+        )
 
 
 class CorrectionForm(forms.Form):
@@ -145,7 +149,7 @@ class DecisionForm(forms.Form):
         validators=[max_lines_validator(50)],
         widget=forms.Textarea(attrs={"rows": 2}),
     )
-    how = forms.ChoiceField(label="Comment", choices=Decision.How.choices, required=False)
+    method = forms.ChoiceField(label="Comment", choices=Decision.Method.choices, required=False)
 
 
 class NumberedDecisionFormSet(forms.BaseFormSet):
@@ -155,7 +159,7 @@ class NumberedDecisionFormSet(forms.BaseFormSet):
         super().add_fields(form, index)
         if index is not None:
             form.fields["text"].label = f"Décision n° {index + 1}"
-            form.fields["how"].label = f"Comment la n° {index + 1} fut prise"
+            form.fields["method"].label = f"Comment la n° {index + 1} fut prise"
 
 
 DecisionFormSet = forms.formset_factory(
@@ -182,7 +186,7 @@ class MeetingNotesForm(NotesForm):
 
     def __init__(self, *args, decisions, **kwargs):
         super().__init__(*args, **kwargs)
-        initial = [{"text": decision.text, "how": decision.how} for decision in decisions]
+        initial = [{"text": decision.text, "method": decision.method} for decision in decisions]
         self.decisions = DecisionFormSet(
             self.data if self.is_bound else None, initial=initial, prefix="decisions"
         )
@@ -191,11 +195,11 @@ class MeetingNotesForm(NotesForm):
         return super().is_valid() & self.decisions.is_valid()
 
     def clean(self):
-        """Add the decisions as (text, how) pairs. Emptying a text deletes that decision."""
+        """Add the decisions as (text, method) pairs. Emptying a text deletes that decision."""
         data = super().clean()
         if self.decisions.is_valid():
             lines = [form.cleaned_data for form in self.decisions.forms]
             data["decisions"] = [
-                (line["text"], line["how"] or Decision.How.CONSENSUS) for line in lines if line
+                (line["text"], line["method"] or Decision.Method.CONSENSUS) for line in lines if line
             ]
         return data

@@ -38,7 +38,7 @@ def filter_upcoming_meetings(
 def get_upcoming_invitations(person: Person, at: datetime | None = None) -> QuerySet[Invitee]:
     """Return a person's valid invitations to convened meetings that have not started."""
     at = at or timezone.now()
-    invitations = Invitee.objects.standing().filter(
+    invitations = Invitee.objects.still_valid().filter(
         person=person,
         meeting__state=GroupMeeting.State.CONVENED,
         meeting__starts_at__gt=at,

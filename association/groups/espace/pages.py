@@ -64,16 +64,16 @@ class MeetingPage(PersonalAreaMixin):
     def meeting(self) -> GroupMeeting:
         accessible = get_accessible_meetings(self.request.user).select_related("group")
         meeting = get_object_or_404(accessible, group__slug=self.kwargs["slug"], pk=self.kwargs["pk"])
-        if not meeting.announced and not is_group_lead(meeting.group, self.person):
+        if not meeting.is_announced and not is_group_lead(meeting.group, self.person):
             raise Http404
         return meeting
 
     @property
     def invitee(self) -> Invitee | None:
         """The user's invitation to the meeting, if it is still valid."""
-        return self.meeting.invitees.standing().filter(person=self.person).first()
+        return self.meeting.invitees.still_valid().filter(person=self.person).first()
 
     @property
-    def inside(self) -> bool:
+    def is_member(self) -> bool:
         """Whether the user is a member of the group, rather than a guest."""
         return self.meeting.group.roles.active().excluding_guests().filter(person=self.person).exists()

@@ -13,7 +13,7 @@ from association.groups.models.roles import GroupRole
 from association.groups.rules.composition import (
     UNKNOWN,
     Breakdown,
-    Participant,
+    MemberProfile,
     build_breakdowns,
     get_facility_category,
     get_specialty_family,
@@ -38,7 +38,7 @@ class Composition:
     total: int
     breakdowns: list[Breakdown]
 
-    def by(self, key: str) -> Breakdown:
+    def get_breakdown(self, key: str) -> Breakdown:
         """Return the breakdown by "family", "facility", "department", "profession" or "gender"."""
         return next(breakdown for breakdown in self.breakdowns if breakdown.key == key)
 
@@ -66,8 +66,8 @@ def get_composition(groups: QuerySet[WorkingGroup] | None = None, on: date | Non
     return Composition(on, len(participants), build_breakdowns(participants))
 
 
-def get_member_profiles(roles: QuerySet[GroupRole], on: date) -> list[Participant]:
-    """Return one Participant per distinct person who holds these roles."""
+def get_member_profiles(roles: QuerySet[GroupRole], on: date) -> list[MemberProfile]:
+    """Return one MemberProfile per distinct person who holds these roles."""
     people = roles.values("person")
     attributes, workplaces = _load_role_data(roles)
     workplaces = _load_main_workplaces(people, on) | workplaces
@@ -77,7 +77,7 @@ def get_member_profiles(roles: QuerySet[GroupRole], on: date) -> list[Participan
         type_code, family, department = workplaces.get(person, (None, None, None))
         practised = professions.get(person, {})
         profiles.append(
-            Participant(
+            MemberProfile(
                 family=get_specialty_family(
                     palliative_care=palliative_care,
                     professions=practised.keys(),

@@ -16,7 +16,7 @@ from association.groups.figures.participation import get_end_of_day
 from association.groups.models import Action, GroupMeeting, GroupRole, Invitee, StatusPeriod, WorkingGroup
 from association.groups.rules.health import (
     SILENT_MEETING_COUNT,
-    GroupFacts,
+    GroupHealthData,
     HealthWarning,
     get_health_warnings,
 )
@@ -34,7 +34,7 @@ class GroupHealth:
     """A group with its last meeting and its health warnings on a day."""
 
     group: WorkingGroup
-    last_meeting: datetime | None
+    last_meeting_at: datetime | None
     reasons: list[HealthWarning]
 
     @property
@@ -50,21 +50,21 @@ def get_group_health(
     groups = WorkingGroup.objects.all() if groups is None else groups
     existing_groups = list(groups.running(on).with_status(on).with_member_count(on))
     meetings = _get_last_meetings(existing_groups, on)
-    facts = {
-        group.pk: GroupFacts(suspended=group.status == StatusPeriod.Status.SUSPENDED, since=None)
+    data_by_group = {
+        group.pk: GroupHealthData(is_suspended=group.status == StatusPeriod.Status.SUSPENDED, started_on=None)
         for group in existing_groups
     }
-    _fill_start_dates(facts)
-    _fill_leads(facts)
-    _fill_silent_members(facts, groups, meetings, on)
-    _fill_overdue_counts(facts, on)
+    _fill_start_dates(data_by_group)
+    _fill_leads(data_by_group)
+    _fill_silent_members(data_by_group, groups, meetings, on)
+    _fill_overdue_counts(data_by_group, on)
     for pk, sentences in get_missing_disciplines(existing_groups, on).items():
-        facts[pk].missing = sentences
+        data_by_group[pk].missing_disciplines = sentences
     rows = []
     for group in existing_groups:
         latest = max((starts_at for _, starts_at in meetings.get(group.pk, ())), default=None)
-        facts[group.pk].last_meeting = timezone.localtime(latest).date() if latest else None
-        rows.append(GroupHealth(group, latest, get_health_warnings(facts[group.pk], on)))
+        data_by_group[group.pk].last_meeting_on = timezone.localtime(latest).date() if latest else None
+        rows.append(GroupHealth(group, latest, get_health_warnings(data_by_group[group.pk], on)))
     return rows
 
 
@@ -85,21 +85,21 @@ def _get_last_meetings(groups: Sequence[WorkingGroup], on: date) -> dict[int, li
     return by_group
 
 
-def _fill_start_dates(facts: Mapping[int, GroupFacts]) -> None:
-    started = StatusPeriod.objects.filter(group__in=facts).order_by().values("group")
+def _fill_start_dates(data_by_group: Mapping[int, GroupHealthData]) -> None:
+    started = StatusPeriod.objects.filter(group__in=data_by_group).order_by().values("group")
     for group, day in started.annotate(first=Min("start_on")).values_list("group", "first"):
-        facts[group].since = day
+        data_by_group[group].started_on = day
 
 
-def _fill_leads(facts: Mapping[int, GroupFacts]) -> None:
+def _fill_leads(data_by_group: Mapping[int, GroupHealthData]) -> None:
     """Add the past, current and future lead roles. A future one may follow one that ends."""
-    roles = GroupRole.objects.filter(group__in=facts, role=GroupRole.Role.LEAD)
+    roles = GroupRole.objects.filter(group__in=data_by_group, role=GroupRole.Role.LEAD)
     for group, start, end in roles.order_by().values_list("group", "start_on", "end_on"):
-        facts[group].leads.append((start, end))
+        data_by_group[group].leads.append((start, end))
 
 
 def _fill_silent_members(
-    facts: Mapping[int, GroupFacts],
+    data_by_group: Mapping[int, GroupHealthData],
     groups: QuerySet[WorkingGroup],
     meetings: Mapping[int, list[tuple[int, datetime]]],
     on: date,
@@ -122,13 +122,13 @@ def _fill_silent_members(
     )
     for group, person, first_name, last_name in dict.fromkeys(named):
         if (group, person) in silent_pairs:
-            facts[group].silent.append(f"{first_name} {last_name}".strip())
+            data_by_group[group].silent_members.append(f"{first_name} {last_name}".strip())
 
 
-def _fill_overdue_counts(facts: Mapping[int, GroupFacts], on: date) -> None:
+def _fill_overdue_counts(data_by_group: Mapping[int, GroupHealthData], on: date) -> None:
     """Count the actions that were past their due date, and neither done nor dropped, on that day."""
     not_done = Q(done_on__isnull=True) | Q(done_on__gt=on)
     not_dropped = Q(dropped_on__isnull=True) | Q(dropped_on__gt=on)
-    late = Action.objects.filter(not_done, not_dropped, group__in=facts, due_on__lt=on).order_by()
+    late = Action.objects.filter(not_done, not_dropped, group__in=data_by_group, due_on__lt=on).order_by()
     for group, number in late.values("group").annotate(number=Count("pk")).values_list("group", "number"):
-        facts[group].overdue = number
+        data_by_group[group].overdue_action_count = number

@@ -11,7 +11,7 @@ from association.people.models import Person
 class Decision(models.Model):
     """A decision taken at a group meeting. `order` is its position in the minutes."""
 
-    class How(models.TextChoices):
+    class Method(models.TextChoices):
         CONSENSUS = "consensus", "Consensus"
         MAJORITY = "majority", "À la majorité"
         NOTED = "noted", "Pris acte"
@@ -20,7 +20,7 @@ class Decision(models.Model):
         GroupMeeting, models.CASCADE, related_name="decisions", verbose_name="réunion"
     )
     text = models.TextField("décision")
-    how = models.CharField("mode", max_length=10, choices=How, default=How.CONSENSUS)
+    method = models.CharField("mode", max_length=10, choices=Method, default=Method.CONSENSUS)
     order = models.PositiveSmallIntegerField("ordre", default=0)
 
     class Meta:
@@ -89,7 +89,7 @@ class Deliverable(models.Model):
     due_on = models.DateField("prévu le", null=True, blank=True)
     delivered_on = models.DateField("livré le", null=True, blank=True)
     link = models.URLField("adresse", blank=True, help_text="Où on le trouve, une fois publié.")
-    public = models.BooleanField("montré au public", default=False)
+    is_public = models.BooleanField("montré au public", default=False)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     class Meta:

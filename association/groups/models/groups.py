@@ -9,11 +9,11 @@ from association.groups.querysets import WorkingGroupQuerySet
 from association.groups.rules import periods
 from association.organisations.models import TumourSite
 from association.people.models import Profession, Specialty
-from association.reference.models import Shipped
+from association.reference.models import ShippedDataModel
 from cms.core.dated import Dated, end_after_start_constraint
 
 
-class WorkingGroup(Shipped):
+class WorkingGroup(ShippedDataModel):
     """A group of professionals who work on one subject.
 
     Only the default groups shipped with the product have a code. The status (active, suspended or closed) is
@@ -59,7 +59,7 @@ class WorkingGroup(Shipped):
         related_name="requiring_groups",
         verbose_name="professions attendues",
     )
-    published = models.BooleanField(
+    is_published = models.BooleanField(
         "page publique", default=True, help_text="Décoché : le groupe n’a pas de page sur le site."
     )
     order = models.PositiveSmallIntegerField("ordre", default=0)

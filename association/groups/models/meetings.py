@@ -38,11 +38,13 @@ class GroupMeeting(BaseMeeting):
     minutes = models.FileField(
         "compte rendu publié", upload_to="minutes/", storage=private_storage, blank=True, editable=False
     )
-    minutes_at = models.DateTimeField("compte rendu publié le", null=True, blank=True, editable=False)
+    minutes_published_at = models.DateTimeField(
+        "compte rendu publié le", null=True, blank=True, editable=False
+    )
     minutes_version = models.PositiveSmallIntegerField("version", default=0, editable=False)
     #: True when the content (attendance, decisions…) has changed since the minutes were published, so that a
     #: corrected version is needed.
-    minutes_outdated = models.BooleanField("compte rendu à corriger", default=False, editable=False)
+    has_outdated_minutes = models.BooleanField("compte rendu à corriger", default=False, editable=False)
     created_at = models.DateTimeField("créée le", auto_now_add=True)
 
     objects = GroupMeetingQuerySet.as_manager()
@@ -73,7 +75,7 @@ class GroupMeeting(BaseMeeting):
         return "\n\n".join(part for part in parts if part)
 
     @property
-    def announced(self) -> bool:
+    def is_announced(self) -> bool:
         """Whether the meeting was convened or held. Otherwise, other members than the leads cannot see it."""
         return self.convened_at is not None or self.state == self.State.HELD
 

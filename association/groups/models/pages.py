@@ -33,7 +33,7 @@ class GroupsPage(RoutablePageMixin, BasePage):
             context_overrides={
                 "kinds": public_directory.get_public_groups_by_kind(),
                 "total": overall.total,
-                "figures": [overall.by("family"), overall.by("facility")]
+                "figures": [overall.get_breakdown("family"), overall.get_breakdown("facility")]
                 if overall.total >= MIN_MEMBERS_FOR_FIGURES
                 else [],
             },
@@ -45,14 +45,14 @@ class GroupsPage(RoutablePageMixin, BasePage):
         group = public_directory.get_public_groups().select_related("tumour_site").filter(slug=slug).first()
         if group is None:
             raise Http404
-        awaited, delivered = public_directory.get_public_deliverables(group)
+        pending, delivered = public_directory.get_public_deliverables(group)
         return self.render(
             request,
             template="groups/group.html",
             context_overrides={
                 "group": group,
                 "people": public_directory.get_public_members(group),
-                "awaited": awaited,
+                "pending": pending,
                 "delivered": delivered,
                 "breadcrumbs": [*self.breadcrumbs(request), (group.name, "")],
             },

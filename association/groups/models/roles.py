@@ -29,7 +29,7 @@ class GroupRole(Dated):
         GUEST = "guest", "Invité"
 
         @classmethod
-        def insiders(cls) -> frozenset[Self]:
+        def member_roles(cls) -> frozenset[Self]:
             """Return the roles that make a person a member of the group: all but guest."""
             return frozenset({cls.LEAD, cls.MEMBER, cls.EXPERT, cls.PATIENT_REPRESENTATIVE})
 

@@ -59,7 +59,7 @@ NO_DEPARTMENT = "Département non renseigné"
 
 
 @dataclass(frozen=True)
-class Participant:
+class MemberProfile:
     """The categories in which one group member is counted."""
 
     family: str
@@ -91,7 +91,7 @@ class Breakdown:
         return sum(part.count for part in self.parts)
 
     @property
-    def shared(self) -> int:
+    def percentage_base(self) -> int:
         """The number of people over whom the percentages are computed."""
         return sum(part.count for part in self.parts if part.percent is not None)
 
@@ -143,16 +143,14 @@ def compute_percentages(counts: Sequence[int]) -> list[int]:
     return floors
 
 
-def build_breakdowns(participants: Collection[Participant]) -> list[Breakdown]:
+def build_breakdowns(profiles: Collection[MemberProfile]) -> list[Breakdown]:
     """Return the breakdowns by family, facility, department, profession and gender."""
     return [
-        _build_in_label_order("family", "Familles de spécialités", FAMILIES, participants),
-        _build_in_label_order(
-            "facility", "Types d’établissement", FACILITIES, participants, WITHOUT_PERCENTAGE
-        ),
-        _build_by_count("department", "Départements", NO_DEPARTMENT, participants),
-        _build_by_count("profession", "Professions", NO_PROFESSION, participants),
-        _build_in_label_order("gender", "Genre", GENDERS, participants),
+        _build_in_label_order("family", "Familles de spécialités", FAMILIES, profiles),
+        _build_in_label_order("facility", "Types d’établissement", FACILITIES, profiles, WITHOUT_PERCENTAGE),
+        _build_by_count("department", "Départements", NO_DEPARTMENT, profiles),
+        _build_by_count("profession", "Professions", NO_PROFESSION, profiles),
+        _build_in_label_order("gender", "Genre", GENDERS, profiles),
     ]
 
 
@@ -160,21 +158,21 @@ def _build_in_label_order(
     key: str,
     title: str,
     labels: Mapping[str, str],
-    participants: Collection[Participant],
+    profiles: Collection[MemberProfile],
     without_share: Collection[str] = frozenset(),
 ) -> Breakdown:
     """Build a breakdown in label order, without empty unknown, outside or "other" rows."""
-    counts = Counter(getattr(participant, key) for participant in participants)
+    counts = Counter(getattr(profile, key) for profile in profiles)
     shown = [value for value in labels if value not in (UNKNOWN, OUTSIDE, "other") or counts[value]]
     rows = [(labels[value], counts[value], value not in without_share) for value in shown]
     return _build_breakdown(key, title, rows)
 
 
 def _build_by_count(
-    key: str, title: str, unknown_label: str, participants: Collection[Participant]
+    key: str, title: str, unknown_label: str, profiles: Collection[MemberProfile]
 ) -> Breakdown:
     """Build a breakdown with the largest count first and the unknown value last."""
-    counts = Counter(getattr(participant, key) for participant in participants)
+    counts = Counter(getattr(profile, key) for profile in profiles)
     order = sorted(counts, key=lambda value: (not value, -counts[value], value))
     return _build_breakdown(key, title, [(value or unknown_label, counts[value], True) for value in order])
 

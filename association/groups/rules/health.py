@@ -47,57 +47,61 @@ class HealthWarning:
 
 
 @dataclass
-class GroupFacts:
+class GroupHealthData:
     """The data about a group on a given day from which its warnings are computed.
 
     Attributes:
-        since: The first day of the group.
+        started_on: The first day of the group.
         leads: The (start, exclusive end or None) of all past, current and future lead roles.
-        silent: The names of the silent members.
-        overdue: The number of overdue actions.
-        missing: One French sentence per missing discipline.
+        silent_members: The names of the silent members.
+        overdue_action_count: The number of overdue actions.
+        missing_disciplines: One French sentence per missing discipline.
     """
 
-    suspended: bool
-    since: date | None
-    last_meeting: date | None = None
+    is_suspended: bool
+    started_on: date | None
+    last_meeting_on: date | None = None
     leads: list[tuple[date, date | None]] = field(default_factory=list)
-    silent: list[str] = field(default_factory=list)
-    overdue: int = 0
-    missing: list[str] = field(default_factory=list)
+    silent_members: list[str] = field(default_factory=list)
+    overdue_action_count: int = 0
+    missing_disciplines: list[str] = field(default_factory=list)
 
 
-def get_health_warnings(facts: GroupFacts, on: date) -> list[HealthWarning]:
+def get_health_warnings(data: GroupHealthData, on: date) -> list[HealthWarning]:
     """Return the warnings about a group on a given day, or an empty list if all is well.
 
     A suspended group only gets the warning about overdue actions.
     """
     warnings = []
-    if not facts.suspended:
-        warnings += [*_check_last_meeting(facts, on), *_check_lead(facts, on), *_check_silent_members(facts)]
-    if facts.overdue:
+    if not data.is_suspended:
+        warnings += [*_check_last_meeting(data, on), *_check_lead(data, on), *_check_silent_members(data)]
+    if data.overdue_action_count:
         warnings.append(
-            HealthWarning(HealthWarningKind.ACTION, f"{format_count(facts.overdue, 'action')} en retard")
+            HealthWarning(
+                HealthWarningKind.ACTION, f"{format_count(data.overdue_action_count, 'action')} en retard"
+            )
         )
-    if not facts.suspended:
-        warnings += [HealthWarning(HealthWarningKind.DISCIPLINE, sentence) for sentence in facts.missing]
+    if not data.is_suspended:
+        warnings += [
+            HealthWarning(HealthWarningKind.DISCIPLINE, sentence) for sentence in data.missing_disciplines
+        ]
     return warnings
 
 
-def _check_last_meeting(facts: GroupFacts, on: date) -> list[HealthWarning]:
-    last = facts.last_meeting or facts.since
+def _check_last_meeting(data: GroupHealthData, on: date) -> list[HealthWarning]:
+    last = data.last_meeting_on or data.started_on
     if last is None or last > on - MAX_TIME_WITHOUT_MEETING:
         return []
-    if facts.last_meeting is None:
+    if data.last_meeting_on is None:
         return [HealthWarning(HealthWarningKind.MEETING, "Jamais réuni")]
     return [HealthWarning(HealthWarningKind.MEETING, f"Pas de réunion depuis le {format_short_date(last)}")]
 
 
-def _check_lead(facts: GroupFacts, on: date) -> list[HealthWarning]:
-    until = get_first_day_without_lead(facts.leads, on)
+def _check_lead(data: GroupHealthData, on: date) -> list[HealthWarning]:
+    until = get_first_day_without_lead(data.leads, on)
     if until is None or until > on + LEAD_RENEWAL_NOTICE:
         return []
-    next_start = min((start for start, _ in facts.leads if start > until), default=None)
+    next_start = min((start for start, _ in data.leads if start > until), default=None)
     if until > on:
         message = f"Plus d’animateur à partir du {format_short_date(until)}"
         return [
@@ -112,7 +116,7 @@ def _check_lead(facts: GroupFacts, on: date) -> list[HealthWarning]:
         return [
             HealthWarning(HealthWarningKind.LEAD, f"Pas d’animateur avant le {format_short_date(next_start)}")
         ]
-    ended = max((end for _, end in facts.leads if end), default=None)
+    ended = max((end for _, end in data.leads if end), default=None)
     return [
         HealthWarning(
             HealthWarningKind.LEAD,
@@ -137,14 +141,14 @@ def get_first_day_without_lead(leads: Iterable[tuple[date, date | None]], on: da
     return until
 
 
-def _check_silent_members(facts: GroupFacts) -> list[HealthWarning]:
-    if not facts.silent:
+def _check_silent_members(data: GroupHealthData) -> list[HealthWarning]:
+    if not data.silent_members:
         return []
     return [
         HealthWarning(
             HealthWarningKind.SILENT,
-            format_count(len(facts.silent), "membre silencieux"),
-            tuple(facts.silent),
+            format_count(len(data.silent_members), "membre silencieux"),
+            tuple(data.silent_members),
         )
     ]
 

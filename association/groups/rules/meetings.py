@@ -93,7 +93,7 @@ def hash_notes(summary: str, decisions: Iterable[tuple[str, str]]) -> str:
     """Return a hash of the notes of a meeting, used to detect concurrent edits.
 
     Args:
-        decisions: The (text, Decision.How) pairs, in order.
+        decisions: The (text, Decision.Method) pairs, in order.
     """
     payload = json.dumps([summary, [list(pair) for pair in decisions]], ensure_ascii=False)
     return hashlib.sha256(payload.encode()).hexdigest()[:32]

@@ -62,7 +62,7 @@ class Period:
 
 
 @dataclass(frozen=True)
-class Step:
+class StatusChange:
     """The effect of an action: the current period ends, a new one begins, or both on the same day."""
 
     ends: bool
@@ -76,7 +76,7 @@ def get_last_status(periods: Iterable[Period]) -> str | None:
 
 def plan_status_change(
     periods: Iterable[Period], action: StatusAction, on: date
-) -> Step | StatusChangeProblem:
+) -> StatusChange | StatusChangeProblem:
     """Return the change that an action makes to a group's periods on a day, or why it is not allowed.
 
     An action can only extend the history, so it is rejected on or before the first day of the last period.
@@ -90,13 +90,13 @@ def plan_status_change(
         last_end = max((period.end_on for period in periods if period.end_on), default=None)
         if last_end is not None and on < last_end:
             return StatusChangeProblem.TOO_EARLY
-        return Step(ends=False, begins=TARGET_STATUSES[action])
+        return StatusChange(ends=False, begins=TARGET_STATUSES[action])
     if on <= max(period.start_on for period in periods):
         return StatusChangeProblem.TOO_EARLY
-    return Step(ends=True, begins=TARGET_STATUSES[action])
+    return StatusChange(ends=True, begins=TARGET_STATUSES[action])
 
 
-def apply_status_change(periods: Iterable[Period], change: Step, on: date) -> list[Period]:
+def apply_status_change(periods: Iterable[Period], change: StatusChange, on: date) -> list[Period]:
     """Return the periods that result from applying a status change on a day."""
     updated = [
         Period(period.status, period.start_on, on) if change.ends and period.end_on is None else period

@@ -60,7 +60,7 @@ def take_attendance(
     if meeting.state != GroupMeeting.State.HELD:
         meeting.state = GroupMeeting.State.HELD
     mark_minutes_outdated(meeting)
-    meeting.save(update_fields=["state", "minutes_outdated", "updated_at"])
+    meeting.save(update_fields=["state", "has_outdated_minutes", "updated_at"])
     changed = [row.pk for row in everybody if before.get(row.pk) != row.presence]
     audit.record(
         meeting, "groups.attendance", user=user, data={"group": meeting.group_id, "invitees": changed}
@@ -70,7 +70,7 @@ def take_attendance(
 
 def mark_minutes_outdated(meeting: GroupMeeting) -> None:
     """Mark the minutes as outdated if they are published. The caller must save the meeting."""
-    meeting.minutes_outdated = meeting.minutes_version > 0
+    meeting.has_outdated_minutes = meeting.minutes_version > 0
 
 
 def _validate_presences(

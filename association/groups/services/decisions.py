@@ -39,30 +39,30 @@ def save_meeting_notes(
     meeting: GroupMeeting,
     summary: str,
     decisions: Iterable[tuple[str, str]],
-    seen: str,
+    notes_hash: str,
     user: User | None = None,
 ) -> GroupMeeting:
     """Replace the summary and the decisions of a meeting, unless they were edited concurrently.
 
     Args:
-        seen: The result of `get_notes_hash()` when the form was opened.
+        notes_hash: The result of `get_notes_hash()` when the form was opened.
 
     Raises:
         NotesConflictError: The notes have changed since then.
         BusinessRuleError: See `record_decisions()` and `save_summary()`.
     """
     meeting = lock_group_meeting(meeting)
-    if seen != get_notes_hash(meeting):
+    if notes_hash != get_notes_hash(meeting):
         raise NotesConflictError(NOTES_CONFLICT_MESSAGE)
     # Browsers submit line breaks as CRLF.
-    decisions = [(text.replace("\r\n", "\n"), how) for text, how in decisions]
+    decisions = [(text.replace("\r\n", "\n"), method) for text, method in decisions]
     record_decisions(meeting=meeting, decisions=decisions, user=user)
     return save_summary(meeting=meeting, summary=summary.replace("\r\n", "\n"), user=user)
 
 
 def get_notes_hash(meeting: GroupMeeting) -> str:
     """Return the hash of the current summary and decisions of a meeting."""
-    return hash_notes(meeting.summary, [(row.text, row.how) for row in meeting.decisions.all()])
+    return hash_notes(meeting.summary, [(row.text, row.method) for row in meeting.decisions.all()])
 
 
 @transaction.atomic
@@ -72,23 +72,23 @@ def record_decisions(
     """Replace the decisions of a meeting. If they change, published minutes are marked as outdated.
 
     Args:
-        decisions: The (text, Decision.How) pairs, in order. Empty texts are skipped.
+        decisions: The (text, Decision.Method) pairs, in order. Empty texts are skipped.
 
     Raises:
-        BusinessRuleError: The meeting is a draft or is cancelled, or a Decision.How value is invalid.
+        BusinessRuleError: The meeting is a draft or is cancelled, or a Decision.Method value is invalid.
     """
     meeting = lock_group_meeting(meeting)
     check_action_allowed(meeting, GroupMeetingAction.NOTE)
-    after = [(text.strip(), how) for text, how in decisions if text.strip()]
-    if {how for _, how in after} - set(Decision.How.values):
+    after = [(text.strip(), method) for text, method in decisions if text.strip()]
+    if {method for _, method in after} - set(Decision.Method.values):
         raise BusinessRuleError("Choisissez comment la décision a été prise.")
-    before = [(row.text, row.how) for row in meeting.decisions.all()]
+    before = [(row.text, row.method) for row in meeting.decisions.all()]
     if before == after:
         return list(meeting.decisions.all())
     meeting.decisions.all().delete()
     created = Decision.objects.bulk_create(
-        Decision(meeting=meeting, text=text, how=how, order=order)
-        for order, (text, how) in enumerate(after, 1)
+        Decision(meeting=meeting, text=text, method=method, order=order)
+        for order, (text, method) in enumerate(after, 1)
     )
     _save(meeting)
     changes = {"decisions": _diff_lines([text for text, _ in before], [text for text, _ in after])}
@@ -129,4 +129,4 @@ def _diff_lines(before: Sequence[str], after: Sequence[str]) -> list[str]:
 
 def _save(meeting: GroupMeeting, *fields: str) -> None:
     mark_minutes_outdated(meeting)
-    meeting.save(update_fields=[*fields, "minutes_outdated", "updated_at"])
+    meeting.save(update_fields=[*fields, "has_outdated_minutes", "updated_at"])

@@ -40,13 +40,13 @@ def add_deliverable(
 
 @transaction.atomic
 def deliver(
-    *, deliverable: Deliverable, on: date, link: str = "", public: bool = False, user: User | None = None
+    *, deliverable: Deliverable, on: date, link: str = "", is_public: bool = False, user: User | None = None
 ) -> Deliverable:
     """Mark a deliverable as delivered on a day.
 
     Args:
         link: The URL where it can be read.
-        public: Whether the group's public page lists it.
+        is_public: Whether the group's public page lists it.
 
     Raises:
         BusinessRuleError: The group is not active, it is already delivered, or the day is in the future.
@@ -59,9 +59,13 @@ def deliver(
         raise BusinessRuleError(f"Ce livrable est déjà livré depuis le {current.delivered_on:%d/%m/%Y}.")
     if on > today():
         raise BusinessRuleError("Cette date est dans l’avenir.")
-    current.delivered_on, current.link, current.public = on, link, public
-    current.save(update_fields=["delivered_on", "link", "public", "updated_at"])
-    changes: dict[str, list] = {"delivered_on": [None, on], "link": ["", link], "public": [False, public]}
+    current.delivered_on, current.link, current.is_public = on, link, is_public
+    current.save(update_fields=["delivered_on", "link", "is_public", "updated_at"])
+    changes: dict[str, list] = {
+        "delivered_on": [None, on],
+        "link": ["", link],
+        "is_public": [False, is_public],
+    }
     _log(current, "groups.deliver", user, changes)
     return current
 

@@ -100,18 +100,18 @@ def suspend(
     on: date,
     decision: str = "",
     reason: str = "",
-    call_off: bool = False,
+    cancel_meetings: bool = False,
     user: User | None = None,
 ) -> tuple[WorkingGroup, list[NotificationResult]]:
     """Suspend an active group from a day. Its roles continue, but it cannot convene meetings.
 
     Args:
-        call_off: Cancel the meetings convened for that day or later.
+        cancel_meetings: Cancel the meetings convened for that day or later.
 
     Returns:
         The group, and one NotificationResult per cancelled meeting.
     """
-    notifications = _cancel_meetings(group, on, "suspendu", user) if call_off else []
+    notifications = _cancel_meetings(group, on, "suspendu", user) if cancel_meetings else []
     return _change_status(group, StatusAction.SUSPEND, on, decision, reason, user), notifications
 
 

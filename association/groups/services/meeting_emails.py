@@ -33,7 +33,7 @@ class MeetingAnswerLink(PersonalLink):
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Invitee]:
-        invitees = Invitee.objects.standing().select_related("meeting__group", "person")
+        invitees = Invitee.objects.still_valid().select_related("meeting__group", "person")
         return invitees.filter(meeting__ends_at__gte=timezone.now() - LINK_LIFETIME_AFTER_MEETING)
 
     def get_recipient(self) -> Person:
@@ -46,22 +46,22 @@ def send_emails(
     kind: str,
     *,
     occasion: str | int,
-    off: bool = False,
+    withdrawn: bool = False,
     **context: object,
 ) -> NotificationResult:
     """Queue one kind of e-mail, such as "convocation", for each invitee who has an e-mail address.
 
     Args:
         occasion: Part of the idempotency key: an invitee gets one e-mail per kind and occasion.
-        off: Attach a calendar file that removes the event, even if the meeting takes place without them.
+        withdrawn: Attach a calendar file that removes the event, even if the meeting takes place without them.
         **context: Extra template context.
     """
     result = NotificationResult(meeting)
-    calendar = make_calendar_file(meeting, withdrawn=off)
+    calendar = make_calendar_file(meeting, withdrawn=withdrawn)
     for invitee in invitees:
         email = invitee.person.preferred_email
         if not email:
-            result.without_address.append(invitee.person)
+            result.without_email.append(invitee.person)
             continue
         queue_email(
             kind=f"groups.{kind}",
@@ -72,7 +72,7 @@ def send_emails(
             attachments=[calendar],
             key=f"groups.{kind}:{invitee.pk}:{occasion}",
         )
-        result.written += 1
+        result.queued_count += 1
     return result
 
 

@@ -176,7 +176,7 @@ def invite(*, meeting: GroupMeeting, person: Person, user: User | None = None) -
         raise BusinessRuleError(f"{person} est déjà dans la liste de cette réunion.")
     invitee = recipients.build_invitee(meeting, person)
     convened = meeting.state == State.CONVENED
-    if not convened and invitee.role in GroupRole.Role.insiders():
+    if not convened and invitee.role in GroupRole.Role.member_roles():
         raise BusinessRuleError(f"{person} fait partie du groupe : la convocation lui sera envoyée.")
     invitee.invited_at = timezone.now() if convened else None
     invitee.save()
@@ -249,7 +249,7 @@ def answer(*, invitee: Invitee, answer: str, user: User | None = None) -> Invite
     check_action_allowed(meeting, GroupMeetingAction.ANSWER)
     if answer not in ANSWERS_BY_MODE[meeting.mode]:
         raise BusinessRuleError("Choisissez l’une des réponses proposées.")
-    rows = Invitee.objects.standing().select_related("meeting__group", "person")
+    rows = Invitee.objects.still_valid().select_related("meeting__group", "person")
     try:
         invitee = rows.get(pk=invitee.pk)
     except Invitee.DoesNotExist:
@@ -306,7 +306,7 @@ def _check_location(meeting: GroupMeeting) -> None:
 
 
 def _get_email_counts(result: NotificationResult) -> dict[str, int]:
-    return {"written": result.written, "without_address": len(result.without_address)}
+    return {"written": result.queued_count, "without_address": len(result.without_email)}
 
 
 def _log(

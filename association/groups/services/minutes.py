@@ -60,9 +60,9 @@ def _prepare_next_version(meeting: GroupMeeting, correction: str, at: datetime) 
             f"Un compte rendu est déjà publié (version {meeting.minutes_version}) : "
             "dites ce que la nouvelle version corrige."
         )
-    before, meeting.minutes_at = meeting.minutes_at, at
+    before, meeting.minutes_published_at = meeting.minutes_published_at, at
     meeting.minutes_version += 1
-    meeting.minutes_outdated = False
+    meeting.has_outdated_minutes = False
     prefetch_related_objects([meeting], *MINUTES_PREFETCHES)
     return build_minutes_data(meeting, correction=correction, replaces=before)
 
@@ -71,7 +71,15 @@ def _save(meeting: GroupMeeting, content: bytes, correction: str, user: User | N
     replaced = meeting.minutes.name
     name = f"reunion-{meeting.pk}-v{meeting.minutes_version}.pdf"
     meeting.minutes.save(name, ContentFile(content), save=False)
-    meeting.save(update_fields=["minutes", "minutes_at", "minutes_version", "minutes_outdated", "updated_at"])
+    meeting.save(
+        update_fields=[
+            "minutes",
+            "minutes_published_at",
+            "minutes_version",
+            "has_outdated_minutes",
+            "updated_at",
+        ]
+    )
     if replaced:
         storage = meeting.minutes.storage
         transaction.on_commit(lambda: storage.delete(replaced))

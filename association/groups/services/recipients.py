@@ -58,7 +58,7 @@ def get_unlisted_members(meeting: GroupMeeting) -> list[Invitee]:
 
 def get_invited(meeting: GroupMeeting) -> QuerySet[Invitee]:
     """Return the invitees whose invitation is still valid, with their e-mail addresses prefetched."""
-    rows = meeting.invitees.standing().select_related("person", "organisation")
+    rows = meeting.invitees.still_valid().select_related("person", "organisation")
     return rows.prefetch_related("person__emails")
 
 

@@ -24,22 +24,24 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
     """
 
     model = GroupRole
-    within, role = "group", "role"
-    clashes = {TermConflict.TWICE: lambda term, other: (term.person, term.role) == (other.person, other.role)}
-    replaced = GroupRole.Role.LEAD
-    designated, ended, corrected = "groups.add_role", "groups.end_role", "groups.correct_role"
-    logged = ("group", "person")
-    refusals = {
+    parent_field, role_field = "group", "role"
+    conflict_rules = {
+        TermConflict.TWICE: lambda term, other: (term.person, term.role) == (other.person, other.role)
+    }
+    replaceable_role = GroupRole.Role.LEAD
+    designate_action, end_action, correct_action = "groups.add_role", "groups.end_role", "groups.correct_role"
+    logged_fields = ("group", "person")
+    error_messages = {
         TermConflict.TWICE: "{row.person} a déjà ce rôle dans ce groupe ({role}), {since}.",
         "over": "Ce rôle se termine déjà le {row.end_on:%d/%m/%Y}.",
         "early": "{row.person} a ce rôle depuis le {row.start_on:%d/%m/%Y} : la fin vient après.",
         "not_replaced": "Seul un animateur est remplacé : un autre rôle est ajouté ou terminé.",
         "same": "{person} anime déjà ce groupe.",
     }
-    refusals["replaced_early"] = refusals["early"]
+    error_messages["replaced_early"] = error_messages["early"]
 
-    def objection(self, row: GroupRole, others: Iterable[GroupRole]) -> str | None:
-        if error := super().objection(row, others):
+    def get_error(self, row: GroupRole, others: Iterable[GroupRole]) -> str | None:
+        if error := super().get_error(row, others):
             return error
         if exists_throughout(
             [period.as_period for period in row.group.periods.all()], row.start_on, row.end_on
@@ -47,10 +49,10 @@ class RoleService(TermService[GroupRole, WorkingGroup]):
             return None
         return "Le groupe n’existe pas, ou plus, pendant toute cette période : voyez son histoire."
 
-    def follow_up(self, row: GroupRole, user: User | None) -> None:
+    def after_change(self, row: GroupRole, user: User | None) -> None:
         withdraw_invitations(group=row.group, user=user)
 
-    def remarks(self, *, person: Person, start_on: date) -> list[str]:
+    def get_warnings(self, *, person: Person, start_on: date) -> list[str]:
         """Return the French warnings to show staff before a person joins a group."""
         warnings = []
         if not person.affiliations.active(start_on).exists():

@@ -35,7 +35,7 @@ def withdraw_invitations(*, group: WorkingGroup, user: User | None = None) -> li
         meeting__starts_at__gt=timezone.now(),
         invited_at__isnull=False,
     ).exclude(role=GroupRole.Role.GUEST)
-    lapsed = upcoming.exclude(pk__in=Invitee.objects.standing().filter(meeting__group=group).values("pk"))
+    lapsed = upcoming.exclude(pk__in=Invitee.objects.still_valid().filter(meeting__group=group).values("pk"))
     rows = lapsed.select_related("meeting__group", "person").prefetch_related("person__emails")
     return [_withdraw(row, user) for row in rows.order_by("meeting__starts_at", "pk")]
 
@@ -43,7 +43,9 @@ def withdraw_invitations(*, group: WorkingGroup, user: User | None = None) -> li
 def _withdraw(invitee: Invitee, user: User | None) -> NotificationResult:
     result = NotificationResult(invitee.meeting)
     if invitee.meeting.state == State.CONVENED:
-        result = send_emails(invitee.meeting, [invitee], "invitation_withdrawn", occasion="once", off=True)
+        result = send_emails(
+            invitee.meeting, [invitee], "invitation_withdrawn", occasion="once", withdrawn=True
+        )
     data = {"group": invitee.meeting.group_id, "invitee": invitee.pk, "person": invitee.person_id}
     audit.record(invitee.meeting, "groups.withdraw_invitation", user=user, data=data)
     invitee.delete()

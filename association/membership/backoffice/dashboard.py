@@ -144,7 +144,7 @@ def build_representatives_panel(title: str, watch: str, **filters: bool) -> dash
 @dashboard.register(permission="membership.change_representative")
 def departed_representatives_panel(user: User) -> dashboard.DashboardPanel:
     return build_representatives_panel(
-        "Représentants qui n’exercent plus à leur organisation", "left", works_there=False
+        "Représentants qui n’exercent plus à leur organisation", "left", is_affiliated=False
     )
 
 

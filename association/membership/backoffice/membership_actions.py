@@ -291,7 +291,7 @@ class EntryNetworkView(TransitionView):
         return not membership.ended_on
 
     def get_initial(self):
-        return {"through": self.object.through}
+        return {"territorial_network": self.object.territorial_network}
 
 
 TRANSITIONS = (

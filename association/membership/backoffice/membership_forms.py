@@ -118,7 +118,7 @@ class SignatureForm(forms.Form):
 
 
 class EntryNetworkForm(forms.Form):
-    through = forms.CharField(
+    territorial_network = forms.CharField(
         label="Réseau territorial",
         max_length=200,
         required=False,

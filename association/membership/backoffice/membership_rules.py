@@ -27,7 +27,7 @@ class MembershipRulesForm(forms.ModelForm):
 
     class Meta:
         model = MembershipRules
-        fields = ["required_texts", "hearing_notice"]
+        fields = ["required_texts", "hearing_notice_days"]
 
 
 class MembershipRulesView(ActionView):
@@ -48,7 +48,7 @@ class MembershipRulesView(ActionView):
 
     def get_initial(self):
         rules = MembershipRules.current()
-        return {"required_texts": rules.required_texts, "hearing_notice": rules.hearing_notice}
+        return {"required_texts": rules.required_texts, "hearing_notice_days": rules.hearing_notice_days}
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": self.label}]

@@ -175,7 +175,7 @@ class MembershipInspectView(RecordInspectView):
                     ("Collège", get_college_name),
                     ("Membre depuis", lambda row: format_start_date(row.active_from)),
                     ("Jusqu’au", "ended_on"),
-                    "through",
+                    "territorial_network",
                     "merged_into",
                 ],
             ),
@@ -314,7 +314,7 @@ class MembershipViewSet(RecordViewSet):
         ("Membre depuis le", "active_from"),
         ("Jusqu’au", "ended_on"),
         ("Il manque", format_missing_requirements),
-        ("Entrée par le réseau", "through"),
+        ("Entrée par le réseau", "territorial_network"),
     ]
 
     def get_queryset(self, request):

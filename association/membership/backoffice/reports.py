@@ -145,7 +145,7 @@ class TerritoryReport(DatedReportView):
         rows = []
         for college in self.colleges():
             for code, name in self.departments():
-                figure = self.comparison.figure(college, code)
+                figure = self.comparison.count(college, code)
                 rows.append([college or NO_COLLEGE, code, name, figure.now, figure.before, figure.difference])
         return headings, rows
 
@@ -153,14 +153,17 @@ class TerritoryReport(DatedReportView):
         headings = ["Mouvement", "Référence", "Organisation", "Collège", "Département"]
         rows = [
             [label, f"O{row.organisation:05d}", row.name, row.college or NO_COLLEGE, row.department]
-            for label, members in (("Entrée", self.comparison.came()), ("Départ", self.comparison.left()))
+            for label, members in (
+                ("Entrée", self.comparison.get_arrivals()),
+                ("Départ", self.comparison.get_departures()),
+            )
             for row in members
         ]
         return headings, rows
 
     def get_context_data(self, **kwargs):
         colleges, departments = self.colleges(), self.departments()
-        figure = self.comparison.figure
+        figure = self.comparison.count
         lines = [
             {
                 "name": name,
@@ -176,8 +179,8 @@ class TerritoryReport(DatedReportView):
             "lines": lines,
             "totals": [figure(college) for college in colleges],
             "total": figure(),
-            "came": [_describe_member(member) for member in self.comparison.came()],
-            "left": [_describe_member(member) for member in self.comparison.left()],
+            "came": [_describe_member(member) for member in self.comparison.get_arrivals()],
+            "left": [_describe_member(member) for member in self.comparison.get_departures()],
         }
 
 

@@ -128,13 +128,13 @@ class Confirmation(models.Model):
     )
     #: The representative who was sent the link. It is null if the link went to a shared mailbox, or to
     #: nobody.
-    asked = models.ForeignKey(
+    recipient = models.ForeignKey(
         Person, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="demandée à"
     )
     asked_on = models.DateField("demandée le", null=True, blank=True)
     reminded_on = models.DateField("dernière relance", null=True, blank=True)
     answered_at = models.DateTimeField("confirmée le", null=True, blank=True)
-    exact = models.BooleanField("tout est exact", default=False)
+    is_exact = models.BooleanField("tout est exact", default=False)
     proposal = models.ForeignKey(
         ChangeProposal,
         models.SET_NULL,
@@ -161,7 +161,7 @@ class Confirmation(models.Model):
                 fields=["campaign", "organisation"], name="confirmation_one_per_campaign_and_organisation"
             ),
             models.CheckConstraint(
-                condition=Q(exact=False) | Q(answered_at__isnull=False, remarks=""),
+                condition=Q(is_exact=False) | Q(answered_at__isnull=False, remarks=""),
                 name="confirmation_exact_is_an_answer",
             ),
         ]

@@ -45,7 +45,7 @@ class ConfirmationView(PersonalLinkMixin, TemplateView):
     template_name = "membership/confirmation.html"
     link_class = ConfirmationLink
     target_name = "confirmation"
-    invalid_link_template = "membership/confirmation_over.html"
+    invalid_link_template = "membership/confirmation_invalid_link.html"
     invalid_link_status = 410
 
     @property

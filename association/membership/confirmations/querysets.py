@@ -25,16 +25,16 @@ class CampaignQuerySet(models.QuerySet):
         return self.filter(closed_at__isnull=True, deadline__gte=on or today())
 
     def with_answer_counts(self) -> Self:
-        """Annotate the counts of organisations: `asked_number`, `answered_number` and `review_number`."""
+        """Annotate the counts of organisations: `asked_count`, `answered_count` and `review_count`."""
         answered = Q(confirmations__answered_at__isnull=False)
         pending = answered & (
             Q(confirmations__proposal__state="waiting")
             | ~Q(confirmations__remarks="") & Q(confirmations__settled_at__isnull=True)
         )
         return self.annotate(
-            asked_number=Count("confirmations"),
-            answered_number=Count("confirmations", filter=answered),
-            review_number=Count("confirmations", filter=pending),
+            asked_count=Count("confirmations"),
+            answered_count=Count("confirmations", filter=answered),
+            review_count=Count("confirmations", filter=pending),
         )
 
 
@@ -43,7 +43,7 @@ class ConfirmationQuerySet(models.QuerySet):
         """Annotate `progress`, a ConfirmationProgress value."""
         cases = [
             When(answered_at__isnull=True, then=Value(ConfirmationProgress.SILENT.value)),
-            When(exact=True, then=Value(ConfirmationProgress.EXACT.value)),
+            When(is_exact=True, then=Value(ConfirmationProgress.EXACT.value)),
             When(NEEDS_REVIEW, then=Value(ConfirmationProgress.TO_REVIEW.value)),
         ]
         return self.annotate(
@@ -52,7 +52,7 @@ class ConfirmationQuerySet(models.QuerySet):
             )
         )
 
-    def silent(self) -> Self:
+    def unanswered(self) -> Self:
         return self.filter(answered_at__isnull=True)
 
     def to_review(self) -> Self:

@@ -13,7 +13,7 @@ ONE_YEAR_SECONDS = 365 * 24 * 3600
 class MapRoutesMixin:
     """A mixin for routable pages that serves the outlines of the region and an SVG map.
 
-    The page must define the route « carte/lieux/ », and a method mapped() that returns the (longitude,
+    The page must define the route « carte/lieux/ », and a method get_map_positions() that returns the (longitude,
     latitude) of every place that it lists.
     """
 
@@ -34,8 +34,8 @@ class MapRoutesMixin:
     @path("carte/dessin/", name="picture")
     def picture(self, request):
         """Serve the map as an SVG image, for browsers without JavaScript, the home page and printing."""
-        return HttpResponse(maps.render_svg_map(self.mapped()), content_type="image/svg+xml")
+        return HttpResponse(maps.render_svg_map(self.get_map_positions()), content_type="image/svg+xml")
 
-    def trail(self, request: HttpRequest, title: str) -> list[tuple[str, str]]:
+    def get_breadcrumbs_to(self, request: HttpRequest, title: str) -> list[tuple[str, str]]:
         """Return the breadcrumbs of one of the page's sub-URLs."""
         return [*self.breadcrumbs(request), (title, "")]

@@ -56,7 +56,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             template="membership/partners.html",
             context_overrides={
                 "partnerships": members.get_active_partnerships(),
-                "breadcrumbs": self.trail(request, "Partenaires"),
+                "breadcrumbs": self.get_breadcrumbs_to(request, "Partenaires"),
             },
         )
 
@@ -67,7 +67,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         points = maps.build_member_markers(search.members(), lambda slug: self.member_url(request, slug))
         return JsonResponse({"points": points})
 
-    def mapped(self) -> list[tuple[float, float]]:
+    def get_map_positions(self) -> list[tuple[float, float]]:
         """Return the (longitude, latitude) of all the members and their open sites, for the SVG map."""
         return maps.get_member_positions(members.get_public_memberships())
 
@@ -86,7 +86,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
                 "contacts": organisation.contacts.filter(public=True),
                 "sites": places[1:],
                 "located": network_departments().exists() and any(place.map_position for place in places),
-                "breadcrumbs": self.trail(request, str(organisation)),
+                "breadcrumbs": self.get_breadcrumbs_to(request, str(organisation)),
                 "sources": members.get_public_sources(place.source for place in places),
             },
         )

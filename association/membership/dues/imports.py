@@ -320,7 +320,7 @@ class DueReader(LineReader):
             payment_days=self.payment_days,
             today=self.today,
         )
-        for reason in outcome.reasons:
+        for reason in outcome.errors:
             finding.refuse(reason)
         if not finding.refused:
             finding.keys = [f"due:{membership.pk}/{year}"]

@@ -175,7 +175,7 @@ class DueImportResult:
 
     Attributes:
         received: The amount of the payment to add, in euros, or zero.
-        reasons: French error messages. The row is rejected if there are any.
+        errors: French error messages. The row is rejected if there are any.
     """
 
     amount: Decimal = ZERO
@@ -183,7 +183,7 @@ class DueImportResult:
     due_on: date | None = None
     received: Decimal = ZERO
     received_on: date | None = None
-    reasons: list[str] = field(default_factory=list)
+    errors: list[str] = field(default_factory=list)
 
 
 def compare_imported_due(
@@ -206,7 +206,7 @@ def compare_imported_due(
     """
     result = DueImportResult()
     _set_amount(result, recorded_account, imported, college_rate)
-    if not result.reasons:
+    if not result.errors:
         _set_call(result, recorded_account, imported, payment_days, today)
         _add_payment(result, recorded_account, imported, today)
     return result
@@ -218,11 +218,11 @@ def _set_amount(
     recorded = present.amount if present else college_rate
     amount = recorded if imported.amount is None else imported.amount
     if amount is None:
-        result.reasons.append("Indiquez le montant : aucun n’est fixé pour ce collège cette année-là.")
+        result.errors.append("Indiquez le montant : aucun n’est fixé pour ce collège cette année-là.")
         return
     result.amount = amount
     if present and amount != present.amount and (present.called_on or present.paid or present.exempt):
-        result.reasons.append(
+        result.errors.append(
             f"Cette cotisation est enregistrée à {euros(present.amount)}, et déjà appelée, payée ou exonérée."
         )
 
@@ -236,17 +236,17 @@ def _set_call(
         (imported.due_on, recorded.due_on, "Le dernier jour pour payer est enregistré au"),
     ):
         if imported_date and recorded_date and imported_date != recorded_date:
-            result.reasons.append(f"{message} {recorded_date:%d/%m/%Y}.")
+            result.errors.append(f"{message} {recorded_date:%d/%m/%Y}.")
     result.called_on = recorded.called_on or imported.called_on
     if result.called_on is None:
         if imported.due_on:
-            result.reasons.append("Il y a un dernier jour pour payer : indiquez aussi celui de l’appel.")
+            result.errors.append("Il y a un dernier jour pour payer : indiquez aussi celui de l’appel.")
         return
     result.due_on = recorded.due_on or imported.due_on or result.called_on + timedelta(days=payment_days)
     if result.called_on > today:
-        result.reasons.append("Le jour de l’appel est dans l’avenir.")
+        result.errors.append("Le jour de l’appel est dans l’avenir.")
     if result.due_on < result.called_on:
-        result.reasons.append("Le dernier jour pour payer précède l’appel.")
+        result.errors.append("Le dernier jour pour payer précède l’appel.")
 
 
 def _add_payment(
@@ -259,16 +259,16 @@ def _add_payment(
     if total is None or total == already_paid:
         return
     if total < already_paid:
-        result.reasons.append(
+        result.errors.append(
             f"{euros(already_paid)} sont déjà reçus : un paiement s’annule sur la fiche de la cotisation."
         )
         return
     account = DueAccount(result.amount, already_paid, exempt=bool(present and present.exempt))
     result.received, result.received_on = total - already_paid, imported.paid_on or today
     if result.received_on > today:
-        result.reasons.append("Le jour du paiement est dans l’avenir.")
+        result.errors.append("Le jour du paiement est dans l’avenir.")
     if error_code := get_payment_error_code(account, result.received):
-        result.reasons.append(
+        result.errors.append(
             "Cette cotisation est exonérée : levez d’abord l’exonération."
             if error_code == "exempt"
             else f"C’est plus que les {euros(result.amount)} dus."

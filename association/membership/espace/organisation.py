@@ -72,7 +72,7 @@ class OrganisationsView(PersonalAreaMixin, TemplateView):
 
 class OrganisationView(OrganisationPage, TemplateView):
     title = "Mon organisation"
-    template_name = "espace/organisation/sheet.html"
+    template_name = "espace/organisation/detail.html"
 
     def get_context_data(self, **kwargs):
         organisation = self.organisation

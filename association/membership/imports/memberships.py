@@ -81,15 +81,15 @@ class MembershipsFormat(RecordFormat):
                 "",
                 _format_dated_details(event["on"], event["decision"], event["reason"]),
             )
-            for event in plan.happenings
+            for event in plan.events
         ]
         changes += [
             (
-                signing["label"],
+                signature["label"],
                 "",
-                _format_dated_details(signing["on"], signing["signatory"], signing["capacity"]),
+                _format_dated_details(signature["on"], signature["signatory"], signature["capacity"]),
             )
-            for signing in plan.signings
+            for signature in plan.signatures
         ]
         if plan.period:
             since = f"{plan.period['name']}, depuis le {_format_iso_date(plan.period['start_on'])}"
@@ -133,14 +133,14 @@ class MembershipsFormat(RecordFormat):
                 ImportEffect(
                     row_id=row.pk,
                     object_id=result.membership.pk,
-                    before=result.before,
-                    made=result.made,
+                    before=result.snapshot,
+                    made=result.created,
                     written_at=result.membership.updated_at,
                 )
             )
             entries += [
                 trace.entry(result.membership, action, line=row.line, changes=changes)
-                for action, changes in result.acts
+                for action, changes in result.audit_entries
             ]
         return effects, entries
 
@@ -194,7 +194,7 @@ class MembershipReader(LineReader):
         if finding.refused:
             return
         to_add = compute_additions(existing.history, claim, self.adopted, self.today, self.required)
-        for reason in to_add.reasons:
+        for reason in to_add.errors:
             finding.refuse(reason)
         if existing.history.is_new:
             recorded.check_application(organisation, cells.get("applied_on"), finding)
@@ -227,13 +227,13 @@ class MembershipReader(LineReader):
             finding.refuse(
                 "La fin d’une adhésion a une nature et une date : il en manque une.", "Fin : nature"
             )
-        signings = [
+        signatures = [
             signing
             for name in SIGNATURE_COLUMN_TEXTS
             if (signing := self._parse_signature(name, cells, finding))
         ]
         return MembershipRowData(
-            sort_in_lifecycle_order(events), signings, cells.get("college"), cells.get("college_since")
+            sort_in_lifecycle_order(events), signatures, cells.get("college"), cells.get("college_since")
         )
 
     def _parse_signature(self, name: str, cells: dict, finding: LineResult) -> SignatureData | None:
@@ -270,8 +270,10 @@ class MembershipReader(LineReader):
         return MembershipPlan(
             organisation=organisation.pk,
             membership=existing.membership_id,
-            happenings=[_to_json_dict(happening) for happening in to_add.happenings],
-            signings=[_to_json_dict(signing) | {"label": names[signing.text]} for signing in to_add.signings],
+            events=[_to_json_dict(event) for event in to_add.events],
+            signatures=[
+                _to_json_dict(signature) | {"label": names[signature.text]} for signature in to_add.signatures
+            ],
             period=to_add.period
             and {
                 "college": to_add.period.college,

@@ -159,7 +159,7 @@ def build_membership_export_row(membership: Membership) -> SimpleNamespace:
                 f"{name}_by": last.signatory,
                 f"{name}_as": last.capacity,
             }
-    ending = next((event for event in history.happenings if event.kind in ENDING_EVENTS), None)
+    ending = next((event for event in history.events if event.kind in ENDING_EVENTS), None)
     if ending:
         line |= {
             "ending": ending.kind,

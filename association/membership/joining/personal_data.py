@@ -10,7 +10,7 @@ from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
 
 PROCESSING_PURPOSE = "Étudier les demandes d’adhésion et tenir le registre des adhérents"
-KEPT_RECORD_OPTIONS = ASSOCIATION_RECORD_POLICY | {"why": PROCESSING_PURPOSE}
+RETAINED_RECORD_OPTIONS = ASSOCIATION_RECORD_POLICY | {"why": PROCESSING_PURPOSE}
 #: The three people that an application names. Each role is the prefix of that person's columns.
 ROLES = ("contact", "holder", "deputy")
 IDENTITY_FIELDS_BY_ROLE = {
@@ -54,10 +54,10 @@ declare_table(
     kept="Aussi longtemps que l’adhésion",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    address=("address",),
-    describe={"Organisation": "membership__organisation", "Adresse": "address", "Envoyé le": "sent_at"},
+    address=("email",),
+    describe={"Organisation": "membership__organisation", "Adresse": "email", "Envoyé le": "sent_at"},
     # The e-mails remain in the person's mailbox, so the links in them are revoked.
-    cleared={"person": None, "address": ERASED_CONTACT_EMAIL, "revoked_at": Coalesce("revoked_at", Now())},
+    cleared={"person": None, "email": ERASED_CONTACT_EMAIL, "revoked_at": Coalesce("revoked_at", Now())},
 )
 declare_table(
     "membership.SignatureCampaign",
@@ -70,13 +70,13 @@ declare_table(
 declare_table(
     "membership.OnlineSignature",
     "Preuves de signatures données en ligne au nom d’une organisation",
-    **KEPT_RECORD_OPTIONS,
+    **RETAINED_RECORD_OPTIONS,
     account=("user",),
-    address=("address",),
+    address=("email",),
     describe={
         "Signature": "signature",
-        "Lien envoyé à": "address",
-        "Le": "at",
+        "Lien envoyé à": "email",
+        "Le": "signed_at",
         "Engagement": "statement",
     },
     related=("signature__text",),
@@ -84,7 +84,7 @@ declare_table(
 declare_table(
     "membership.Resignation",
     "Démissions signées au nom d’une organisation",
-    **KEPT_RECORD_OPTIONS,
+    **RETAINED_RECORD_OPTIONS,
     texts=("signatory",),
     describe={
         "Organisation": "membership__organisation",
@@ -97,15 +97,15 @@ declare_table(
 declare_table(
     "membership.ExclusionProcedure",
     "Procédures de radiation d’une organisation qui citent la personne",
-    **KEPT_RECORD_OPTIONS,
+    **RETAINED_RECORD_OPTIONS,
     account=("opened_by",),
     handled=True,
-    texts=("reason", "account", "closing_reason", "decision"),
+    texts=("reason", "hearing_report", "closing_reason", "decision"),
     describe={
         "Organisation": "membership__organisation",
         "Ouverte le": "opened_on",
         "Motif": "reason",
-        "Compte rendu": "account",
+        "Compte rendu": "hearing_report",
     },
 )
 declare_retention(

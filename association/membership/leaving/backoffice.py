@@ -11,7 +11,7 @@ from wagtail.admin.widgets import AdminDateTimeInput
 
 from association.membership.leaving import services
 from association.membership.leaving.models import ExclusionProcedure
-from association.membership.leaving.rules import OPEN_STATES, SOURCE_STATES, State, get_earliest_hearing_date
+from association.membership.leaving.rules import SOURCE_STATES, State, get_earliest_hearing_date
 from association.membership.models import MembershipRules
 from association.organisations.models import Organisation
 from cms.backoffice.display import AbsoluteDateColumn
@@ -31,7 +31,7 @@ class SummonForm(forms.Form):
 
 
 class HearingForm(forms.Form):
-    account = forms.CharField(
+    hearing_report = forms.CharField(
         label="Compte rendu",
         widget=forms.Textarea(attrs={"rows": 5}),
         help_text="Qui était là, ce que l’adhérent a dit. Jamais de donnée de santé.",
@@ -39,7 +39,7 @@ class HearingForm(forms.Form):
 
 
 class AbsenceForm(HearingForm):
-    account = forms.CharField(
+    hearing_report = forms.CharField(
         label="Ce qui s’est passé", required=False, widget=forms.Textarea(attrs={"rows": 3})
     )
 
@@ -88,7 +88,7 @@ class SummonView(ProcedureTransitionView):
         }
 
     def consequences(self):
-        notice = MembershipRules.current().hearing_notice
+        notice = MembershipRules.current().hearing_notice_days
         earliest_date = get_earliest_hearing_date(timezone.localdate(), notice)
         people = [
             f"{recipient.name} ({recipient.address})"
@@ -107,7 +107,7 @@ class SummonView(ProcedureTransitionView):
 
 class HeardView(ProcedureTransitionView):
     slug, label, icon = "entendue", "Enregistrer l’audition", "comment"
-    service = staticmethod(partial(services.record_hearing, came=True))
+    service = staticmethod(partial(services.record_hearing, attended=True))
     target_state = State.HEARD
     main = True
     form_class = HearingForm
@@ -119,7 +119,7 @@ class HeardView(ProcedureTransitionView):
 
 class AbsentView(HeardView):
     slug, label, icon = "absente", "Enregistrer l’absence", "no-view"
-    service = staticmethod(partial(services.record_hearing, came=False))
+    service = staticmethod(partial(services.record_hearing, attended=False))
     target_state = State.ABSENT
     main = False
     form_class = AbsenceForm
@@ -176,7 +176,7 @@ class ExclusionInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.facts("Procédure", [("Adhérent", "membership"), "reason", "opened_on", "opened_by"]),
-            self.facts("Audition", ["summoned_on", "hearing_at", "hearing_place", "account"]),
+            self.facts("Audition", ["summoned_on", "hearing_at", "hearing_place", "hearing_report"]),
             self.facts("Issue", ["state", "decided_on", "decision", "closing_reason"]),
         ]
 
@@ -209,7 +209,7 @@ class ExclusionViewSet(RecordViewSet):
         AbsoluteDateColumn("opened_on", label="Ouverte le", sort_key="opened_on"),
         AbsoluteDateColumn("hearing_at", label="Audition le", sort_key="hearing_at"),
         StatusTagColumn(
-            "get_state_display", label="État", sort_key="state", primary=lambda one: one.state in OPEN_STATES
+            "get_state_display", label="État", sort_key="state", primary=lambda procedure: procedure.is_open
         ),
     ]
     export = [

@@ -71,7 +71,7 @@ def record_resignation(
         membership=membership,
         letter_on=letter_on,
         received_on=received_on,
-        effect_on=on,
+        effective_on=on,
         signatory=signatory,
         capacity=capacity,
         letter=letter or "",
@@ -117,7 +117,7 @@ def summon(
             summons stage.
     """
     procedure = _lock_procedure(procedure)
-    notice, today = MembershipRules.current().hearing_notice, timezone.localdate()
+    notice, today = MembershipRules.current().hearing_notice_days, timezone.localdate()
     _raise_if_error(
         check_summons(_make_snapshot(procedure), timezone.localtime(hearing_at), today, notice),
         procedure,
@@ -126,7 +126,7 @@ def summon(
     previous_hearing_at = procedure.hearing_at
     procedure.state = State.SUMMONED
     procedure.hearing_at, procedure.hearing_place = hearing_at, place.strip()
-    procedure.summons += 1
+    procedure.summons_count += 1
     procedure.summoned_on = today
     procedure.save()
     _log(
@@ -160,20 +160,20 @@ def get_hearing_recipients(membership: Membership) -> list[signing.SigningRecipi
 
 @transaction.atomic
 def record_hearing(
-    *, procedure: ExclusionProcedure, came: bool, account: str, user: User | None
+    *, procedure: ExclusionProcedure, attended: bool, hearing_report: str, user: User | None
 ) -> ExclusionProcedure:
-    """Record that the member was heard, or did not attend. `account` is the report of the hearing.
+    """Record that the member was heard, or did not attend.
 
     Raises:
         BusinessRuleError: The procedure is not awaiting a hearing, or its time has not come yet.
     """
     procedure = _lock_procedure(procedure)
-    outcome = State.HEARD if came else State.ABSENT
+    outcome = State.HEARD if attended else State.ABSENT
     _raise_if_error(check_hearing(_make_snapshot(procedure), outcome, timezone.now()), procedure)
-    procedure.state, procedure.account = outcome, account.strip()
-    procedure.save(update_fields=["state", "account"])
-    action = "membership.heard" if came else "membership.absent"
-    _log(procedure, action, user, {"account": [None, procedure.account]})
+    procedure.state, procedure.hearing_report = outcome, hearing_report.strip()
+    procedure.save(update_fields=["state", "hearing_report"])
+    action = "membership.heard" if attended else "membership.absent"
+    _log(procedure, action, user, {"hearing_report": [None, procedure.hearing_report]})
     return procedure
 
 
@@ -229,7 +229,7 @@ def _send_hearing_emails(
 ) -> None:
     membership = procedure.membership
     # The iCalendar SEQUENCE must increase with each e-mail about the event, including its cancellation.
-    sequence = procedure.summons - (0 if cancelled else 1)
+    sequence = procedure.summons_count - (0 if cancelled else 1)
     ics_file = make_calendar_attachment(
         uid=f"audition-{procedure.pk}@maillage",
         summary=f"Audition : {membership}",

@@ -15,7 +15,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='membershiprules',
             name='required_texts',
-            field=models.JSONField(blank=True, default=association.membership.models.membership_rules.both_texts, verbose_name='textes à signer pour être membre'),
+            field=models.JSONField(blank=True, default=association.membership.models.membership_rules.get_default_required_texts, verbose_name='textes à signer pour être membre'),
         ),
         migrations.AlterField(
             model_name='application',

@@ -8,7 +8,7 @@ from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from association.membership.rules.founding_texts import TextKind
 
 
-def both_texts() -> list[str]:
+def get_default_required_texts() -> list[str]:
     """Return the default required texts: the founding agreement and the charter (circulaire 2007/357)."""
     return [TextKind.FOUNDING_AGREEMENT.value, TextKind.NETWORK_CHARTER.value]
 
@@ -22,8 +22,10 @@ class MembershipRules(BaseGenericSetting):
     """
 
     #: The kinds of text (TextKind) that an admitted organisation must sign to become a member. May be empty.
-    required_texts = models.JSONField("textes à signer pour être membre", default=both_texts, blank=True)
-    hearing_notice = models.PositiveSmallIntegerField(
+    required_texts = models.JSONField(
+        "textes à signer pour être membre", default=get_default_required_texts, blank=True
+    )
+    hearing_notice_days = models.PositiveSmallIntegerField(
         "préavis d’audition, en jours",
         default=15,
         help_text="Entre la convocation d’un adhérent menacé de radiation et son audition. Voir vos statuts.",

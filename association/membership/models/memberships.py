@@ -41,7 +41,7 @@ class Membership(models.Model):
         verbose_name="fusionné dans",
     )
     #: The territorial network through which the member joined. Empty if it joined directly.
-    through = models.CharField("entrée par le réseau", max_length=200, blank=True, editable=False)
+    territorial_network = models.CharField("entrée par le réseau", max_length=200, blank=True, editable=False)
     created_at = models.DateTimeField("saisie le", auto_now_add=True)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 

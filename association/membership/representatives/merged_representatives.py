@@ -78,9 +78,9 @@ def _get_applicant_terms(sides: Sides) -> list[Representative]:
     return [row for row in all_rows if statuses.get(row.organisation_id) == Status.CANDIDATE]
 
 
-def _make_term(row: Representative, stays: bool, merging_people: bool) -> MergedTerm:
+def _make_term(row: Representative, is_kept: bool, merging_people: bool) -> MergedTerm:
     person = None if merging_people else row.person_id
-    return MergedTerm(person, row.kind, row.start_on, row.end_on, row.pk, stays=stays)
+    return MergedTerm(person, row.kind, row.start_on, row.end_on, row.pk, is_kept=is_kept)
 
 
 def _get_scope(row: Representative, merging_people: bool) -> int:
@@ -109,10 +109,10 @@ def _find_duplicates(
 ) -> Iterator[tuple[Representative, Representative]]:
     """Yield (dropped row, equivalent kept row) for each term that is on both records."""
     for term in terms:
-        if term.stays or pieces[term.key]:
+        if term.is_kept or pieces[term.key]:
             continue
         for other in terms:
-            is_same = (other.stays, other.person, other.role) == (True, term.person, term.role)
+            is_same = (other.is_kept, other.person, other.role) == (True, term.person, term.role)
             same_organisation = (
                 rows[other.key].organisation_id == rows[term.key].organisation_id or term.person
             )

@@ -36,7 +36,7 @@ class Representative(Dated):
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     # Annotations of services.get_unexpired_terms().
-    speaks: bool
+    is_authorised: bool
     was_member: bool
 
     objects = RepresentativeQuerySet.as_manager()

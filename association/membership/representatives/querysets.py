@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class RepresentativeQuerySet(DatedQuerySet):
-    def speaking(self, on: date | None = None) -> Self:
+    def authorised(self, on: date | None = None) -> Self:
         """Filter on those who may act, read and receive e-mail for their organisation on a date.
 
         The representatives of a candidate are excluded, because anybody can apply in the name of a hospital.
@@ -43,7 +43,7 @@ class RepresentativeQuerySet(DatedQuerySet):
         )
 
     def with_contact(self, on: date | None = None) -> Self:
-        """Annotate `has_email`, and `works_there` (affiliated with the organisation or one of its sites)."""
+        """Annotate `has_email`, and `is_affiliated` (affiliated with the organisation or one of its sites)."""
         person = self.model._meta.get_field("person").related_model
         affiliations = person._meta.get_field("affiliations").related_model.objects.filter(active_on_q(on))
         emails = person._meta.get_field("emails").related_model.objects
@@ -51,6 +51,6 @@ class RepresentativeQuerySet(DatedQuerySet):
             organisation__parent=OuterRef("organisation")
         )
         return self.annotate(
-            works_there=Exists(affiliations.filter(at_organisation, person=OuterRef("person"))),
+            is_affiliated=Exists(affiliations.filter(at_organisation, person=OuterRef("person"))),
             has_email=Exists(emails.filter(person=OuterRef("person"))),
         )

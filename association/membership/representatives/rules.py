@@ -10,9 +10,9 @@ from association.records.terms import DEPUTY, HOLDER, Term
 
 @dataclass(frozen=True)
 class MergedTerm(Term):
-    """A term in a merge. `stays` is true if it belongs to the kept record."""
+    """A term in a merge. `is_kept` is true if it belongs to the kept record."""
 
-    stays: bool = False
+    is_kept: bool = False
 
 
 def resolve_term_conflicts(terms: Iterable[MergedTerm]) -> list[MergedTerm]:
@@ -22,18 +22,18 @@ def resolve_term_conflicts(terms: Iterable[MergedTerm]) -> list[MergedTerm]:
     is a deputy twice, or while being the holder. A term of the absorbed record that overlaps and extends a
     kept term of the same person and role is joined to it.
     """
-    terms = sorted(terms, key=lambda term: (not term.stays, term.start_on))
+    terms = sorted(terms, key=lambda term: (not term.is_kept, term.start_on))
     holders: list[MergedTerm] = []
     deputies = []
     for term in (term for term in terms if term.role == HOLDER):
-        remaining = term.outside(holders)
+        remaining = term.subtract(holders)
         same_person = [other for other in holders if other.person == term.person]
-        demoted = [piece for part in term.outside(remaining) for piece in part.outside(same_person)]
+        demoted = [piece for part in term.subtract(remaining) for piece in part.subtract(same_person)]
         holders += remaining
         deputies += [replace(piece, role=DEPUTY) for piece in demoted]
     deputy_terms: list[MergedTerm] = []
     for term in [*(term for term in terms if term.role == DEPUTY), *deputies]:
-        deputy_terms += term.outside(
+        deputy_terms += term.subtract(
             other for other in [*holders, *deputy_terms] if other.person == term.person
         )
     return _join_extensions([*holders, *deputy_terms], {term.key: term for term in terms})
@@ -41,9 +41,9 @@ def resolve_term_conflicts(terms: Iterable[MergedTerm]) -> list[MergedTerm]:
 
 def _join_extensions(pieces: list[MergedTerm], originals: dict[Hashable, MergedTerm]) -> list[MergedTerm]:
     """Join each piece of the absorbed record to the kept term that it extends, if there is one."""
-    kept = [piece for piece in pieces if piece.stays]
+    kept = [piece for piece in pieces if piece.is_kept]
     remaining = []
-    for piece in (piece for piece in pieces if not piece.stays):
+    for piece in (piece for piece in pieces if not piece.is_kept):
         position = next((n for n, term in enumerate(kept) if _is_extension(piece, term, originals)), None)
         if position is None:
             remaining.append(piece)

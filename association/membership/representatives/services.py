@@ -92,7 +92,7 @@ def _select_representatives_to_notify(rows: list[Representative]) -> list[Repres
 
     Nobody is returned for a candidate that has never been admitted.
     """
-    reachable = [row for row in rows if (row.speaks or row.was_member) and row.person.preferred_email]
+    reachable = [row for row in rows if (row.is_authorised or row.was_member) and row.person.preferred_email]
     holders = [row for row in reachable if row.kind == Representative.Kind.HOLDER and row.holds()]
     return holders or list({row.person_id: row for row in reachable}.values())
 
@@ -100,11 +100,11 @@ def _select_representatives_to_notify(rows: list[Representative]) -> list[Repres
 def get_unexpired_terms(organisations: Collection[int | None]) -> defaultdict[int, list[Representative]]:
     """Return the current and future terms of representatives, by primary key of their organisation.
 
-    Each row is annotated with `speaks` (the person may act for the organisation today) and `was_member` (the
+    Each row is annotated with `is_authorised` (the person may act for the organisation today) and `was_member` (the
     organisation has ever been admitted, whether or not it signed the texts).
     """
     rows = Representative.objects.filter(ends_after_q(today()), organisation__in=organisations)
-    rows = rows.annotate(speaks=Exists(Representative.objects.speaking().filter(pk=OuterRef("pk"))))
+    rows = rows.annotate(is_authorised=Exists(Representative.objects.authorised().filter(pk=OuterRef("pk"))))
     admitted = Membership.objects.filter(
         organisation=OuterRef("organisation"), events__kind=EventKind.ADMISSION
     )
@@ -252,7 +252,7 @@ def get_organisation_recipients(organisations: Iterable[int], on: date | None = 
     """
     organisation_ids = set(organisations)
     by_organisation = {}
-    holders = Representative.objects.speaking(on).filter(
+    holders = Representative.objects.authorised(on).filter(
         organisation__in=organisation_ids, kind=Representative.Kind.HOLDER
     )
     for holder in holders.select_related("person").prefetch_related("person__emails"):
@@ -280,7 +280,7 @@ def get_organisation_recipient(organisation: Organisation, on: date | None = Non
 
 def get_link_recipients(organisation: Organisation) -> Iterator[Person | str]:
     """Yield the people who represent an organisation today, then its shared mailbox if e-mail goes there."""
-    rows = Representative.objects.speaking().filter(organisation=organisation).select_related("person")
+    rows = Representative.objects.authorised().filter(organisation=organisation).select_related("person")
     yield from (representative.person for representative in rows.exclude(person__source=Person.ERASED))
     recipient = get_organisation_recipient(organisation)
     if recipient and not isinstance(recipient.record, Person):
@@ -318,17 +318,17 @@ class RepresentativeService(TermService[Representative, Organisation]):
     """
 
     model = Representative
-    within = "organisation"
-    clashes = {
-        TermConflict.TWICE: lambda one, other: one.person == other.person,
-        TermConflict.TAKEN: lambda one, other: one.role == other.role == HOLDER,
+    parent_field = "organisation"
+    conflict_rules = {
+        TermConflict.TWICE: lambda term, other: term.person == other.person,
+        TermConflict.TAKEN: lambda term, other: term.role == other.role == HOLDER,
     }
-    replaced = HOLDER
-    designated = "membership.designate"
-    ended = "membership.end_representative"
-    corrected = "membership.correct_representative"
-    logged = ("organisation", "person")
-    refusals = {
+    replaceable_role = HOLDER
+    designate_action = "membership.designate"
+    end_action = "membership.end_representative"
+    correct_action = "membership.correct_representative"
+    logged_fields = ("organisation", "person")
+    error_messages = {
         TermConflict.TWICE: "Cette personne représente déjà cette organisation comme {role} : "
         "{row.person}, {since}.",
         TermConflict.TAKEN: "Cette organisation a déjà un titulaire : {row.person}, {since}. "
@@ -345,10 +345,10 @@ class RepresentativeService(TermService[Representative, Organisation]):
     def is_superseded_by(self, other: Representative, row: Representative) -> bool:
         return row.kind == HOLDER
 
-    def warning(self, parent: Organisation) -> AbstractContextManager:
+    def notify_changes(self, parent: Organisation) -> AbstractContextManager:
         return notify_holders_of_changes([parent.pk])
 
-    def follow_up(self, row: Representative, user: User | None) -> None:
+    def after_change(self, row: Representative, user: User | None) -> None:
         revoke_stale_signing_links([row.organisation_id])
 
     def end_with_membership(
@@ -359,10 +359,10 @@ class RepresentativeService(TermService[Representative, Organisation]):
         Returns:
             The rows as they were before the change.
         """
-        with self.warning(organisation):
+        with self.notify_changes(organisation):
             return self.end_all(organisation=organisation, on=on, user=user)
 
-    def remarks(self, *, organisation: Organisation, person: Person, start_on: date) -> list[str]:
+    def get_warnings(self, *, organisation: Organisation, person: Person, start_on: date) -> list[str]:
         """Return the French warnings that staff should read before they designate a person."""
         warnings = []
         if not Person.objects.working_at(organisation).filter(pk=person.pk).exists():

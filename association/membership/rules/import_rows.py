@@ -62,26 +62,26 @@ class CollegePeriodData:
 class MembershipHistory:
     """The saved events, signatures and open college period of a membership. All are empty for a new one."""
 
-    happenings: list[EventData] = field(default_factory=list)
-    signings: list[SignatureData] = field(default_factory=list)
+    events: list[EventData] = field(default_factory=list)
+    signatures: list[SignatureData] = field(default_factory=list)
     period: CollegePeriodData | None = None
 
     def get_event(self, kind: str) -> EventData | None:
-        return next((event for event in self.happenings if event.kind == kind), None)
+        return next((event for event in self.events if event.kind == kind), None)
 
     @property
     def ended_on(self) -> date | None:
-        return get_end_date(self.happenings)
+        return get_end_date(self.events)
 
     @property
     def is_new(self) -> bool:
-        return not self.happenings
+        return not self.events
 
     def signed(self) -> dict[str, date]:
         """Return the date of the first signature of each kind of text."""
         first_dates: dict[str, date] = {}
-        for signing in self.signings:
-            first_dates[signing.kind] = min(signing.on, first_dates.get(signing.kind, signing.on))
+        for signature in self.signatures:
+            first_dates[signature.kind] = min(signature.on, first_dates.get(signature.kind, signature.on))
         return first_dates
 
 
@@ -89,25 +89,25 @@ class MembershipHistory:
 class MembershipRowData:
     """The content of a spreadsheet row. A new membership needs an application and a college."""
 
-    happenings: list[EventData] = field(default_factory=list)
-    signings: list[SignatureData] = field(default_factory=list)
+    events: list[EventData] = field(default_factory=list)
+    signatures: list[SignatureData] = field(default_factory=list)
     college: int | None = None
     college_since: date | None = None
 
 
 @dataclass
 class MembershipAdditions:
-    """What a row adds to a membership. If `reasons` holds any error message, the row is rejected."""
+    """What a row adds to a membership. If `errors` holds any error message, the row is rejected."""
 
-    happenings: list[EventData] = field(default_factory=list)
-    signings: list[SignatureData] = field(default_factory=list)
+    events: list[EventData] = field(default_factory=list)
+    signatures: list[SignatureData] = field(default_factory=list)
     period: CollegePeriodData | None = None
-    reasons: list[str] = field(default_factory=list)
+    errors: list[str] = field(default_factory=list)
     #: French labels of what the membership would still need to be active today, if every text were required.
     missing: list[str] = field(default_factory=list)
 
     def __bool__(self) -> bool:
-        return bool(self.happenings or self.signings or self.period)
+        return bool(self.events or self.signatures or self.period)
 
 
 def compute_additions(
@@ -127,37 +127,37 @@ def compute_additions(
     _add_events(history, row, result)
     _add_signatures(history, row, adopted, today, result)
     _add_period(history, row, today, result)
-    if result and history.ended_on and not result.reasons:
-        result.reasons.append(
+    if result and history.ended_on and not result.errors:
+        result.errors.append(
             f"Cette adhésion est terminée depuis le {_format_date(history.ended_on)} : rien ne s’y ajoute."
         )
-    if not result.reasons:
-        result.reasons += _validate_event_sequence(history, result, today, required)
-    if not result.reasons:
-        signed = MembershipHistory(signings=[*history.signings, *result.signings]).signed()
-        state = compute_membership_state([*history.happenings, *result.happenings], signed, today, TextKind)
+    if not result.errors:
+        result.errors += _validate_event_sequence(history, result, today, required)
+    if not result.errors:
+        signed = MembershipHistory(signatures=[*history.signatures, *result.signatures]).signed()
+        state = compute_membership_state([*history.events, *result.events], signed, today, TextKind)
         result.missing = get_missing_requirements(state.status, set(TextKind) - signed.keys())
     return result
 
 
 def _add_events(history: MembershipHistory, row: MembershipRowData, result: MembershipAdditions) -> None:
-    for event in row.happenings:
+    for event in row.events:
         saved = history.get_event(event.kind)
         label = EventKind(event.kind).label
         if saved is None and event.kind in ENDING_EVENTS and history.ended_on:
-            result.reasons.append(
+            result.errors.append(
                 f"Cette adhésion est déjà terminée, autrement, depuis le {_format_date(history.ended_on)}."
             )
         elif saved is None:
-            result.happenings.append(event)
+            result.events.append(event)
         elif saved.on != event.on:
-            result.reasons.append(
+            result.errors.append(
                 f"{label} : enregistrée le {_format_date(saved.on)}, et non le {_format_date(event.on)}."
             )
         else:
             for new_text, saved_text in ((event.decision, saved.decision), (event.reason, saved.reason)):
                 if new_text and new_text != saved_text:
-                    result.reasons.append(f"{label} : il est déjà écrit « {saved_text} ».")
+                    result.errors.append(f"{label} : il est déjà écrit « {saved_text} ».")
 
 
 def _add_signatures(
@@ -167,22 +167,20 @@ def _add_signatures(
     today: date,
     result: MembershipAdditions,
 ) -> None:
-    saved_by_text = {signing.text: signing for signing in history.signings}
-    for signature in row.signings:
+    saved_by_text = {signature.text: signing for signature in history.signatures}
+    for signature in row.signatures:
         saved = saved_by_text.get(signature.text)
         if saved is None:
-            result.signings.append(signature)
+            result.signatures.append(signature)
             if signature.on > today:
-                result.reasons.append(f"La signature du {_format_date(signature.on)} est dans l’avenir.")
+                result.errors.append(f"La signature du {_format_date(signature.on)} est dans l’avenir.")
             if signature.on < adopted[signature.text]:
-                result.reasons.append(
+                result.errors.append(
                     f"Ce texte n’a été adopté que le {_format_date(adopted[signature.text])}."
                 )
         elif signature not in (saved, replace(saved, signatory="", capacity="")):
             signatory = format_signatory(saved.signatory, saved.capacity)
-            result.reasons.append(
-                f"Cette version est déjà signée, le {_format_date(saved.on)} : {signatory}."
-            )
+            result.errors.append(f"Cette version est déjà signée, le {_format_date(saved.on)} : {signatory}.")
 
 
 def _add_period(
@@ -190,34 +188,34 @@ def _add_period(
 ) -> None:
     if row.college is None:
         if history.is_new:
-            result.reasons.append("Indiquez le collège.")
+            result.errors.append("Indiquez le collège.")
     elif history.is_new:
         _enter_college(row.college, row, result)
     elif history.period is None or history.period.college != row.college:
         _change_college(history.period, row.college, row, result)
     elif row.college_since and row.college_since != history.period.start_on:
-        result.reasons.append(f"Ce collège est enregistré depuis le {_format_date(history.period.start_on)}.")
+        result.errors.append(f"Ce collège est enregistré depuis le {_format_date(history.period.start_on)}.")
     if result.period and result.period.start_on > today:
-        result.reasons.append("L’entrée dans le collège est dans l’avenir.")
+        result.errors.append("L’entrée dans le collège est dans l’avenir.")
 
 
 def _enter_college(college: int, row: MembershipRowData, result: MembershipAdditions) -> None:
-    if not row.happenings:
+    if not row.events:
         return
-    applied_on = row.happenings[0].on
+    applied_on = row.events[0].on
     result.period = CollegePeriodData(college, row.college_since or applied_on)
     if result.period.start_on < applied_on:
-        result.reasons.append("L’entrée dans le collège ne peut pas précéder la candidature.")
+        result.errors.append("L’entrée dans le collège ne peut pas précéder la candidature.")
 
 
 def _change_college(
     current: CollegePeriodData | None, college: int, row: MembershipRowData, result: MembershipAdditions
 ) -> None:
     if row.college_since is None:
-        result.reasons.append("Le collège change : indiquez « Collège depuis le ».")
+        result.errors.append("Le collège change : indiquez « Collège depuis le ».")
     elif current and row.college_since <= current.start_on:
         day = _format_date(current.start_on)
-        result.reasons.append(f"Le collège actuel court depuis le {day} : choisissez un jour plus tard.")
+        result.errors.append(f"Le collège actuel court depuis le {day} : choisissez un jour plus tard.")
     else:
         result.period = CollegePeriodData(college, row.college_since)
 
@@ -226,9 +224,9 @@ def _validate_event_sequence(
     history: MembershipHistory, result: MembershipAdditions, today: date, required: Collection[str]
 ) -> Iterator[str]:
     """Replay the new events after the saved ones, and yield an error for the first that is not allowed."""
-    signings = [*history.signings, *result.signings]
-    past = list(history.happenings)
-    for event in result.happenings:
+    signatures = [*history.signatures, *result.signatures]
+    past = list(history.events)
+    for event in result.events:
         label = EventKind(event.kind).label
         if event.on > today and event.kind not in EVENTS_ALLOWED_IN_FUTURE:
             yield f"{label} : le {_format_date(event.on)} est dans l’avenir."
@@ -238,13 +236,13 @@ def _validate_event_sequence(
             yield f"{label} le {_format_date(event.on)} : plus ancienne que l’événement précédent ({last})."
             return
         if past:
-            signed = MembershipHistory(signings=[s for s in signings if s.on <= event.on]).signed()
+            signed = MembershipHistory(signatures=[s for s in signatures if s.on <= event.on]).signed()
             # The status is not None, because the earlier events are all dated on or before this one.
             status = cast("Status", compute_membership_state(past, signed, event.on, required).status)
             if status not in ALLOWED_STATUSES_BY_EVENT.get(event.kind, ()):
                 yield f"{label} impossible : à cette date, l’adhésion est « {status.label} »."
                 return
-        start = get_activation_date(past, MembershipHistory(signings=signings).signed(), required)
+        start = get_activation_date(past, MembershipHistory(signatures=signatures).signed(), required)
         if event.kind in ENDING_EVENTS and start and event.on <= start:
             yield f"Membre depuis le {_format_date(start)} : la fin vient après."
             return
@@ -263,7 +261,7 @@ def _validate_end_date(
         yield (
             f"Le collège actuel court depuis le {_format_date(history.period.start_on)} : la fin vient après."
         )
-    if any(signing.on >= end for signing in result.signings):
+    if any(signature.on >= end for signature in result.signatures):
         yield f"Une signature ne peut pas suivre la fin de l’adhésion ({_format_date(end)})."
     if result.period and result.period.start_on >= end:
         yield f"L’entrée dans le collège ne peut pas suivre la fin de l’adhésion ({_format_date(end)})."

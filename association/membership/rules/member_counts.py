@@ -41,11 +41,12 @@ class MemberComparison:
     def __init__(self, now: Iterable[MemberSnapshot], before: Iterable[MemberSnapshot]) -> None:
         self._now, self._before = list(now), list(before)
         self._counts = [
-            Counter((member.college, member.department) for member in members) for members in self.days
+            Counter((member.college, member.department) for member in members)
+            for members in self.member_lists
         ]
 
     @property
-    def days(self) -> tuple[list[MemberSnapshot], list[MemberSnapshot]]:
+    def member_lists(self) -> tuple[list[MemberSnapshot], list[MemberSnapshot]]:
         """The members now and the members before."""
         return self._now, self._before
 
@@ -54,7 +55,7 @@ class MemberComparison:
         """Every (college, department) pair that has a member on either date."""
         return set().union(*self._counts)
 
-    def figure(
+    def count(
         self, college: str | EllipsisType | None = ..., department: str | EllipsisType | None = ...
     ) -> MemberCount:
         """Count the members of a college in a department.
@@ -72,11 +73,11 @@ class MemberComparison:
             )
         )
 
-    def came(self) -> list[MemberSnapshot]:
+    def get_arrivals(self) -> list[MemberSnapshot]:
         """Return the current members that were not members before, sorted by name."""
         return self._missing(self._now, self._before)
 
-    def left(self) -> list[MemberSnapshot]:
+    def get_departures(self) -> list[MemberSnapshot]:
         """Return the earlier members that are no longer members, sorted by name."""
         return self._missing(self._before, self._now)
 

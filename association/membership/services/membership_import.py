@@ -53,18 +53,18 @@ class MembershipPlan:
 
     organisation: int
     membership: int | None = None
-    happenings: list = field(default_factory=list)
-    signings: list = field(default_factory=list)
+    events: list = field(default_factory=list)
+    signatures: list = field(default_factory=list)
     period: dict | None = None
     missing: list = field(default_factory=list)
 
     @property
     def ended_on(self) -> str | None:
-        return next((event["on"] for event in self.happenings if event["kind"] in ENDING_EVENTS), None)
+        return next((event["on"] for event in self.events if event["kind"] in ENDING_EVENTS), None)
 
     def overlaps(self, other: MembershipPlan) -> bool:
         """Return whether two new memberships have at least one day in common."""
-        first, second = ((plan.happenings[0]["on"], plan.ended_on or MAX_ISO_DATE) for plan in (self, other))
+        first, second = ((plan.events[0]["on"], plan.ended_on or MAX_ISO_DATE) for plan in (self, other))
         return first[0] < second[1] and second[0] < first[1]
 
 
@@ -73,16 +73,16 @@ class WrittenMembership:
     """The result of saving one plan.
 
     Attributes:
-        before: What an undo needs to restore, or None for a new membership.
-        made: The primary keys of the created rows, by key of CHILD_MODELS. Its "under" and "attached" entries
-            record all the related rows, so that an undo can detect later changes.
-        acts: The (action, {field: [old, new]}) audit log entries, the same as for the back-office actions.
+        snapshot: What an undo needs to restore, or None for a new membership.
+        created: The primary keys of the created rows, by key of CHILD_MODELS. Its "under" and "attached"
+            entries record all the related rows, so that an undo can detect later changes.
+        audit_entries: The (action, {field: [old, new]}) audit log entries, as for the back-office actions.
     """
 
     membership: Membership
-    before: dict | None
-    made: dict
-    acts: list
+    snapshot: dict | None
+    created: dict
+    audit_entries: list
 
 
 def write_memberships(plans: Sequence[MembershipPlan], *, user: User | None) -> list[WrittenMembership]:
@@ -148,7 +148,7 @@ def _add_events(
 ) -> None:
     events = []
     for plan, membership, rows in zip(plans, memberships, created, strict=True):
-        for values in plan.happenings:
+        for values in plan.events:
             event = MembershipEvent(
                 membership=membership,
                 kind=values["kind"],
@@ -167,7 +167,7 @@ def _add_signatures(
 ) -> None:
     signatures = []
     for plan, membership, rows in zip(plans, memberships, created, strict=True):
-        for values in plan.signings:
+        for values in plan.signatures:
             signature = Signature(
                 membership=membership,
                 text_id=values["text"],
@@ -278,10 +278,10 @@ def _get_other_references(membership_ids: list[int]) -> dict[int, list[list[str]
 
 
 def _get_audit_entries(plan: MembershipPlan) -> Iterator[tuple[str, dict[str, list]]]:
-    for event in plan.happenings:
+    for event in plan.events:
         changes = {name: [None, event[name]] for name in ("on", "decision", "reason") if event[name]}
         yield f"membership.{event['kind']}", changes
-    for signature in plan.signings:
+    for signature in plan.signatures:
         yield (
             "membership.sign",
             {
@@ -307,7 +307,7 @@ def find_undo_blockers(written: Mapping[int, dict]) -> dict[int, str]:
     """Find the memberships whose import cannot be undone because they have changed since.
 
     Args:
-        written: The `WrittenMembership.made` of each membership, by primary key.
+        written: The `WrittenMembership.created` of each membership, by primary key.
 
     Returns:
         A French message by primary key, in which "{}" stands for the name of the member.
@@ -333,38 +333,38 @@ def remove_additions(written: Sequence[tuple[int, dict, dict | None]]) -> list[t
     """Undo what an import saved.
 
     Args:
-        written: (primary key, made, before) for each membership, as in WrittenMembership. `before` is None
+        written: (primary key, created, snapshot) for each membership, as in WrittenMembership. `snapshot` is None
             for a membership that the import created.
 
     Returns:
         (primary key, membership, whether it was deleted) for each membership.
     """
     memberships = Membership.objects.select_related("organisation").in_bulk(
-        [pk for pk, made, before in written]
+        [pk for pk, created, snapshot in written]
     )
     for name in ("signatures", "events", "periods"):
-        rows = [row for _, made, _ in written for row in made[name]]
+        rows = [row for _, created, _ in written for row in created[name]]
         CHILD_MODELS[name].objects.filter(pk__in=rows).delete()
     reopened, restored = [], []
-    for pk, _, before in written:
-        if before is None:
+    for pk, _, snapshot in written:
+        if snapshot is None:
             continue
-        reopened += before["reopened"]
-        for key, values in before.get("representatives", ()):
+        reopened += snapshot["reopened"]
+        for key, values in snapshot.get("representatives", ()):
             with suppress(
                 BusinessRuleError, ObjectDoesNotExist
             ):  # The term has been reassigned, or the person has left.
-                representatives.give_back(
+                representatives.restore(
                     row=Representative(pk=key, **deserialize_values(Representative, values))
                 )
-        memberships[pk].updated_at = parse_datetime(before["updated_at"])
+        memberships[pk].updated_at = parse_datetime(snapshot["updated_at"])
         restored.append(memberships[pk])
     compute_statuses(restored)
     CollegePeriod.objects.filter(pk__in=[int(pk) for pk in reopened]).update(end_on=None)
     if restored:
         # An upsert would overwrite the restored updated_at.
         Membership.objects.bulk_update(restored, [*STATUS_FIELDS, "updated_at"], batch_size=100)
-    deleted_results = [(pk, memberships[pk], True) for pk, _, before in written if before is None]
-    restored_results = [(pk, memberships[pk], False) for pk, _, before in written if before is not None]
+    deleted_results = [(pk, memberships[pk], True) for pk, _, snapshot in written if snapshot is None]
+    restored_results = [(pk, memberships[pk], False) for pk, _, snapshot in written if snapshot is not None]
     Membership.objects.filter(pk__in=[pk for pk, _, _ in deleted_results]).delete()
     return deleted_results + restored_results

@@ -327,10 +327,17 @@ def _check_not_in_future(day: date) -> None:
 
 
 @transaction.atomic
-def set_territorial_network(*, membership: Membership, through: str, user: User | None = None) -> None:
+def set_territorial_network(
+    *, membership: Membership, territorial_network: str, user: User | None = None
+) -> None:
     """Record the territorial network through which a member joined. An empty name means directly."""
     row = Membership.objects.select_for_update().get(pk=membership.pk)
-    if row.through != through:
-        audit.record(row, "membership.note_network", user=user, changes={"through": [row.through, through]})
-        membership.through = row.through = through
-        row.save(update_fields=["through", "updated_at"])
+    if row.territorial_network != territorial_network:
+        audit.record(
+            row,
+            "membership.note_network",
+            user=user,
+            changes={"territorial_network": [row.territorial_network, territorial_network]},
+        )
+        membership.territorial_network = row.territorial_network = territorial_network
+        row.save(update_fields=["territorial_network", "updated_at"])

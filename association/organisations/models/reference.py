@@ -2,10 +2,10 @@
 
 from django.db import models
 
-from association.reference.models import ReferenceEntry, Shipped
+from association.reference.models import ReferenceEntry, ShippedDataModel
 
 
-class Region(Shipped):
+class Region(ShippedDataModel):
     """A French administrative region (code of INSEE's Code officiel géographique)."""
 
     code = models.CharField("code", max_length=3, primary_key=True)
@@ -20,7 +20,7 @@ class Region(Shipped):
         return self.name
 
 
-class Department(Shipped):
+class Department(ShippedDataModel):
     """A French department (code of INSEE's Code officiel géographique); its outline is in outlines.py."""
 
     code = models.CharField("code", max_length=3, primary_key=True)
@@ -37,7 +37,7 @@ class Department(Shipped):
         return f"{self.name} ({self.code})"
 
 
-class Authority(Shipped):
+class Authority(ShippedDataModel):
     """A supervising authority. Authorities are dated rows, not constants, because reforms rename them.
 
     Those shipped with the product have a code. Those added by the network have none.

@@ -21,8 +21,8 @@ class ConfirmWarningsForm(forms.Form):
     A subclass declares a field named `anyway` with make_confirmation_field().
 
     Attributes:
-        terms: The TermService whose remarks() returns the warnings.
-        asked: The names of the arguments of remarks().
+        terms: The TermService whose get_warnings() returns the warnings.
+        asked: The names of the arguments of get_warnings().
         known: Values for those arguments that are not fields of the form.
     """
 
@@ -37,7 +37,7 @@ class ConfirmWarningsForm(forms.Form):
         data = super().clean()
         values = self.known | data | {"start_on": data.get("start_on") or data.get("on")}
         arguments = {name: values.get(name) for name in self.asked}
-        remarks = self.terms.remarks(**arguments) if all(arguments.values()) else []
+        remarks = self.terms.get_warnings(**arguments) if all(arguments.values()) else []
         if (person := arguments.get("person")) and person.may_be_impostor:
             remarks = [*remarks, person.unverified_identity_message]
         if remarks:
@@ -64,11 +64,11 @@ class DesignateView(ActionView):
     permission_required = "add"
 
     def get_initial(self):
-        chosen = {name: self.request.GET.get(name, "") for name in (self.terms.within, "person")}
+        chosen = {name: self.request.GET.get(name, "") for name in (self.terms.parent_field, "person")}
         return super().get_initial() | {name: key for name, key in chosen.items() if key.isdecimal()}
 
     def perform(self, data):
-        with self.terms.warning(data[self.terms.within]):
+        with self.terms.notify_changes(data[self.terms.parent_field]):
             return self.terms.designate(user=self.request.user, **data)
 
 
@@ -79,7 +79,7 @@ class TermActionView(TransitionView):
 
     def act(self, service: Callable[..., Model], data: Mapping[str, Any]) -> Model:
         """Call a TermService method on this term with the form's data, and send the notifications."""
-        with self.terms.warning(getattr(self.object, self.terms.within)):
+        with self.terms.notify_changes(getattr(self.object, self.terms.parent_field)):
             return service(row=self.object, user=self.request.user, **data)
 
 
@@ -97,10 +97,10 @@ class ReplaceView(UnfinishedTermActionView):
 
     @classmethod
     def possible(cls, row):
-        return getattr(row, cls.terms.role) == cls.terms.replaced and super().possible(row)
+        return getattr(row, cls.terms.role_field) == cls.terms.replaceable_role and super().possible(row)
 
     def get_form_kwargs(self):
-        within = self.terms.within
+        within = self.terms.parent_field
         return super().get_form_kwargs() | {"known": {within: getattr(self.object, within)}}
 
     def perform(self, data):

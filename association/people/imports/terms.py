@@ -45,7 +45,7 @@ class TermFormat(RecordFormat):
 
     @property
     def held(self):
-        return (self.terms.within,)
+        return (self.terms.parent_field,)
 
     def reader(self, headings):
         return TermReader(self, headings)
@@ -61,7 +61,7 @@ class TermFormat(RecordFormat):
 
     def recorded(self, keys: Collection[int]) -> dict[int, list[Model]]:
         """Return the existing terms of these organisations or groups, by primary key."""
-        rows = list(self.model.objects.filter(**{f"{self.terms.within}__in": keys}))
+        rows = list(self.model.objects.filter(**{f"{self.terms.parent_field}__in": keys}))
         prefetch_related_objects(rows, *self.related)
         terms_by_parent = defaultdict(list)
         for row in rows:
@@ -70,7 +70,7 @@ class TermFormat(RecordFormat):
 
     def place(self, record: Model) -> int | None:
         """Return the primary key of the organisation or group that a term belongs to."""
-        return getattr(record, f"{self.terms.within}_id")
+        return getattr(record, f"{self.terms.parent_field}_id")
 
     def described(self, rows):
         """Return each row's changes and the people it replaces. The holder is already in the row's title."""
@@ -89,12 +89,12 @@ class TermFormat(RecordFormat):
         return super()._described(row, columns) + [("Prend fin ce jour-là", "", name) for name in ends]
 
     def contradiction(self, values, earlier, line):
-        conflict = find_term_conflict([self._term(earlier)], self._term(values), self.terms.clashes)
+        conflict = find_term_conflict([self._term(earlier)], self._term(values), self.terms.conflict_rules)
         return f"À la ligne {line}, {conflict[0].label}" if conflict else ""
 
     def _term(self, values):
         """Return a staged line as the term value that the rules compare."""
-        names = ("person", self.terms.role, "start_on", "end_on")
+        names = ("person", self.terms.role_field, "start_on", "end_on")
         attributes = {self._attname(name): self._value(name, values[name]) for name in names}
         return self.model(**attributes).term
 
@@ -129,17 +129,19 @@ class TermFormat(RecordFormat):
         """Yield the same audit entries as the equivalent back-office actions."""
         terms, row = self.terms, one.row
         if one.before is None:
-            changes = {name: [None, row.values[name]] for name in (terms.role, "start_on")}
-            yield trace.entry(one.record, terms.designated, line=row.line, changes=changes)
+            changes = {name: [None, row.values[name]] for name in (terms.role_field, "start_on")}
+            yield trace.entry(one.record, terms.designate_action, line=row.line, changes=changes)
         else:
-            yield trace.entry(one.record, terms.corrected, line=row.line, changes=row.changes)
+            yield trace.entry(one.record, terms.correct_action, line=row.line, changes=row.changes)
         for other, before in one.also.items():
             changes = {"end_on": [before["end_on"], row.values["start_on"]]}
-            yield trace.entry(other, terms.ended, line=row.line, changes=changes)
+            yield trace.entry(other, terms.end_action, line=row.line, changes=changes)
 
     def exported(self):
-        rows = self.model.objects.select_related(self.terms.within, "person", "organisation")
-        rows = rows.prefetch_related("person__emails").order_by(f"{self.terms.within}_id", "start_on", "pk")
+        rows = self.model.objects.select_related(self.terms.parent_field, "person", "organisation")
+        rows = rows.prefetch_related("person__emails").order_by(
+            f"{self.terms.parent_field}_id", "start_on", "pk"
+        )
         data = self.resource_class().export(list(rows))
         return data.headers, list(data)
 
@@ -163,12 +165,12 @@ class TermReader(LineReader):
     def compare(self, findings, cells_list):
         lookup = RecordLookup(cells_list, self.columns)
         lines = [self.format.understand(*item, lookup) for item in zip(cells_list, findings, strict=True)]
-        recorded = self.format.recorded({values[self.format.terms.within] for values in lines} - {None})
+        recorded = self.format.recorded({values[self.format.terms.parent_field] for values in lines} - {None})
         existing_terms = [self._find(values, recorded) for values in lines]
         records = [self._record(*item) for item in zip(lines, existing_terms, strict=True)]
         prefetch_related_objects(records, *self.format.related)
         for finding, record, row in zip(findings, records, existing_terms, strict=True):
-            title_parts = (getattr(record, name, None) for name in ("person", self.format.terms.within))
+            title_parts = (getattr(record, name, None) for name in ("person", self.format.terms.parent_field))
             finding.title = ", ".join(str(item) for item in title_parts if item)[:250]
             self._reject_missing_values(finding, record)
             if not finding.refused:
@@ -179,7 +181,7 @@ class TermReader(LineReader):
     def _find(self, values: dict, recorded: Mapping[int, list[Model]]) -> Model | None:
         """Return the existing term that a line refers to, or None."""
         names = self.format.found_by
-        for row in recorded.get(values[self.format.terms.within], ()):
+        for row in recorded.get(values[self.format.terms.parent_field], ()):
             if all(getattr(row, self.format._attname(name)) == values.get(name) for name in names):
                 return row
         return None
@@ -212,7 +214,7 @@ class TermReader(LineReader):
             if row is None and record.end_on is None
             else []
         )
-        if error := self.format.terms.objection(record, [other for other in others if other not in ending]):
+        if error := self.format.terms.get_error(record, [other for other in others if other not in ending]):
             finding.refuse(error)
             return
         finding.values = values | {"ends": {str(other.pk): str(other.person) for other in ending}}

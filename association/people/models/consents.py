@@ -3,7 +3,7 @@
 from django.db import models
 
 from association.people.models.people import Person
-from association.reference.models import Shipped
+from association.reference.models import ShippedDataModel
 from cms.core.account_field import account_field
 
 
@@ -14,7 +14,7 @@ class ConsentPurpose(models.TextChoices):
     IMAGE = "image", "Apparaître sur des photographies et des films"
 
 
-class ConsentText(Shipped):
+class ConsentText(ShippedDataModel):
     """The wording that a person consents to, by purpose and version. A published text is never edited."""
 
     code = models.SlugField("code", max_length=60, unique=True)

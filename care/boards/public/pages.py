@@ -63,7 +63,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "search": search,
             "offers": get_board_availabilities(search.boards(anywhere=True)) if elsewhere else results,
             "elsewhere": elsewhere,
-            "breadcrumbs": self.trail(request, "Quelle RCP pour ce dossier ?"),
+            "breadcrumbs": self.get_breadcrumbs_to(request, "Quelle RCP pour ce dossier ?"),
         }
         response = self.render(request, template="care/finder.html", context_overrides=context)
         add_never_cache_headers(response)
@@ -79,7 +79,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         ]
         return JsonResponse({"points": points})
 
-    def mapped(self):
+    def get_map_positions(self):
         return maps.get_positions_without_sites(TumorBoard.objects.public().values("organisation"))
 
     @path("<slug:slug>/", name="board")
@@ -106,6 +106,6 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "hidden_contacts": not professional
             and bool(board.professional_phone or board.professional_email),
             "sessions": sessions[:MAX_UPCOMING_SESSIONS],
-            "breadcrumbs": self.trail(request, board.title),
+            "breadcrumbs": self.get_breadcrumbs_to(request, board.title),
         }
         return self.render(request, template="care/board.html", context_overrides=context)

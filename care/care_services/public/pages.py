@@ -97,7 +97,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         ]
         return JsonResponse({"points": points})
 
-    def mapped(self):
+    def get_map_positions(self):
         return list({service.map_position[::-1] for service in get_public_services() if service.map_position})
 
     @path("depliants/", name="leaflets")
@@ -110,7 +110,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "needs": ServiceSearch.everyday_needs,
             "places": places,
             "place": next((one for one in places if one.slug == request.GET.get("lieu")), None),
-            "breadcrumbs": self.trail(request, "Dépliants et affiches"),
+            "breadcrumbs": self.get_breadcrumbs_to(request, "Dépliants et affiches"),
         }
         return self.render(request, template="care/leaflets.html", context_overrides=context)
 
@@ -119,7 +119,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         context = {
             "fields": open_data.FIELDS,
             "licence": open_data.LICENCE,
-            "breadcrumbs": self.trail(request, "Données ouvertes"),
+            "breadcrumbs": self.get_breadcrumbs_to(request, "Données ouvertes"),
         }
         return self.render(request, template="care/data.html", context_overrides=context)
 
@@ -132,7 +132,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         context = {
             "since": since,
             "page_obj": paginate(changes_since(since), request.GET.get("page"), 30),
-            "breadcrumbs": self.trail(request, "Ce qui a changé"),
+            "breadcrumbs": self.get_breadcrumbs_to(request, "Ce qui a changé"),
         }
         return self.render(request, template="care/news.html", context_overrides=context)
 
@@ -152,7 +152,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "crisis_access": service.crisis_access if in_crisis else "",
             "hidden_contacts": not professional
             and bool(service.referral or service.professional_phone or service.professional_email),
-            "breadcrumbs": self.trail(request, service.title),
+            "breadcrumbs": self.get_breadcrumbs_to(request, service.title),
         }
         return self.render(request, template="care/service.html", context_overrides=context)
 

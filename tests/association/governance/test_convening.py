@@ -189,7 +189,7 @@ def test_date_change_respects_notice_period_and_resets_answers(secretary):
     assert not meeting.participants.with_answer().exclude(answer="").exists()
     assert Proxy.objects.get().end == Proxy.End.MOVED
     assert Answer.objects.count() == 2, "what was answered is kept as evidence"
-    assert convocation.send_meeting_reminders(meeting=meeting).written == 4
+    assert convocation.send_meeting_reminders(meeting=meeting).queued_count == 4
     answers.record_answer(participant=first, kind="present", via=LINK)
     assert Answer.objects.count() == 3, "the same words again are a new answer"
 
@@ -236,7 +236,7 @@ def test_paper_proxy_counts_as_answer_and_stops_reminders():
     for _ in range(2):
         proxies.give_proxy(giver=first, holder=second, via="staff")
     assert [answer.kind for answer in first.answers.all()] == ["proxy"]
-    assert convocation.send_meeting_reminders(meeting=meeting).written == 2
+    assert convocation.send_meeting_reminders(meeting=meeting).queued_count == 2
 
 
 def test_expected_deputy_is_also_notified():

@@ -51,7 +51,7 @@ def undone(made, before):
 @given(span, st.lists(span, max_size=4))
 def test_overlapping_term_is_trimmed_to_uncovered_days(term, others):
     term, others = Term(1, "deputy", *term), [Term(2, "holder", *other) for other in others]
-    remaining = term.outside(others)
+    remaining = term.subtract(others)
     for day in (DAY + timedelta(days=number) for number in range(45)):
         expected = term.covers(day) and not any(other.covers(day) for other in others)
         assert sum(piece.covers(day) for piece in remaining) == expected

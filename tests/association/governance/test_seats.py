@@ -56,7 +56,7 @@ def give_mandate(place, organisation, person=None, **fields):
     [
         ([], SeatStatus.VACANT),
         ([Term(1, HOLDER, FIRST, DAYS[9])], SeatStatus.EXPIRED),
-        ([Term(1, HOLDER, FIRST, DAYS[9], cut_short=True)], SeatStatus.VACANT),
+        ([Term(1, HOLDER, FIRST, DAYS[9], ended_early=True)], SeatStatus.VACANT),
         ([Term(1, HOLDER, FIRST, DAYS[12])], SeatStatus.EXPIRING),
         ([Term(1, HOLDER, FIRST, DAYS[12]), Term(2, HOLDER, DAYS[12])], SeatStatus.FILLED),
         ([Term(1, HOLDER, FIRST, DAYS[10] + timedelta(days=91))], SeatStatus.FILLED),

@@ -71,11 +71,11 @@ def test_member_cannot_complete_action_of_another(client, room, action):
     assert action.done_on is None
 
 
-@pytest.mark.parametrize(("act", "said"), [("faite", "faite"), ("abandonner", "abandonnée")])
-def test_lead_completes_or_drops_member_action_only_once(lead, action, act, said):
-    url = f"{SCREEN}actions/{action.pk}/{act}/"
-    assert said in shown(lead.post(url, follow=True))
-    assert "déjà faite" in shown(lead.post(url, follow=True)) or act == "abandonner"
+@pytest.mark.parametrize(("slug", "message"), [("faite", "faite"), ("abandonner", "abandonnée")])
+def test_lead_completes_or_drops_member_action_only_once(lead, action, slug, message):
+    url = f"{SCREEN}actions/{action.pk}/{slug}/"
+    assert message in shown(lead.post(url, follow=True))
+    assert "déjà faite" in shown(lead.post(url, follow=True)) or slug == "abandonner"
     with pytest.raises(BusinessRuleError, match="déjà faite|abandonnée depuis"):
         actions.finish_action(action=action)
 
@@ -100,10 +100,10 @@ def test_deliverable_is_created_then_marked_as_delivered(client, lead, room):
     future_date_response = client.post(url, {"on": in_days(1)})
     assert "dans l’avenir" in shown(future_date_response)
     link = "https://exemple.invalid/referentiel"
-    page = client.post(url, {"on": in_days(0), "link": link, "public": "on"}, follow=True)
+    page = client.post(url, {"on": in_days(0), "link": link, "is_public": "on"}, follow=True)
     assert "noté comme livré" in shown(page)
     deliverable.refresh_from_db()
-    assert (deliverable.delivered_on, deliverable.link, deliverable.public) == (in_days(0), link, True)
+    assert (deliverable.delivered_on, deliverable.link, deliverable.is_public) == (in_days(0), link, True)
     with pytest.raises(BusinessRuleError, match="déjà livré"):
         deliverables.deliver(deliverable=deliverable, on=in_days(0))
     client.force_login(room.marc.user)

@@ -13,7 +13,7 @@ from association.groups.rules.composition import (
     FACILITIES,
     FAMILIES,
     GENDERS,
-    Participant,
+    MemberProfile,
     build_breakdowns,
     compute_percentages,
     get_specialty_family,
@@ -27,7 +27,7 @@ from tests.examples import few_examples
 names = st.sampled_from(["", "Gers", "Lot", "Tarn"])
 participants = st.lists(
     st.builds(
-        Participant,
+        MemberProfile,
         family=st.sampled_from(list(FAMILIES)),
         facility=st.sampled_from(list(FACILITIES)),
         department=names,
@@ -41,8 +41,8 @@ participants = st.lists(
 def test_each_breakdown_sums_to_the_number_of_people_and_to_a_hundred(people):
     for breakdown in build_breakdowns(people):
         assert breakdown.total == len(people)
-        assert sum(part.percent or 0 for part in breakdown.parts) == (100 if breakdown.shared else 0)
-        assert breakdown.shared == len(people) or breakdown.key == "facility"
+        assert sum(part.percent or 0 for part in breakdown.parts) == (100 if breakdown.percentage_base else 0)
+        assert breakdown.percentage_base == len(people) or breakdown.key == "facility"
 
 
 @given(st.lists(st.integers(0, 100_000), min_size=1))
@@ -60,7 +60,7 @@ def test_percentages_are_rounded_for_a_known_example():
 
 def test_facility_percentages_exclude_people_outside_any_facility():
     places = ["chu"] * 3 + ["clcc"] + ["outside"] * 2 + ["unknown"]
-    people = [Participant("medical", place, "", "", "f") for place in places]
+    people = [MemberProfile("medical", place, "", "", "f") for place in places]
     facilities = build_breakdowns(people)[1]
     shares = {part.label: (part.count, part.percent) for part in facilities.parts if part.count}
     assert shares == {
@@ -69,7 +69,7 @@ def test_facility_percentages_exclude_people_outside_any_facility():
         "Hors établissement": (2, None),
         "Sans organisation connue": (1, None),
     }
-    assert (facilities.total, facilities.shared) == (7, 4)
+    assert (facilities.total, facilities.percentage_base) == (7, 4)
 
 
 @pytest.mark.parametrize(
@@ -90,8 +90,8 @@ def test_each_person_gets_one_specialty_family(known, family):
     assert get_specialty_family(**{"palliative_care": False} | known) == family
 
 
-def counts(found, key):
-    return {part.label: part.count for part in found.by(key).parts if part.count}
+def counts(composition, key):
+    return {part.label: part.count for part in composition.get_breakdown(key).parts if part.count}
 
 
 @pytest.mark.django_db
@@ -178,7 +178,7 @@ def test_past_composition_matches_event_replay(stays, asked):
         for when, enters, role_key in sorted(events):
             if when <= day:
                 (active.add if enters else active.discard)(role_key)
-        memberships = {(rank, index) for rank, index, role_kind in active if role_kind in Role.insiders()}
+        memberships = {(rank, index) for rank, index, role_kind in active if role_kind in Role.member_roles()}
         assert get_composition(on=day).total == len({index for _, index in memberships})
         roles = get_member_roles(on=day).values_list("group", "person")
         assert set(roles) == {(groups[rank].pk, people[index].pk) for rank, index in memberships}

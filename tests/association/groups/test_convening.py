@@ -54,7 +54,7 @@ def test_convening_sends_one_email_to_each_member(breast):
         member(breast, name)
     meeting = factories.group_meeting(breast)
     result = meetings.convene(meeting=meeting)
-    assert result.written == 3
+    assert result.queued_count == 3
     assert set(written()) == {"durand@chu.invalid", "petit@chu.invalid", "roux@chu.invalid"}
     meeting.refresh_from_db()
     assert meeting.state == GroupMeeting.State.CONVENED
@@ -81,7 +81,7 @@ def test_person_with_two_roles_is_invited_once_in_highest_role(breast):
     lead = member(breast, "Durand", "expert")
     factories.group_role(breast, lead, "lead")
     meeting = factories.group_meeting(breast)
-    assert meetings.convene(meeting=meeting).written == 1
+    assert meetings.convene(meeting=meeting).queued_count == 1
     assert meeting.invitees.get().role == "lead"
 
 
@@ -102,7 +102,7 @@ def test_member_without_email_is_invited_and_reported(breast):
     member(breast, "Sans-adresse", email=False)
     meeting = factories.group_meeting(breast)
     result = meetings.convene(meeting=meeting)
-    assert [person.last_name for person in result.without_address] == ["Sans-adresse"]
+    assert [person.last_name for person in result.without_email] == ["Sans-adresse"]
     assert "à prévenir autrement : Dominique Sans-adresse" in str(result)
     assert meeting.invitees.exclude(invited_at=None).count() == 2
 
@@ -184,7 +184,7 @@ def test_only_non_respondents_are_reminded_once_a_day(breast, meeting):
     with pytest.raises(BusinessRuleError, match="Tout le monde a répondu"):
         meetings.remind(meeting=meeting)
     meetings.invite(meeting=meeting, person=member(breast, "Petit"))
-    assert meetings.remind(meeting=meeting).written == 1
+    assert meetings.remind(meeting=meeting).queued_count == 1
     assert set(written("groups.meeting_reminder")) == {"petit@chu.invalid"}
     with pytest.raises(BusinessRuleError, match="déjà été relancés"):
         meetings.remind(meeting=meeting)
@@ -194,10 +194,10 @@ def test_a_guest_is_invited_before_or_after_the_convocation(breast):
     member(breast, "Durand")
     early, late = factories.person(email="tot@chu.invalid"), factories.person(email="tard@chu.invalid")
     meeting = factories.group_meeting(breast)
-    assert meetings.invite(meeting=meeting, person=early).written == 0
+    assert meetings.invite(meeting=meeting, person=early).queued_count == 0
     assert not Message.objects.exists(), "a draft writes to nobody"
-    assert meetings.convene(meeting=meeting).written == 2
-    assert meetings.invite(meeting=meeting, person=late).written == 1
+    assert meetings.convene(meeting=meeting).queued_count == 2
+    assert meetings.invite(meeting=meeting, person=late).queued_count == 1
     assert set(written()) == {"durand@chu.invalid", "tot@chu.invalid", "tard@chu.invalid"}
     assert {row.role for row in meeting.invitees.all()} == {"member", "guest"}
     with pytest.raises(BusinessRuleError, match="déjà dans la liste"):
@@ -234,15 +234,15 @@ def test_meeting_of_suspended_group_cannot_be_convened():
         meetings.convene(meeting=factories.group_meeting(group))
 
 
-@pytest.mark.parametrize("act", [partial(groups.suspend, call_off=True), groups.close])
-def test_stopping_group_cancels_later_meetings(breast, act):
+@pytest.mark.parametrize("stop_group", [partial(groups.suspend, cancel_meetings=True), groups.close])
+def test_stopping_group_cancels_later_meetings(breast, stop_group):
     member(breast, "Durand")
     first, second, draft = (factories.group_meeting(breast, in_days=days) for days in (2, 20, 30))
     for meeting in (first, second):
         meetings.convene(meeting=meeting)
     member(breast, "Sans-Adresse", email=False)
     meetings.invite(meeting=second, person=Person.objects.get(last_name="Sans-Adresse"))
-    _, cancellations = act(group=breast, on=timezone.localdate() + timedelta(days=10))
+    _, cancellations = stop_group(group=breast, on=timezone.localdate() + timedelta(days=10))
     states = [GroupMeeting.objects.get(pk=meeting.pk).state for meeting in (first, second, draft)]
     assert states == ["convened", "cancelled", "draft"]
     assert "Le groupe est" in written("groups.meeting_cancelled")["durand@chu.invalid"].text
@@ -263,7 +263,7 @@ def test_meeting_of_empty_group_cannot_be_convened(breast):
 def test_members_sharing_email_address_each_get_a_message(breast):
     for name in ("Durand", "Petit"):
         factories.group_role(breast, factories.person(last_name=name, email="secretariat@chu.invalid"))
-    assert meetings.convene(meeting=factories.group_meeting(breast)).written == 2
+    assert meetings.convene(meeting=factories.group_meeting(breast)).queued_count == 2
     assert Message.objects.filter(address="secretariat@chu.invalid").count() == 2
 
 

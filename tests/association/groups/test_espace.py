@@ -16,8 +16,8 @@ pytestmark = pytest.mark.django_db
 ROOM = "/espace/groupes/sein/"
 
 
-def page_of(meeting, act=""):
-    return f"/espace/groupes/{meeting.group.slug}/reunions/{meeting.pk}/{act}"
+def meeting_url(meeting, suffix=""):
+    return f"/espace/groupes/{meeting.group.slug}/reunions/{meeting.pk}/{suffix}"
 
 
 def test_member_sees_their_groups_and_pending_answers(client, room):
@@ -43,8 +43,8 @@ def test_home_page_shows_meeting_until_it_is_answered(client, room):
     client.force_login(room.marc.user)
     text = shown(client.get("/espace/"))
     assert "Réunion de printemps – Sein" in text
-    assert page_of(meeting) in text
-    client.post(page_of(meeting, "repondre/"), {"answer": "no"})
+    assert meeting_url(meeting) in text
+    client.post(meeting_url(meeting, "repondre/"), {"answer": "no"})
     assert "Réunion de printemps" not in shown(client.get("/espace/"))
 
 
@@ -65,23 +65,25 @@ def test_member_can_view_group_page(client, room):
 
 
 @pytest.mark.parametrize(
-    ("said", "words"), [("on_site", "je viens"), ("remote", "à distance"), ("no", "ne peux pas")]
+    ("answer_value", "words"), [("on_site", "je viens"), ("remote", "à distance"), ("no", "ne peux pas")]
 )
-def test_answer_is_recorded_in_one_click_and_can_be_changed(client, room, said, words):
+def test_answer_is_recorded_in_one_click_and_can_be_changed(client, room, answer_value, words):
     meeting = planned(room.group)
     client.force_login(room.marc.user)
-    page = client.post(page_of(meeting, "repondre/"), {"answer": said, "back": "room"}, follow=True)
+    page = client.post(
+        meeting_url(meeting, "repondre/"), {"answer": answer_value, "back": "room"}, follow=True
+    )
     assert page.request["PATH_INFO"] == ROOM
     assert words in shown(page)
-    assert Invitee.objects.get(meeting=meeting, person=room.marc).answer == said
-    client.post(page_of(meeting, "repondre/"), {"answer": "no"})
+    assert Invitee.objects.get(meeting=meeting, person=room.marc).answer == answer_value
+    client.post(meeting_url(meeting, "repondre/"), {"answer": "no"})
     assert Invitee.objects.get(meeting=meeting, person=room.marc).answer == "no"
 
 
 def test_answer_is_refused_once_meeting_has_started(client, room):
     meeting = moved_back(planned(room.group))
     client.force_login(room.marc.user)
-    page = client.post(page_of(meeting, "repondre/"), {"answer": "on_site"}, follow=True)
+    page = client.post(meeting_url(meeting, "repondre/"), {"answer": "on_site"}, follow=True)
     assert "déjà commencé" in shown(page)
     assert not Invitee.objects.get(meeting=meeting, person=room.marc).answer
 
@@ -89,8 +91,8 @@ def test_answer_is_refused_once_meeting_has_started(client, room):
 def test_on_site_meeting_offers_no_remote_answer(client, room):
     meeting = planned(room.group, mode="on_site")
     client.force_login(room.marc.user)
-    assert 'value="remote"' not in client.get(page_of(meeting)).text
-    page = client.post(page_of(meeting, "repondre/"), {"answer": "remote"}, follow=True)
+    assert 'value="remote"' not in client.get(meeting_url(meeting)).text
+    page = client.post(meeting_url(meeting, "repondre/"), {"answer": "remote"}, follow=True)
     assert "réponses proposées" in shown(page)
 
 
@@ -114,12 +116,12 @@ def test_guest_sees_only_the_meeting_they_are_invited_to(client, room):
     second = planned(room.group, days=30, title="Réunion d’été")
     client.force_login(room.paul.user)
     assert "Réunion de printemps" in shown(client.get("/espace/groupes/"))
-    page = client.get(page_of(meeting))
+    page = client.get(meeting_url(meeting))
     assert "Votre réponse est attendue" in shown(page)
     assert f'href="{ROOM}"' not in page.text
-    for url in (ROOM, page_of(second), f"{ROOM}animer/"):
+    for url in (ROOM, meeting_url(second), f"{ROOM}animer/"):
         assert client.get(url).status_code == 404, url
-    assert client.post(page_of(second, "repondre/"), {"answer": "no"}).status_code == 404
+    assert client.post(meeting_url(second, "repondre/"), {"answer": "no"}).status_code == 404
 
 
 @pytest.mark.parametrize("cancelled", [False, True])
@@ -129,7 +131,7 @@ def test_draft_meeting_is_visible_to_lead_only(client, room, cancelled):
         meetings.cancel(meeting=draft, reason="Idée abandonnée")
     for person, status in ((room.anne, 200), (room.marc, 404), (room.lea, 404)):
         client.force_login(person.user)
-        assert client.get(page_of(draft)).status_code == status, person
+        assert client.get(meeting_url(draft)).status_code == status, person
     client.force_login(room.marc.user)
     assert "Réunion de printemps" not in shown(client.get(ROOM))
 
@@ -152,7 +154,7 @@ def test_cancelled_meeting_shows_reason_and_leaves_group_page(client, room):
     meeting = planned(room.group)
     meetings.cancel(meeting=meeting, reason="Salle inondée")
     client.force_login(room.marc.user)
-    assert "Salle inondée" in shown(client.get(page_of(meeting)))
+    assert "Salle inondée" in shown(client.get(meeting_url(meeting)))
     assert "Réunion de printemps" not in shown(client.get(ROOM))
 
 
@@ -180,16 +182,16 @@ def test_suspended_group_stays_readable_but_closed_group_does_not(client, room):
     client.force_login(room.marc.user)
     groups.suspend(group=room.group, on=timezone.localdate() - timedelta(days=1))
     assert "suspendu" in shown(client.get(ROOM))
-    assert client.get(page_of(meeting)).status_code == 200
+    assert client.get(meeting_url(meeting)).status_code == 200
     StatusPeriod.objects.filter(group=room.group).delete()
-    for url in (ROOM, page_of(meeting), f"/espace/groupes/comptes-rendus/{meeting.pk}/"):
+    for url in (ROOM, meeting_url(meeting), f"/espace/groupes/comptes-rendus/{meeting.pk}/"):
         assert client.get(url).status_code == 404, url
 
 
 def test_account_without_person_is_redirected_home(client, room):
     meeting = planned(room.group)
     client.force_login(factories.UserFactory())
-    for url in ("/espace/groupes/", ROOM, page_of(meeting), f"{ROOM}animer/"):
+    for url in ("/espace/groupes/", ROOM, meeting_url(meeting), f"{ROOM}animer/"):
         assert client.get(url).url == "/espace/", url
 
 
@@ -219,4 +221,4 @@ def test_page_query_counts_are_bounded(client, room, django_assert_max_num_queri
     with django_assert_max_num_queries(26):
         client.get(ROOM)
     with django_assert_max_num_queries(20):
-        client.get(page_of(meeting))
+        client.get(meeting_url(meeting))

@@ -18,7 +18,7 @@ from tests.cms.backoffice.forms import shown
 pytestmark = pytest.mark.django_db
 
 
-def sheet(client, record):
+def detail_page(client, record):
     return shown(client.get(record.get_backoffice_url()))
 
 
@@ -38,7 +38,7 @@ def test_a_group_is_created_from_the_list_with_its_first_period(staffer):
     group = WorkingGroup.objects.get()
     assert (group.name, group.slug, group.tumour_site) == ("Thorax", "thorax", site)
     assert periods(group) == [("active", date(2018, 3, 1), None)]
-    text = sheet(staffer, group)
+    text = detail_page(staffer, group)
     for expected in (
         "Groupe de spécialité · Actif · 0 personne",
         "Création",
@@ -81,7 +81,7 @@ def test_group_is_suspended_and_reopened_from_detail_page(staffer, thorax):
     url = reverse("group:suspendre", args=[thorax.pk])
     assert "ne se réunit plus" in shown(staffer.get(url))
     staffer.post(url, {"on": "17/03/2024", "decision": "CA du 12 mars 2024", "reason": "Faute d’animateur"})
-    assert "Ce groupe est suspendu" in sheet(staffer, thorax)
+    assert "Ce groupe est suspendu" in detail_page(staffer, thorax)
     repeated = staffer.post(url, {"on": "18/03/2024"}, follow=True)
     assert "n’est pas possible" in shown(repeated)
     staffer.post(reverse("group:rouvrir", args=[thorax.pk]), {"on": "01/09/2024"})
@@ -90,7 +90,7 @@ def test_group_is_suspended_and_reopened_from_detail_page(staffer, thorax):
         ("suspended", date(2024, 3, 17), date(2024, 9, 1)),
         ("active", date(2024, 9, 1), None),
     ]
-    text = sheet(staffer, thorax)
+    text = detail_page(staffer, thorax)
     assert [label in text for label in ("Création", "Suspension", "Réouverture")] == [True] * 3
     assert "Faute d’animateur" in text
     actions = AuditEntry.objects.for_instance(thorax).values_list("action", flat=True)
@@ -107,7 +107,7 @@ def test_closing_group_ends_roles_and_keeps_history(staffer, thorax):
         date(2025, 6, 1),
         date(2023, 1, 1),
     ]
-    text = sheet(staffer, thorax)
+    text = detail_page(staffer, thorax)
     assert "Clôture : CA du 20 mai 2025" in text
     assert "Clos" in text and "Ajouter une personne" not in text
     entry = AuditEntry.objects.for_instance(current_role).get()
@@ -124,16 +124,16 @@ def test_future_role_blocks_closing(thorax):
 
 
 @pytest.mark.parametrize(
-    ("act", "on", "said"),
+    ("service", "on", "message"),
     [
         (groups.suspend, date(2020, 1, 1), "choisissez un jour plus tard"),
         (groups.resume, date(2024, 1, 1), "est actif"),
         (groups.close, date(2019, 1, 1), "choisissez un jour plus tard"),
     ],
 )
-def test_invalid_action_is_refused_with_reason(thorax, act, on, said):
-    with pytest.raises(BusinessRuleError, match=said):
-        act(group=thorax, on=on)
+def test_invalid_action_is_refused_with_reason(thorax, service, on, message):
+    with pytest.raises(BusinessRuleError, match=message):
+        service(group=thorax, on=on)
     assert StatusPeriod.objects.count() == 1
 
 
@@ -202,7 +202,7 @@ def test_group_texts_are_edited_in_form(staffer, thorax):
             "tumour_site": "", "source": ""}  # fmt: skip
     staffer.post(url, data)
     thorax.refresh_from_db()
-    assert (thorax.mission, thorax.published) == ("Poumon", False)
+    assert (thorax.mission, thorax.is_published) == ("Poumon", False)
 
 
 def test_detail_page_query_count_is_bounded(staffer, thorax, django_assert_max_num_queries):

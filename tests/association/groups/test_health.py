@@ -11,7 +11,7 @@ from association.groups.models import Action, Invitee, StatusPeriod
 from association.groups.rules.health import (
     LEAD_RENEWAL_NOTICE,
     MAX_TIME_WITHOUT_MEETING,
-    GroupFacts,
+    GroupHealthData,
     HealthWarningKind,
     get_health_warnings,
 )
@@ -24,9 +24,14 @@ TODAY = date(2025, 6, 2)
 some_days = st.dates(date(2022, 1, 1), date(2027, 12, 31))
 
 
-def well(**changes):
-    return GroupFacts(
-        **{"suspended": False, "since": date(2022, 1, 1), "last_meeting": TODAY, "leads": [(BEGUN, None)]}
+def healthy_data(**changes):
+    return GroupHealthData(
+        **{
+            "is_suspended": False,
+            "started_on": date(2022, 1, 1),
+            "last_meeting_on": TODAY,
+            "leads": [(BEGUN, None)],
+        }
         | changes
     )
 
@@ -36,16 +41,16 @@ def sentences(facts):
 
 
 def test_healthy_group_has_no_warning():
-    assert sentences(well()) == []
+    assert sentences(healthy_data()) == []
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "expected"),
     [
-        ({"last_meeting": date(2024, 6, 2)}, ["Pas de réunion depuis le 02/06/2024"]),
-        ({"last_meeting": date(2024, 6, 3)}, []),
-        ({"last_meeting": None}, ["Jamais réuni"]),
-        ({"last_meeting": None, "since": date(2025, 1, 1)}, []),
+        ({"last_meeting_on": date(2024, 6, 2)}, ["Pas de réunion depuis le 02/06/2024"]),
+        ({"last_meeting_on": date(2024, 6, 3)}, []),
+        ({"last_meeting_on": None}, ["Jamais réuni"]),
+        ({"last_meeting_on": None, "started_on": date(2025, 1, 1)}, []),
         ({"leads": []}, ["Aucun animateur"]),
         ({"leads": [(BEGUN, date(2025, 3, 1))]}, ["Plus d’animateur depuis le 01/03/2025"]),
         ({"leads": [(BEGUN, date(2025, 7, 1))]}, ["Plus d’animateur à partir du 01/07/2025"]),
@@ -57,15 +62,23 @@ def test_healthy_group_has_no_warning():
             ["Plus d’animateur à partir du 01/07/2025, le suivant commence le 10/07/2025"],
         ),
         ({"leads": [(date(2025, 6, 10), None)]}, ["Pas d’animateur avant le 10/06/2025"]),
-        ({"silent": ["Anne Roux"]}, ["1 membre silencieux"]),
-        ({"overdue": 2}, ["2 actions en retard"]),
-        ({"missing": ["Aucun radiologue"]}, ["Aucun radiologue"]),
-        ({"suspended": True, "last_meeting": None, "leads": [], "missing": ["Aucun radiologue"]}, []),
-        ({"suspended": True, "overdue": 1}, ["1 action en retard"]),
+        ({"silent_members": ["Anne Roux"]}, ["1 membre silencieux"]),
+        ({"overdue_action_count": 2}, ["2 actions en retard"]),
+        ({"missing_disciplines": ["Aucun radiologue"]}, ["Aucun radiologue"]),
+        (
+            {
+                "is_suspended": True,
+                "last_meeting_on": None,
+                "leads": [],
+                "missing_disciplines": ["Aucun radiologue"],
+            },
+            [],
+        ),
+        ({"is_suspended": True, "overdue_action_count": 1}, ["1 action en retard"]),
     ],
 )
-def test_warning_messages(changes, said):
-    assert sentences(well(**changes)) == said
+def test_warning_messages(changes, expected):
+    assert sentences(healthy_data(**changes)) == expected
 
 
 some_terms = st.tuples(some_days, st.none() | st.timedeltas(timedelta(days=1), timedelta(days=400))).map(
@@ -75,7 +88,9 @@ some_terms = st.tuples(some_days, st.none() | st.timedeltas(timedelta(days=1), t
 
 @given(last=st.none() | some_days, leads=st.lists(some_terms), on=some_days)
 def test_group_is_healthy_only_if_it_met_and_has_continuous_lead(last, leads, on):
-    kinds = {reason.kind for reason in get_health_warnings(well(last_meeting=last, leads=leads), on)}
+    kinds = {
+        reason.kind for reason in get_health_warnings(healthy_data(last_meeting_on=last, leads=leads), on)
+    }
     met_recently = (last or date(2022, 1, 1)) > on - MAX_TIME_WITHOUT_MEETING
     upcoming_days = [on + timedelta(days=number) for number in range(LEAD_RENEWAL_NOTICE.days + 1)]
     always_has_lead = all(
@@ -89,7 +104,7 @@ def of(name, on=TODAY):
     return next(row for row in get_group_health(on=on) if row.group.name == name)
 
 
-def said_of(name, on=TODAY):
+def get_warning_sentences(name, on=TODAY):
     return [reason.sentence for reason in of(name, on).reasons]
 
 
@@ -107,14 +122,14 @@ def test_group_warnings_depend_on_the_date():
         done_on=date(2025, 6, 10),
     )
     thorax.required_specialties.set(Specialty.objects.filter(code="SM11"))
-    assert said_of("Thorax") == [
+    assert get_warning_sentences("Thorax") == [
         "Pas de réunion depuis le 01/03/2024",
         "Plus d’animateur depuis le 01/03/2025",
         "1 action en retard",
         "Aucun chirurgien thoracique",
     ]
-    assert "1 action en retard" not in said_of("Thorax", date(2025, 6, 10))
-    assert said_of("Thorax", date(2024, 4, 1)) == ["Aucun chirurgien thoracique"]
+    assert "1 action en retard" not in get_warning_sentences("Thorax", date(2025, 6, 10))
+    assert get_warning_sentences("Thorax", date(2024, 4, 1)) == ["Aucun chirurgien thoracique"]
 
 
 @pytest.mark.django_db
@@ -122,9 +137,9 @@ def test_lead_with_successor_raises_no_warning():
     thorax = group()
     meeting(thorax, date(2025, 5, 1))
     role(thorax, role=Role.LEAD, end_on=date(2025, 7, 1))
-    assert said_of("Thorax") == ["Plus d’animateur à partir du 01/07/2025"]
+    assert get_warning_sentences("Thorax") == ["Plus d’animateur à partir du 01/07/2025"]
     role(thorax, role=Role.LEAD, start_on=date(2025, 7, 1))
-    assert said_of("Thorax") == []
+    assert get_warning_sentences("Thorax") == []
 
 
 @pytest.mark.django_db
@@ -155,5 +170,5 @@ def test_suspended_group_needs_no_meeting_and_closed_group_is_omitted():
     StatusPeriod.objects.create(group=suspended, start_on=date(2025, 1, 1), status="suspended")
     group("Thyroïde", until=date(2025, 1, 1))
     assert [row.group.name for row in get_group_health(on=TODAY)] == ["Sarcome"]
-    assert said_of("Sarcome") == []
-    assert said_of("Sarcome", date(2024, 12, 31)) == ["Jamais réuni", "Aucun animateur"]
+    assert get_warning_sentences("Sarcome") == []
+    assert get_warning_sentences("Sarcome", date(2024, 12, 31)) == ["Jamais réuni", "Aucun animateur"]

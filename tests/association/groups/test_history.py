@@ -72,7 +72,7 @@ def test_mistaken_suspension_is_removed(staffer, thorax):
 
 
 @pytest.mark.parametrize(
-    ("lines", "reason", "said"),
+    ("lines", "reason", "message"),
     [
         ([("active", BEGUN, TRUE), ("suspended", MISTYPED, None)], "Mois", "couvrent un même jour"),
         (
@@ -85,9 +85,9 @@ def test_mistaken_suspension_is_removed(staffer, thorax):
         ([("active", BEGUN, TRUE), ("suspended", TRUE, None)], " ", "Champ requis"),
     ],
 )
-def test_inconsistent_history_is_refused(staffer, thorax, lines, reason, said):
+def test_inconsistent_history_is_refused(staffer, thorax, lines, reason, message):
     before = periods(thorax)
-    assert said in shown(staffer.post(address(thorax), typed(thorax, *lines, reason=reason)))
+    assert message in shown(staffer.post(address(thorax), typed(thorax, *lines, reason=reason)))
     assert periods(thorax) == before
     assert not AuditEntry.objects.for_instance(thorax).filter(action="groups.correct_history").exists()
 

@@ -22,7 +22,7 @@ SCREEN = "/espace/groupes/sein/animer/"
 
 def test_lead_adds_member_by_exact_email_or_rpps(lead, room):
     for query in ("paul@essais.invalid", " PAUL@essais.invalid ", "1000 1234 565"):
-        page = lead.post(f"{SCREEN}membres/", {"who": query, "role": "expert"}, follow=True)
+        page = lead.post(f"{SCREEN}membres/", {"person": query, "role": "expert"}, follow=True)
         assert "Paul Blanc fait partie du groupe" in shown(page), query
         row = GroupRole.objects.get(person=room.paul)
         assert (row.role, row.start_on, row.group) == ("expert", timezone.localdate(), room.group)
@@ -44,8 +44,8 @@ def test_lookup_gives_same_error_for_names_and_ineligible_emails(lead, room):
     errors = set()
     for query in ("Blanc", "Paul Blanc", "hors@ailleurs.invalid", "secretariat@essais.invalid",
                 "vrai@essais.invalid", "parti@essais.invalid", "inconnu@essais.invalid", "1"):  # fmt: skip
-        page = lead.post(f"{SCREEN}membres/", {"who": query, "role": "member"})
-        errors.add(tuple(page.context["forms"]["member"].errors["who"]))
+        page = lead.post(f"{SCREEN}membres/", {"person": query, "role": "member"})
+        errors.add(tuple(page.context["forms"]["member"].errors["person"]))
         assert "Hors" not in page.text
     assert len(errors) == 1, "one answer, which says nothing of who the network knows"
     assert GroupRole.objects.count() == 3
@@ -54,15 +54,15 @@ def test_lookup_gives_same_error_for_names_and_ineligible_emails(lead, room):
 def test_self_declared_identifier_grants_no_membership(lead, room):
     """Otherwise, someone who enters a colleague's RPPS number would get access to the group's documents."""
     own_profile.edit_own_profile(person=room.lea, user=room.lea.user, rpps="99700024450")
-    page = lead.post(f"{SCREEN}membres/", {"who": "99700024450", "role": "member"})
+    page = lead.post(f"{SCREEN}membres/", {"person": "99700024450", "role": "member"})
     assert "n’est connu sous cette adresse ou ce numéro" in shown(page)
     assert not room.group.roles.filter(person=room.lea).exists()
 
 
 def test_lead_cannot_add_lead_or_duplicate_member(lead, room):
-    data = {"who": "paul@essais.invalid", "role": "lead"}
+    data = {"person": "paul@essais.invalid", "role": "lead"}
     assert "Rien n’est enregistré" in shown(lead.post(f"{SCREEN}membres/", data))
-    page = lead.post(f"{SCREEN}membres/", {"who": "marc@essais.invalid", "role": "member"})
+    page = lead.post(f"{SCREEN}membres/", {"person": "marc@essais.invalid", "role": "member"})
     assert "a déjà ce rôle" in shown(page)
     assert GroupRole.objects.count() == 3
 
@@ -115,19 +115,21 @@ def test_lead_requests_to_coordination_are_rate_limited(lead, set_rate_limit):
 def test_unverified_account_is_not_found(lead, room):
     room.paul.user, room.paul.to_confirm = factories.UserFactory(), "identity"
     room.paul.save()
-    page = lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "member"})
+    page = lead.post(f"{SCREEN}membres/", {"person": "paul@essais.invalid", "role": "member"})
     assert "n’est connu sous cette adresse" in shown(page)
 
 
 def test_member_added_by_mistake_can_be_removed_same_day(lead, room):
-    lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "member"})
+    lead.post(f"{SCREEN}membres/", {"person": "paul@essais.invalid", "role": "member"})
     paul_roles = room.group.roles.filter(person=room.paul)
     page = lead.post(f"{SCREEN}membres/{paul_roles.get().pk}/fin/", {"on": timezone.localdate()}, follow=True)
     assert "Paul Blanc quitte le groupe" in shown(page) and not paul_roles.exists()
 
 
 def test_lead_cannot_give_themselves_another_role(lead, room):
-    page = lead.post(f"{SCREEN}membres/", {"who": room.anne.preferred_email, "role": "expert"}, follow=True)
+    page = lead.post(
+        f"{SCREEN}membres/", {"person": room.anne.preferred_email, "role": "expert"}, follow=True
+    )
     assert "écrivez à la coordination" in shown(page)
     assert not GroupRole.objects.filter(person=room.anne, role="expert").exists()
 
@@ -135,5 +137,7 @@ def test_lead_cannot_give_themselves_another_role(lead, room):
 def test_lead_member_additions_are_limited_per_day(lead, room, set_rate_limit):
     set_rate_limit("group_add_member", "1/d/user")
     for expected in ("fait partie du groupe", "continuez demain"):
-        page = lead.post(f"{SCREEN}membres/", {"who": "paul@essais.invalid", "role": "expert"}, follow=True)
+        page = lead.post(
+            f"{SCREEN}membres/", {"person": "paul@essais.invalid", "role": "expert"}, follow=True
+        )
         assert expected in shown(page)

@@ -29,16 +29,16 @@ def typed(**changes):
     } | changes  # fmt: skip
 
 
-def act(client, meeting, name, **data):
+def post_action(client, meeting, name, **data):
     return client.post(f"{SCREEN}reunions/{meeting.pk}/{name}/", data, follow=True)
 
 
 def recorded(meeting, *decisions, summary=""):
     """Return the POST data of the decisions form, with the hash of the meeting's current notes."""
     data = {"decisions-TOTAL_FORMS": len(decisions), "decisions-INITIAL_FORMS": 0, "summary": summary}
-    data["seen"] = get_notes_hash(GroupMeeting.objects.get(pk=meeting.pk))
+    data["notes_hash"] = get_notes_hash(GroupMeeting.objects.get(pk=meeting.pk))
     for rank, text in enumerate(decisions):
-        data |= {f"decisions-{rank}-text": text, f"decisions-{rank}-how": "consensus"}
+        data |= {f"decisions-{rank}-text": text, f"decisions-{rank}-method": "consensus"}
     return data
 
 
@@ -53,14 +53,14 @@ def test_lead_drafts_previews_recipients_and_convenes(lead, room):
         assert expected in text, expected
     assert not Message.objects.exists(), "nobody is written to before the convocation"
     meeting = GroupMeeting.objects.get()
-    text = shown(act(lead, meeting, "convoquer"))
+    text = shown(post_action(lead, meeting, "convoquer"))
     assert "La réunion est convoquée : 2 messages" in text
     assert "3 sans réponse" in text
     assert len(messages_to(room.marc)) == 1
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"title": ""}, "Champ requis"),
         ({"ends": "13:00"}, "finit après son début"),
@@ -68,11 +68,11 @@ def test_lead_drafts_previews_recipients_and_convenes(lead, room):
         ({"link": "pas une adresse"}, "URL"),
     ],
 )
-def test_validation_errors_are_shown_in_form(lead, room, changes, said):
+def test_validation_errors_are_shown_in_form(lead, room, changes, message):
     page = lead.post(f"{SCREEN}reunions/", typed(**changes))
     text = shown(page)
     assert page.status_code == 200
-    assert said in text
+    assert message in text
     assert "Rien n’est enregistré" in text
     assert "Bilan" in text, "what was typed is still there"
     assert not GroupMeeting.objects.exists()
@@ -80,15 +80,15 @@ def test_validation_errors_are_shown_in_form(lead, room, changes, said):
 
 def test_the_lead_changes_and_cancels_a_convened_meeting(lead, room):
     meeting = planned(room.group)
-    assert "modifiée" in shown(act(lead, meeting, "modifier", **typed(place="Salle Neuve")))
+    assert "modifiée" in shown(post_action(lead, meeting, "modifier", **typed(place="Salle Neuve")))
     assert "Salle Neuve" in shown(lead.get(SCREEN))
-    assert "obligatoire" in shown(act(lead, meeting, "annuler")) or "requis" in shown(
-        act(lead, meeting, "annuler")
+    assert "obligatoire" in shown(post_action(lead, meeting, "annuler")) or "requis" in shown(
+        post_action(lead, meeting, "annuler")
     )
-    text = shown(act(lead, meeting, "annuler", reason="Salle inondée"))
+    text = shown(post_action(lead, meeting, "annuler", reason="Salle inondée"))
     assert "La réunion est annulée : 2 messages s’écrivent sans partir." in text
     meeting.refresh_from_db()
-    assert (meeting.state, meeting.cancelled_because) == ("cancelled", "Salle inondée")
+    assert (meeting.state, meeting.cancellation_reason) == ("cancelled", "Salle inondée")
     assert len(messages_to(room.marc)) == 3
 
 
@@ -96,8 +96,8 @@ def test_lead_sees_unreachable_invitees(lead, room):
     factories.group_role(room.group, factories.person(first_name="Sans", last_name="Adresse"))
     meeting = planned(room.group)
     warning = "sans adresse e-mail, à prévenir autrement : Sans Adresse"
-    assert warning in shown(act(lead, meeting, "modifier", **typed(place="Salle Neuve")))
-    assert warning in shown(act(lead, meeting, "annuler", reason="Salle inondée"))
+    assert warning in shown(post_action(lead, meeting, "modifier", **typed(place="Salle Neuve")))
+    assert warning in shown(post_action(lead, meeting, "annuler", reason="Salle inondée"))
 
 
 def test_change_sending_no_email_still_lists_unreachable_invitees(lead, room):
@@ -105,38 +105,38 @@ def test_change_sending_no_email_still_lists_unreachable_invitees(lead, room):
     factories.group_role(room.group, factories.person(first_name="Sans", last_name="Adresse"))
     meeting = planned(room.group)
     factories.group_role(room.group, room.anne, "lead")
-    text = shown(act(lead, meeting, "modifier", **typed(place="Salle Neuve")))
+    text = shown(post_action(lead, meeting, "modifier", **typed(place="Salle Neuve")))
     assert "Aucun message ne part" in text
     assert "Sans Adresse" in text
 
 
 def test_cancelling_draft_meeting_sends_no_email(lead, room):
     draft = planned(room.group, convened=False)
-    assert "personne n’avait été convoqué" in shown(act(lead, draft, "annuler", reason="Trop tôt"))
+    assert "personne n’avait été convoqué" in shown(post_action(lead, draft, "annuler", reason="Trop tôt"))
     assert not Message.objects.exists()
 
 
 def test_lead_group_emails_are_rate_limited(lead, room, set_rate_limit):
     set_rate_limit("group_mailing", "1/d/user")
     first, second = (planned(room.group, convened=False) for _ in range(2))
-    assert [act(lead, draft, "convoquer").status_code for draft in (first, second)] == [200, 429]
-    assert act(lead, first, "relancer").status_code == 429
-    assert "La réunion est annulée" in shown(act(lead, first, "annuler", reason="Grève"))
+    assert [post_action(lead, draft, "convoquer").status_code for draft in (first, second)] == [200, 429]
+    assert post_action(lead, first, "relancer").status_code == 429
+    assert "La réunion est annulée" in shown(post_action(lead, first, "annuler", reason="Grève"))
 
 
 def test_lead_reminds_invitees_without_answer(lead, room):
     meeting = planned(room.group)
     lead_invitee = Invitee.objects.get(meeting=meeting, person=room.anne)
     meetings.answer(invitee=lead_invitee, answer="on_site")
-    text = shown(act(lead, meeting, "relancer"))
+    text = shown(post_action(lead, meeting, "relancer"))
     assert "1 oui, 0 non, 1 sans réponse" in text
     assert (len(messages_to(room.marc)), len(messages_to(room.anne))) == (2, 1)
-    assert "déjà été relancés" in shown(act(lead, meeting, "relancer"))
+    assert "déjà été relancés" in shown(post_action(lead, meeting, "relancer"))
 
 
 def test_lead_invites_guest_without_creating_group_role(lead, room):
     meeting = planned(room.group)
-    text = shown(act(lead, meeting, "inviter", who="paul@essais.invalid"))
+    text = shown(post_action(lead, meeting, "inviter", person="paul@essais.invalid"))
     assert "Paul Blanc est dans la liste des invités" in text
     assert Invitee.objects.get(meeting=meeting, person=room.paul).role == "guest"
     assert not GroupRole.objects.filter(person=room.paul).exists()
@@ -153,10 +153,10 @@ def test_the_lead_takes_attendance_in_one_form(lead, room):
     data = {
         f"i{anne.pk}": "on_site",
         f"i{marc.pk}": "absent",
-        "also": "10001234565",
-        "also_presence": "remote",
+        "extra_attendee": "10001234565",
+        "extra_attendee_presence": "remote",
     }
-    text = shown(act(lead, meeting, "presence", **data))
+    text = shown(post_action(lead, meeting, "presence", **data))
     assert "feuille de présence est enregistrée" in text
     presences = dict(Invitee.objects.filter(meeting=meeting).values_list("person__first_name", "presence"))
     assert presences == {"Anne": "on_site", "Marc": "absent", "Paul": "remote"}
@@ -166,9 +166,9 @@ def test_the_lead_takes_attendance_in_one_form(lead, room):
 
 def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead, room):
     meeting = moved_back(planned(room.group))
-    text = shown(act(lead, meeting, "presence", also="inconnu@essais.invalid"))
+    text = shown(post_action(lead, meeting, "presence", extra_attendee="inconnu@essais.invalid"))
     assert "n’est connu sous cette adresse" in text
-    assert "Personne n’est noté présent" in shown(act(lead, meeting, "presence"))
+    assert "Personne n’est noté présent" in shown(post_action(lead, meeting, "presence"))
     meeting.refresh_from_db()
     assert meeting.state == "convened"
 
@@ -176,28 +176,30 @@ def test_attendance_with_unknown_email_or_no_attendee_is_rejected(lead, room):
 def test_attendance_can_be_recorded_for_unconvened_meeting(lead, room):
     meeting = moved_back(planned(room.group, convened=False))
     data = {f"p{room.anne.pk}": "on_site", f"p{room.marc.pk}": ""}
-    assert "enregistrée" in shown(act(lead, meeting, "presence", **data))
+    assert "enregistrée" in shown(post_action(lead, meeting, "presence", **data))
     assert list(meeting.invitees.values_list("person", "presence")) == [(room.anne.pk, "on_site")]
 
 
 def test_lead_records_decisions_then_publishes_and_corrects_minutes(lead, room):
     meeting = moved_back(planned(room.group))
     rows = {f"i{row.pk}": "on_site" for row in meeting.invitees.all()}
-    act(lead, meeting, "presence", **rows)
+    post_action(lead, meeting, "presence", **rows)
     data = recorded(meeting, "Adopter le référentiel", "", "Revoir le circuit", summary="Tout fut dit.")
-    assert "sont enregistrés" in shown(act(lead, meeting, "decisions", **data))
+    assert "sont enregistrés" in shown(post_action(lead, meeting, "decisions", **data))
     assert [decision.text for decision in meeting.decisions.all()] == [
         "Adopter le référentiel",
         "Revoir le circuit",
     ]
-    text = shown(act(lead, meeting, "compte-rendu"))
+    text = shown(post_action(lead, meeting, "compte-rendu"))
     assert "Le compte rendu est publié" in text
     assert f"/espace/groupes/comptes-rendus/{meeting.pk}/" in text
     assert lead.get(f"/espace/groupes/comptes-rendus/{meeting.pk}/").getvalue().startswith(b"%PDF-")
-    act(lead, meeting, "decisions", **recorded(meeting, "Adopter le référentiel", summary="Tout fut dit."))
+    post_action(
+        lead, meeting, "decisions", **recorded(meeting, "Adopter le référentiel", summary="Tout fut dit.")
+    )
     assert "publiez une version corrigée" in shown(lead.get(SCREEN))
-    assert "Champ requis" in shown(act(lead, meeting, "compte-rendu"))
-    text = shown(act(lead, meeting, "compte-rendu", correction="Une décision de trop"))
+    assert "Champ requis" in shown(post_action(lead, meeting, "compte-rendu"))
+    text = shown(post_action(lead, meeting, "compte-rendu", correction="Une décision de trop"))
     assert "version 2" in text
 
 
@@ -208,17 +210,17 @@ def test_decision_text_over_50_lines_is_rejected():
 def test_concurrent_edits_are_not_silently_overwritten(lead, room):
     meeting = moved_back(planned(room.group))
     stale_data = recorded(meeting, "Ma décision", "Une autre", summary="Mon texte")
-    assert f'name="seen" value="{stale_data["seen"]}"' in lead.get(SCREEN).text
+    assert f'name="notes_hash" value="{stale_data["notes_hash"]}"' in lead.get(SCREEN).text
     record_decisions(meeting=meeting, decisions=[("Leur décision", "noted")])
     save_summary(meeting=meeting, summary="Leur texte")
-    page = act(lead, meeting, "decisions", **stale_data)
+    page = post_action(lead, meeting, "decisions", **stale_data)
     text = shown(page)
     assert "pendant que vous écriviez" in text
     for expected in ("Ma décision", "Une autre", "Mon texte", "Leur décision", "Leur texte"):
         assert expected in text, expected
     assert [row.text for row in meeting.decisions.all()] == ["Leur décision"]
-    resubmitted_data = stale_data | {"seen": page.context["forms"]["record"]["seen"].value()}
-    assert "sont enregistrés" in shown(act(lead, meeting, "decisions", **resubmitted_data))
+    resubmitted_data = stale_data | {"notes_hash": page.context["forms"]["record"]["notes_hash"].value()}
+    assert "sont enregistrés" in shown(post_action(lead, meeting, "decisions", **resubmitted_data))
     assert [row.text for row in meeting.decisions.all()] == ["Ma décision", "Une autre"]
     meeting.refresh_from_db()
     assert meeting.summary == "Mon texte"
@@ -226,16 +228,16 @@ def test_concurrent_edits_are_not_silently_overwritten(lead, room):
 
 def test_minutes_require_attendance(lead, room):
     meeting = moved_back(planned(room.group))
-    assert "émargement n’est pas fait" in shown(act(lead, meeting, "compte-rendu"))
+    assert "émargement n’est pas fait" in shown(post_action(lead, meeting, "compte-rendu"))
     assert "Publier le compte rendu" not in shown(lead.get(SCREEN))
 
 
 def test_incomplete_form_data_causes_no_error(lead, room):
     meeting = moved_back(planned(room.group))
-    page = act(lead, meeting, "decisions", summary="x")
+    page = post_action(lead, meeting, "decisions", summary="x")
     assert "Rien n’est enregistré" in shown(page)
     for rank in ("-1", "9999", "x"):
-        page = act(
+        page = post_action(
             lead, meeting, "decisions", **{"decisions-TOTAL_FORMS": rank, "decisions-INITIAL_FORMS": 0}
         )
         assert page.status_code == 200, rank
@@ -272,8 +274,8 @@ def get_lead_action_requests(group, member):
         yield "post", f"reunions/{meeting.pk}/{name}/"
 
 
-@pytest.mark.parametrize("who", ["marc", "lea", "paul", "guest", "former", "representative", "stranger"])
-def test_only_lead_can_access_screen_and_actions(client, room, who):
+@pytest.mark.parametrize("visitor", ["marc", "lea", "paul", "guest", "former", "representative", "stranger"])
+def test_only_lead_can_access_screen_and_actions(client, room, visitor):
     """A member, another group's lead, a guest, a former lead, a representative and an outsider get a 404."""
     requests = [
         ("get", ""),
@@ -281,13 +283,13 @@ def test_only_lead_can_access_screen_and_actions(client, room, who):
         *get_lead_action_requests(room.group, room.member),
     ]
     outsider = factories.person(user=factories.UserFactory())
-    if who == "guest":
+    if visitor == "guest":
         meetings.invite(meeting=room.group.meetings.get(), person=outsider)
-    elif who == "former":
+    elif visitor == "former":
         factories.group_role(room.group, outsider, "lead", end_on=timezone.localdate())
-    elif who == "representative":
+    elif visitor == "representative":
         room.hospital.representatives.create(person=outsider, start_on=timezone.localdate())
-    client.force_login(getattr(room, who, outsider).user)
+    client.force_login(getattr(room, visitor, outsider).user)
     for method, url in requests:
         assert getattr(client, method)(SCREEN + url).status_code == 404, url
 
@@ -317,26 +319,26 @@ def test_a_suspended_group_is_read_only(lead, room):
     assert "suspendu" in text
     assert 'method="post"' not in text.split("<main", 1)[-1].split("</main>")[0].replace("data-", "")
 
-    def kept():
+    def saved_state():
         return [list(rows.values()) for rows in (room.group.meetings, room.group.actions, room.group.roles)]
 
-    before = kept()
+    before = saved_state()
     for url in post_urls:
         assert "suspendu" in shown(lead.post(SCREEN + url, typed(), follow=True)), url
-    assert kept() == before
+    assert saved_state() == before
 
 
 def test_screen_summarises_group_health(lead, room):
     assert "Jamais réuni" in shown(lead.get(SCREEN))
     meeting = moved_back(planned(room.group))
     anne = meeting.invitees.get(person=room.anne)
-    act(lead, meeting, "presence", **{f"i{anne.pk}": "on_site"})
+    post_action(lead, meeting, "presence", **{f"i{anne.pk}": "on_site"})
     text = shown(lead.get(SCREEN))
     assert f"Dernière réunion le {timezone.localtime(meeting.starts_at):%d/%m/%Y}" in text
     assert "silencieux" not in text, "one meeting says nothing yet"
     for _ in range(2):
         held = moved_back(planned(room.group))
-        act(lead, held, "presence", **{f"i{held.invitees.get(person=room.anne).pk}": "on_site"})
+        post_action(lead, held, "presence", **{f"i{held.invitees.get(person=room.anne).pk}": "on_site"})
     assert "1 membre silencieux (Marc Petit)." in shown(lead.get(SCREEN))
     room.group.meetings.exclude(pk=meeting.pk).delete()
     meeting.refresh_from_db()

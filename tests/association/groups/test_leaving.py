@@ -18,7 +18,7 @@ from tests.cms.backoffice.forms import shown
 pytestmark = pytest.mark.django_db
 
 
-def page_of(meeting):
+def meeting_url(meeting):
     return f"/espace/groupes/{meeting.group.slug}/reunions/{meeting.pk}/"
 
 
@@ -81,7 +81,7 @@ def test_answer_link_of_former_member_is_invalid(client, room):
     with pytest.raises(BusinessRuleError, match="retirée"):
         meetings.answer(invitee=invitee, answer="on_site")
     client.force_login(room.marc.user)
-    assert client.post(f"{page_of(meeting)}repondre/", {"answer": "on_site"}).status_code == 404
+    assert client.post(f"{meeting_url(meeting)}repondre/", {"answer": "on_site"}).status_code == 404
     assert "Réunion de printemps" not in shown(client.get("/espace/"))
 
 
@@ -102,7 +102,7 @@ def test_former_member_cannot_read_minutes_of_attended_meeting(client, room):
     assert client.get(minutes).getvalue().startswith(b"%PDF-")
     roles.end(row=room.member, on=in_days(0))
     assert client.get(minutes).status_code == 404
-    assert client.get(page_of(meeting)).status_code == 404
+    assert client.get(meeting_url(meeting)).status_code == 404
     assert invitation(meeting, room.marc).presence == "on_site", "what was stays noted"
 
 
@@ -112,7 +112,7 @@ def test_guest_without_role_can_access_meeting_and_minutes(client, room):
     meetings.convene(meeting=draft)
     roles.end(row=room.member, on=in_days(1))
     client.force_login(room.paul.user)
-    assert client.get(page_of(draft)).status_code == 200
+    assert client.get(meeting_url(draft)).status_code == 200
     assert client.get(MeetingAnswerLink(invitation(draft, room.paul)).path).status_code == 200
     draft.refresh_from_db()
     meeting = published(draft)
@@ -123,7 +123,7 @@ def test_future_member_can_view_meeting_they_are_invited_to(client, room):
     factories.group_role(room.group, room.paul, start_on=in_days(5))
     meeting = planned(room.group)
     client.force_login(room.paul.user)
-    assert client.get(page_of(meeting)).status_code == 200
+    assert client.get(meeting_url(meeting)).status_code == 200
 
 
 def test_moving_meeting_past_role_end_notifies_that_member(room):
@@ -136,7 +136,7 @@ def test_moving_meeting_past_role_end_notifies_that_member(room):
         starts_at=meeting.starts_at + timedelta(days=20),
         ends_at=meeting.ends_at + timedelta(days=20),
     )
-    assert result.written == 2
+    assert result.queued_count == 2
     assert not messages_to(room.marc, "meeting_changed")
     assert len(messages_to(room.marc, "invitation_withdrawn")) == 1
     assert list(meeting.invitees.values_list("person", flat=True)) == [room.anne.pk]

@@ -18,11 +18,11 @@ from tests.cms.backoffice.forms import shown
 pytestmark = pytest.mark.django_db
 
 
-def act(meeting, slug):
+def action_url(meeting, slug):
     return reverse(f"groupmeeting:{slug}", args=[meeting.pk])
 
 
-def sheet(client, meeting):
+def detail_page(client, meeting):
     return shown(client.get(reverse("groupmeeting:inspect", args=[meeting.pk])))
 
 
@@ -72,18 +72,18 @@ def test_convene_page_previews_recipients_and_sends_only_once(staffer):
     factories.group_role(group, factories.person(last_name="Durand", email="durand@chu.invalid"))
     factories.group_role(group, factories.person(last_name="Petit", phone="05 61 00 00 00"))
     meeting = factories.group_meeting(group)
-    page = shown(staffer.get(act(meeting, "convoquer")))
+    page = shown(staffer.get(action_url(meeting, "convoquer")))
     assert "Un message s’écrit sans partir" in page
     assert "durand@chu.invalid" in page
     assert "Sans adresse e-mail, à prévenir autrement (1)" in page
     assert "Une personne n’a pas d’adresse e-mail : prévenez-la autrement" in page
     assert "05 61 00 00 00" in page
     assert not Message.objects.exists()
-    first_result = shown(staffer.post(act(meeting, "convoquer"), follow=True))
+    first_result = shown(staffer.post(action_url(meeting, "convoquer"), follow=True))
     assert "la réunion est convoquée" in first_result
     assert "à prévenir autrement : Dominique Petit" in first_result
     assert Message.objects.count() == 1
-    second_result = shown(staffer.post(act(meeting, "convoquer"), follow=True))
+    second_result = shown(staffer.post(action_url(meeting, "convoquer"), follow=True))
     assert "n’est pas possible" in second_result
     assert Message.objects.count() == 1
 
@@ -92,7 +92,7 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
     meeting = convened("Durand", "Petit", "Roux")
     meetings.answer(invitee=meeting.invitees.get(person__last_name="Durand"), answer="on_site")
     meetings.answer(invitee=meeting.invitees.get(person__last_name="Petit"), answer="no")
-    page = sheet(staffer, meeting)
+    page = detail_page(staffer, meeting)
     for expected in ("Dominique Durand", "Je viens", "Je ne peux pas", "Sans réponse", "Convoquée"):
         assert expected in page
     assert labels(staffer, meeting) == [
@@ -106,12 +106,14 @@ def test_detail_page_shows_answers_and_available_actions(staffer):
 
 def test_moving_convened_meeting_notifies_invitees(staffer):
     meeting = convened("Durand")
-    page = staffer.get(act(meeting, "modifier"))
+    page = staffer.get(action_url(meeting, "modifier"))
     assert "Un message s’écrit sans partir" in shown(page)
     initial = page.context["form"].initial
     day = initial["on"] + timedelta(days=1)
     data = form_data(day, title=initial["title"], mode="mixed", link="https://visio.exemple.invalid/salle")
-    assert "la réunion est modifiée" in shown(staffer.post(act(meeting, "modifier"), data, follow=True))
+    assert "la réunion est modifiée" in shown(
+        staffer.post(action_url(meeting, "modifier"), data, follow=True)
+    )
     assert Message.objects.filter(kind="groups.meeting_changed").count() == 1
 
 
@@ -121,31 +123,31 @@ def test_saving_unchanged_meeting_sends_no_email(staffer):
         starts_at=meeting.starts_at.replace(second=0, microsecond=0),
         ends_at=meeting.ends_at.replace(second=0, microsecond=0),
     )
-    initial = staffer.get(act(meeting, "modifier")).context["form"].initial
+    initial = staffer.get(action_url(meeting, "modifier")).context["form"].initial
     data = initial | {
         "on": f"{initial['on']:%d/%m/%Y}",
         "begins": f"{initial['begins']:%H:%M}",
         "ends": f"{initial['ends']:%H:%M}",
     }
-    assert "Rien ne change" in shown(staffer.post(act(meeting, "modifier"), data))
+    assert "Rien ne change" in shown(staffer.post(action_url(meeting, "modifier"), data))
     assert Message.objects.count() == 1
 
 
 def test_staff_invite_guest_send_reminder_and_cancel_meeting(staffer):
     meeting = convened("Durand")
     guest = factories.person(last_name="Passant", email="passant@chu.invalid")
-    staffer.post(act(meeting, "inviter"), {"person": guest.pk})
+    staffer.post(action_url(meeting, "inviter"), {"person": guest.pk})
     assert Message.objects.filter(address="passant@chu.invalid").count() == 1
-    page = shown(staffer.get(act(meeting, "relancer")))
+    page = shown(staffer.get(action_url(meeting, "relancer")))
     assert "2 messages s’écrivent sans partir" in page
     assert "passant@chu.invalid" in page
-    staffer.post(act(meeting, "relancer"))
+    staffer.post(action_url(meeting, "relancer"))
     assert Message.objects.filter(kind="groups.meeting_reminder").count() == 2
-    page = shown(staffer.get(act(meeting, "relancer")))
+    page = shown(staffer.get(action_url(meeting, "relancer")))
     assert "Une autre relance peut partir demain" in page and 'type="submit"' not in page.split("<main")[1]
-    assert "Champ requis" in shown(staffer.post(act(meeting, "annuler"), {"reason": ""}))
-    staffer.post(act(meeting, "annuler"), {"reason": "Grève des trains"})
-    assert "Annulée : Grève des trains" in sheet(staffer, meeting)
+    assert "Champ requis" in shown(staffer.post(action_url(meeting, "annuler"), {"reason": ""}))
+    staffer.post(action_url(meeting, "annuler"), {"reason": "Grève des trains"})
+    assert "Annulée : Grève des trains" in detail_page(staffer, meeting)
     assert Message.objects.filter(kind="groups.meeting_cancelled").count() == 2
 
 
@@ -156,7 +158,7 @@ def test_attendance_form_is_prefilled_and_records_extra_attendees(staffer):
     newcomer, passer_by = factories.person(last_name="Nouveau"), factories.person(last_name="Passant")
     factories.group_role(meeting.group, newcomer)
     moved_back(meeting)
-    page = staffer.get(act(meeting, "emarger"))
+    page = staffer.get(action_url(meeting, "emarger"))
     form = page.context["form"]
     assert form[f"i{rows['Durand'].pk}"].initial == "remote"
     assert "a répondu « Je participe à distance »" in shown(page).replace("&nbsp;", " ")
@@ -171,7 +173,9 @@ def test_attendance_form_is_prefilled_and_records_extra_attendees(staffer):
         "stranger_2": "",
         "manner_2": "on_site",
     }
-    assert "l’émargement est enregistré" in shown(staffer.post(act(meeting, "emarger"), data, follow=True))
+    assert "l’émargement est enregistré" in shown(
+        staffer.post(action_url(meeting, "emarger"), data, follow=True)
+    )
     presences = {row.person.last_name: row.presence for row in meeting.invitees.select_related("person")}
     assert presences == {
         "Durand": "remote",
@@ -180,7 +184,7 @@ def test_attendance_form_is_prefilled_and_records_extra_attendees(staffer):
         "Nouveau": "on_site",
         "Passant": "on_site",
     }
-    assert "4 présents, dont 1 à distance ; 1 absent." in sheet(staffer, meeting)
+    assert "4 présents, dont 1 à distance ; 1 absent." in detail_page(staffer, meeting)
 
 
 def test_unconvened_meeting_attendance_lists_group_members(staffer):
@@ -188,9 +192,9 @@ def test_unconvened_meeting_attendance_lists_group_members(staffer):
     person = factories.person(last_name="Durand")
     factories.group_role(group, person)
     meeting = factories.group_meeting(group, in_days=-30)
-    assert "Durand" in shown(staffer.get(act(meeting, "emarger")))
+    assert "Durand" in shown(staffer.get(action_url(meeting, "emarger")))
     attendance_modes = {f"manner_{number}": "on_site" for number in range(3)}
-    staffer.post(act(meeting, "emarger"), {f"p{person.pk}": "on_site"} | attendance_modes)
+    staffer.post(action_url(meeting, "emarger"), {f"p{person.pk}": "on_site"} | attendance_modes)
     meeting.refresh_from_db()
     assert meeting.state == "held"
     assert meeting.invitees.get().role == "member"
@@ -198,22 +202,24 @@ def test_unconvened_meeting_attendance_lists_group_members(staffer):
 
 def test_staff_record_decisions_then_publish_and_correct_minutes(staffer):
     meeting = held("Durand")
-    page = staffer.get(act(meeting, "noter"))
-    data = {f"text_{number}": "" for number in range(3)} | {f"how_{number}": "noted" for number in range(3)}
+    page = staffer.get(action_url(meeting, "noter"))
+    data = {f"text_{number}": "" for number in range(3)} | {
+        f"method_{number}": "noted" for number in range(3)
+    }
     data |= {"summary": "Long débat", "text_1": "Adopter le référentiel", "how_1": "consensus"}
-    data["seen"] = page.context["form"]["seen"].value()
+    data["notes_hash"] = page.context["form"]["notes_hash"].value()
     assert page.status_code == 200
-    staffer.post(act(meeting, "noter"), data)
-    assert "Adopter le référentiel" in sheet(staffer, meeting)
+    staffer.post(action_url(meeting, "noter"), data)
+    assert "Adopter le référentiel" in detail_page(staffer, meeting)
     assert staffer.get(reverse("groupmeeting:compte-rendu", args=[meeting.pk])).status_code == 404
-    staffer.post(act(meeting, "publier"))
+    staffer.post(action_url(meeting, "publier"))
     response = staffer.get(reverse("groupmeeting:compte-rendu", args=[meeting.pk]))
     assert response["Content-Type"] == "application/pdf"
     assert response.getvalue().startswith(b"%PDF-")
     assert "attachment" in response["Content-Disposition"]
-    refused = shown(staffer.post(act(meeting, "publier"), {"correction": ""}))
+    refused = shown(staffer.post(action_url(meeting, "publier"), {"correction": ""}))
     assert "Champ requis" in refused
-    staffer.post(act(meeting, "publier"), {"correction": "Une faute"})
+    staffer.post(action_url(meeting, "publier"), {"correction": "Une faute"})
     meeting.refresh_from_db()
     assert meeting.minutes_version == 2
 
@@ -221,18 +227,20 @@ def test_staff_record_decisions_then_publish_and_correct_minutes(staffer):
 def test_concurrent_edits_are_not_silently_overwritten(staffer):
     meeting = held("Durand")
     decisions.record_decisions(meeting=meeting, decisions=[("Une", "noted"), ("Deux", "noted")])
-    notes_hash = staffer.get(act(meeting, "noter")).context["form"]["seen"].value()
-    data = {"summary": "Mon texte", "seen": notes_hash}
+    notes_hash = staffer.get(action_url(meeting, "noter")).context["form"]["notes_hash"].value()
+    data = {"summary": "Mon texte", "notes_hash": notes_hash}
     for number, text in enumerate(("Une", "Deux", "Trois", "Quatre", "Cinq")):
-        data |= {f"text_{number}": text, f"how_{number}": "noted"}
+        data |= {f"text_{number}": text, f"method_{number}": "noted"}
     decisions.record_decisions(meeting=meeting, decisions=[("La leur", "majority")])
-    page = staffer.post(act(meeting, "noter"), data)
+    page = staffer.post(action_url(meeting, "noter"), data)
     text = shown(page)
     assert "pendant que vous écriviez" in text
     for expected in ("Mon texte", "Trois", "Cinq", "La leur (à la majorité)"):
         assert expected in text, expected
     assert [row.text for row in meeting.decisions.all()] == ["La leur"]
-    staffer.post(act(meeting, "noter"), data | {"seen": page.context["form"]["seen"].value()})
+    staffer.post(
+        action_url(meeting, "noter"), data | {"notes_hash": page.context["form"]["notes_hash"].value()}
+    )
     assert [row.text for row in meeting.decisions.all()] == ["Une", "Deux", "Trois", "Quatre", "Cinq"]
 
 
@@ -251,7 +259,7 @@ def test_meeting_content_is_hidden_from_training_and_newsletter_staff(staff_clie
     decisions.record_decisions(meeting=meeting, decisions=[("Adopter le référentiel", "consensus")])
     publish_minutes(meeting=meeting)
     reader = staff_client(role)
-    page = sheet(reader, meeting)
+    page = detail_page(reader, meeting)
     assert meeting.title in page, "they know that it was held"
     for content in ("Durand", "Long débat", "Adopter le référentiel", "Télécharger le compte rendu"):
         assert (content in page) == reads, content
@@ -269,18 +277,18 @@ def test_list_filters_by_group_state_date_and_pending_task(staffer):
     moved_back(late)
     url = reverse("groupmeeting:index")
 
-    def found(**query):
+    def listed_ids(**query):
         return {meeting.pk for meeting in staffer.get(url, query).context["object_list"]}
 
-    assert found() == {soon.pk, late.pk, done.pk}
-    assert found(when="ahead") == {soon.pk}
-    assert found(state="held") == {done.pk}
-    assert found(watch="attendance") == {late.pk}
-    assert found(watch="minutes") == {done.pk}
-    assert found(group=late.group_id) == {late.pk}
-    assert found(since=f"{timezone.localdate() + timedelta(days=2):%d/%m/%Y}") == {soon.pk}
-    assert found(until=f"{timezone.localdate():%d/%m/%Y}") == {late.pk, done.pk}
-    assert found(q=soon.group.name) == {soon.pk}
+    assert listed_ids() == {soon.pk, late.pk, done.pk}
+    assert listed_ids(when="ahead") == {soon.pk}
+    assert listed_ids(state="held") == {done.pk}
+    assert listed_ids(watch="attendance") == {late.pk}
+    assert listed_ids(watch="minutes") == {done.pk}
+    assert listed_ids(group=late.group_id) == {late.pk}
+    assert listed_ids(since=f"{timezone.localdate() + timedelta(days=2):%d/%m/%Y}") == {soon.pk}
+    assert listed_ids(until=f"{timezone.localdate():%d/%m/%Y}") == {late.pk, done.pk}
+    assert listed_ids(q=soon.group.name) == {soon.pk}
 
 
 def test_the_list_is_exported_with_its_figures(staffer):
@@ -308,7 +316,7 @@ def test_meeting_page_query_counts_are_bounded(staffer, django_assert_max_num_qu
     urls = {
         reverse("groupmeeting:index"): 30,
         reverse("groupmeeting:inspect", args=[meeting.pk]): 30,
-        act(meeting, "relancer"): 25,
+        action_url(meeting, "relancer"): 25,
         reverse("group:inspect", args=[meeting.group_id]): 45,
     }
     for url, max_queries in urls.items():
@@ -316,14 +324,14 @@ def test_meeting_page_query_counts_are_bounded(staffer, django_assert_max_num_qu
             assert staffer.get(url).status_code == 200
     moved_back(meeting)
     with django_assert_max_num_queries(30):
-        assert staffer.get(act(meeting, "emarger")).status_code == 200
+        assert staffer.get(action_url(meeting, "emarger")).status_code == 200
     draft = GroupMeeting.objects.filter(state="draft").first()
     with django_assert_max_num_queries(30):
-        assert staffer.get(act(draft, "convoquer")).status_code == 200
+        assert staffer.get(action_url(draft, "convoquer")).status_code == 200
 
 
 def test_convening_a_meeting_without_a_place_opens_its_form(staffer):
     meeting = factories.group_meeting(place="")
-    response = staffer.get(act(meeting, "convoquer"), follow=True)
-    assert response.redirect_chain == [(act(meeting, "modifier"), 302)]
+    response = staffer.get(action_url(meeting, "convoquer"), follow=True)
+    assert response.redirect_chain == [(action_url(meeting, "modifier"), 302)]
     assert "Dites où la réunion a lieu." in shown(response)

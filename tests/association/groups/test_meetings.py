@@ -25,22 +25,23 @@ from tests.association.groups.doing import convened
 
 NOW = timezone.make_aware(timezone.datetime(2026, 3, 12, 18, 0))
 STATES = st.sampled_from(GroupMeeting.State.values)
-ACTS = st.sampled_from(list(GroupMeetingAction))
+ACTIONS = st.sampled_from(list(GroupMeetingAction))
 MINUTES = st.integers(-100_000, 100_000).map(lambda minutes: timedelta(minutes=minutes))
 
 
-@given(act=ACTS, state=STATES, gap=MINUTES)
-def test_action_is_allowed_or_refused_with_reason(act, state, gap):
-    reason = get_action_error(act, state=state, starts_at=NOW + gap, now=NOW)
+@given(action=ACTIONS, state=STATES, gap=MINUTES)
+def test_action_is_allowed_or_refused_with_reason(action, state, gap):
+    reason = get_action_error(action, state=state, starts_at=NOW + gap, now=NOW)
     assert reason is None or (reason[0].isupper() and reason.endswith("."))
     if reason is None:
-        assert state in ALLOWED_STATES[act]
+        assert state in ALLOWED_STATES[action]
 
 
-@given(act=ACTS, gap=MINUTES)
-def test_cancelled_meeting_allows_no_action(act, gap):
+@given(action=ACTIONS, gap=MINUTES)
+def test_cancelled_meeting_allows_no_action(action, gap):
     assert (
-        get_action_error(act, state="cancelled", starts_at=NOW + gap, now=NOW) == "Cette réunion est annulée."
+        get_action_error(action, state="cancelled", starts_at=NOW + gap, now=NOW)
+        == "Cette réunion est annulée."
     )
 
 

@@ -90,13 +90,13 @@ def test_editing_notes_or_attendance_marks_minutes_outdated():
         lambda: save_summary(meeting=meeting, summary="Un résumé"),
         lambda: take_attendance(meeting=meeting, presences={meeting.invitees.get().pk: "remote"}),
     ):
-        GroupMeeting.objects.filter(pk=meeting.pk).update(minutes_outdated=False)
+        GroupMeeting.objects.filter(pk=meeting.pk).update(has_outdated_minutes=False)
         change()
         meeting.refresh_from_db()
-        assert meeting.minutes_outdated
+        assert meeting.has_outdated_minutes
     publish_minutes(meeting=meeting, correction="Tout")
     meeting.refresh_from_db()
-    assert not meeting.minutes_outdated
+    assert not meeting.has_outdated_minutes
 
 
 def test_adding_or_dropping_action_marks_minutes_outdated():
@@ -106,8 +106,8 @@ def test_adding_or_dropping_action_marks_minutes_outdated():
 
     def outdated():
         meeting.refresh_from_db()
-        was_outdated, meeting.minutes_outdated = meeting.minutes_outdated, False
-        GroupMeeting.objects.filter(pk=meeting.pk).update(minutes_outdated=False)
+        was_outdated, meeting.has_outdated_minutes = meeting.has_outdated_minutes, False
+        GroupMeeting.objects.filter(pk=meeting.pk).update(has_outdated_minutes=False)
         return was_outdated
 
     fields = {"group": meeting.group, "owner": owner, "due_on": today() + timedelta(days=9)}
@@ -129,7 +129,7 @@ def test_recording_decisions_replaces_previous_ones_in_order():
     meeting = held("Durand")
     record_decisions(meeting=meeting, decisions=[("Une", "consensus"), ("Deux", "noted")])
     record_decisions(meeting=meeting, decisions=[("Deux", "noted"), ("Trois", "majority")])
-    assert [(row.text, row.how, row.order) for row in meeting.decisions.all()] == [
+    assert [(row.text, row.method, row.order) for row in meeting.decisions.all()] == [
         ("Deux", "noted", 1),
         ("Trois", "majority", 2),
     ]

@@ -113,7 +113,7 @@ noted = st.tuples(
 
 
 @few_examples
-@given(st.lists(noted, max_size=12, unique_by=lambda one: one[:2]))
+@given(st.lists(noted, max_size=12, unique_by=lambda entry: entry[:2]))
 def test_report_matches_naive_count(lines):
     GroupMeeting.objects.all().delete()
     WorkingGroup.objects.all().delete()

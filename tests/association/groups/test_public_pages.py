@@ -81,10 +81,12 @@ def test_group_page_names_only_current_members_who_consented(client, site):
 def test_group_page_shows_only_public_deliverables(client, site):
     thorax = group()
     Deliverable.objects.create(
-        group=thorax, title="Fiche dépistage", public=True, delivered_on=date(2025, 3, 1),
+        group=thorax, title="Fiche dépistage", is_public=True, delivered_on=date(2025, 3, 1),
         link="https://exemple.invalid/fiche",
     )  # fmt: skip
-    Deliverable.objects.create(group=thorax, title="Arbre décisionnel", public=True, due_on=date(2027, 1, 1))
+    Deliverable.objects.create(
+        group=thorax, title="Arbre décisionnel", is_public=True, due_on=date(2027, 1, 1)
+    )
     Deliverable.objects.create(group=thorax, title="Note interne")
     page = client.get("/groupes/thorax/").text
     assert 'href="https://exemple.invalid/fiche"' in page
@@ -105,7 +107,7 @@ def test_suspended_group_shows_notice_without_reason(client, site):
 
 def test_a_closed_or_hidden_group_has_no_page(client, site):
     group("Thyroïde", until=date(2024, 1, 1))
-    group("Interne", published=False)
+    group("Interne", is_published=False)
     for slug in ("thyroide", "interne", "inconnu"):
         assert client.get(f"/groupes/{slug}/").status_code == 404
     page = client.get("/groupes/").text
@@ -117,7 +119,7 @@ def test_public_profile_lists_groups_only_with_consent(client, site):
     roux, blanc = shown("Roux"), shown("Blanc", show_groups=False)
     for person in (roux, blanc):
         role(group(f"Groupe de {person.last_name}"), person)
-    hidden = group("Interne", published=False)
+    hidden = group("Interne", is_published=False)
     role(hidden, roux)
     page = client.get(f"/personnes/{roux.public_profile.slug}/").text
     assert "Groupe de Roux" in page

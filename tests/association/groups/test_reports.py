@@ -42,7 +42,7 @@ def thorax():
     return working_group
 
 
-def csv_of(response):
+def read_csv(response):
     assert response.status_code == 200
     text = b"".join(response.streaming_content).decode("utf-8-sig")
     return list(csv.reader(io.StringIO(text), delimiter=";"))
@@ -67,7 +67,7 @@ def test_composition_report_filters_by_group_or_kind(staffer, thorax):
 
 def test_composition_is_exported_for_same_date_in_two_formats(staffer, thorax):
     params = {"le": "2024-06-01"}
-    rows = csv_of(staffer.get(COMPOSITION, params | {"export": "csv"}))
+    rows = read_csv(staffer.get(COMPOSITION, params | {"export": "csv"}))
     assert ["01/06/2024", "Tous les groupes", "Personnes distinctes", "Total", "1", "100"] in rows
     response = staffer.get(COMPOSITION, params | {"export": "xlsx"})
     assert "2024-06-01.xlsx" in response["Content-Disposition"]
@@ -85,14 +85,14 @@ def test_invalid_date_shows_error_instead_of_figures(staffer, thorax):
 
 
 def test_participation_screen_matches_export(staffer, thorax):
-    rows = csv_of(staffer.get(PARTICIPATION, {"export": "csv"}))
+    rows = read_csv(staffer.get(PARTICIPATION, {"export": "csv"}))
     assert rows[0][:4] == ["Personne", "Organisation", "Groupe", "Année"]
     assert [row[0] for row in rows[1:]] == ["Blanc Paul", "Roux Hélène", "Roux Hélène"]
     page = staffer.get(PARTICIPATION).text
     assert "<strong>3</strong> lignes" in page
     for row in rows[1:]:
         assert row[0] in page
-    past = csv_of(staffer.get(PARTICIPATION, {"export": "csv", "le": "2024-12-31"}))
+    past = read_csv(staffer.get(PARTICIPATION, {"export": "csv", "le": "2024-12-31"}))
     assert [row[0] for row in past[1:]] == ["Roux Hélène"]
 
 
@@ -104,17 +104,17 @@ def test_participation_screen_matches_export(staffer, thorax):
     ({"par": "organisation"}, 1),
 ])  # fmt: skip
 def test_the_participation_is_filtered_and_grouped(staffer, thorax, asked, lines):
-    assert len(csv_of(staffer.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1
+    assert len(read_csv(staffer.get(PARTICIPATION, asked | {"export": "csv"}))) == lines + 1
     assert f"<strong>{lines}</strong> ligne" in staffer.get(PARTICIPATION, asked).text
 
 
 def test_missing_organisation_is_labelled_on_screen_and_in_export(staffer, thorax):
     alone = factories.person(last_name="Sol", first_name="Iris")
     invitee(meeting(thorax, date(2024, 5, 1)), alone, Invitee.Presence.ON_SITE, organisation=None)
-    rows = csv_of(staffer.get(PARTICIPATION, {"export": "csv"}))
+    rows = read_csv(staffer.get(PARTICIPATION, {"export": "csv"}))
     assert ["Sol Iris", "Sans organisation"] in [row[:2] for row in rows]
     assert "Sans organisation" in staffer.get(PARTICIPATION).text
-    by_organisation = csv_of(staffer.get(PARTICIPATION, {"export": "csv", "par": "organisation"}))
+    by_organisation = read_csv(staffer.get(PARTICIPATION, {"export": "csv", "par": "organisation"}))
     assert "Sans organisation" in [row[0] for row in by_organisation]
 
 
@@ -124,7 +124,7 @@ def test_health_report_and_dashboard_panel(staffer, thorax):
     assert "Aucun animateur" in page
     assert "Jamais réuni" in page
     assert "Sarcome" not in staffer.get(HEALTH, {"motif": "silent"}).text
-    rows = csv_of(staffer.get(HEALTH, {"export": "csv", "motif": "lead"}))
+    rows = read_csv(staffer.get(HEALTH, {"export": "csv", "motif": "lead"}))
     assert [row[1] for row in rows[1:]] == ["Sarcome"]
     home = staffer.get("/admin/").text
     assert "Groupes de travail à voir" in home

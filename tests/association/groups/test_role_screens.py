@@ -25,7 +25,7 @@ def known(hospital, first_name="Anne", last_name="Martin"):
     return person
 
 
-def sheet(client, record):
+def detail_page(client, record):
     return shown(client.get(record.get_backoffice_url()))
 
 
@@ -40,10 +40,10 @@ def test_person_is_added_from_group_detail_page(staffer, thorax, hospital):
     response = staffer.post(action["url"], data, follow=True)
     assert "la personne est dans le groupe" in shown(response)
     for record in (thorax, person, hospital):
-        text = sheet(staffer, record)
+        text = detail_page(staffer, record)
         assert "Animateur" in text and "1er avril 2024" in text, record
-    assert "Clinique des Essais" in sheet(staffer, thorax)
-    assert "Thorax" in sheet(staffer, hospital)
+    assert "Clinique des Essais" in detail_page(staffer, thorax)
+    assert "Thorax" in detail_page(staffer, hospital)
 
 
 def test_unusual_role_shows_warning_and_needs_confirmation(staffer, thorax):
@@ -62,16 +62,16 @@ def test_unusual_role_shows_warning_and_needs_confirmation(staffer, thorax):
 
 def test_role_can_be_ended_once_and_is_then_listed_as_ended(staffer, thorax, hospital):
     row = factories.group_role(thorax, known(hospital))
-    assert f"Terminer le rôle de {row.person}" in sheet(staffer, thorax)
+    assert f"Terminer le rôle de {row.person}" in detail_page(staffer, thorax)
     url = reverse("grouprole:terminer", args=[row.pk])
     assert "jusqu’à la veille" in shown(staffer.get(url))
     staffer.post(url, {"on": "01/05/2025"})
     second_response = staffer.post(url, {"on": "01/05/2025"}, follow=True)
     assert "n’est pas possible" in shown(second_response)
-    text = sheet(staffer, thorax)
+    text = detail_page(staffer, thorax)
     assert "Un rôle terminé" in text and "Terminer le rôle" not in text
     assert "30 avril 2025" in text, "people read the last day, included"
-    assert "Ce rôle est terminé depuis le 1er mai 2025" in sheet(staffer, row)
+    assert "Ce rôle est terminé depuis le 1er mai 2025" in detail_page(staffer, row)
 
 
 def test_lead_is_replaced_from_role_detail_page(staffer, thorax, hospital):
@@ -159,4 +159,4 @@ def test_future_role_is_labelled(staffer, thorax):
     row = roles.designate(
         group=thorax, person=factories.PersonFactory(), role="member", start_on=date(2090, 1, 1)
     )
-    assert "Ce rôle commence le 1er janvier 2090" in sheet(staffer, row)
+    assert "Ce rôle commence le 1er janvier 2090" in detail_page(staffer, row)

@@ -128,11 +128,13 @@ def test_role_organisation_defaults_to_main_post(thorax, anne):
     enter(thorax, anne)
     enter(thorax, anne, "expert", organisation=clinic)
     organisation_by_role = dict(
-        GroupRole.objects.with_represented_organisation().values_list("role", "behalf_id")
+        GroupRole.objects.with_represented_organisation().values_list("role", "represented_organisation_id")
     )
     assert organisation_by_role == {"member": hospital.pk, "expert": clinic.pk}
     assert set(
-        GroupRole.objects.with_represented_organisation(date(2021, 1, 1)).values_list("behalf_id", flat=True)
+        GroupRole.objects.with_represented_organisation(date(2021, 1, 1)).values_list(
+            "represented_organisation_id", flat=True
+        )
     ) == {
         None,
         clinic.pk,
@@ -177,31 +179,31 @@ class TestServiceMatchesConstraints(TestCase):
             max_size=8,
         )
     )
-    def test_same_role_never_overlaps_after_any_action_sequence(self, acts):
+    def test_same_role_never_overlaps_after_any_action_sequence(self, actions):
         group = factories.working_group()
         people = [factories.PersonFactory() for _ in range(2)]
-        for action, *args in acts:
+        for action, *args in actions:
             rows = list(group.roles.order_by("pk"))
             with suppress(BusinessRuleError):
                 self.ask(group, people, rows, action, args)
             self.check(group)
 
     @staticmethod
-    def ask(group, people, rows, act, said):
-        if act == "add":
-            person_index, role, start, end = said
+    def ask(group, people, rows, action_name, arguments):
+        if action_name == "add":
+            person_index, role, start, end = arguments
             enter(group, people[person_index], role, start, end_on=end)
-        elif act == "close":
-            groups.close(group=group, on=said[0])
+        elif action_name == "close":
+            groups.close(group=group, on=arguments[0])
         elif rows:
-            row = rows[said[0] % len(rows)]
-            if act == "end":
-                roles.end(row=row, on=said[1])
-            elif act == "correct":
-                _, role, start, end = said
+            row = rows[arguments[0] % len(rows)]
+            if action_name == "end":
+                roles.end(row=row, on=arguments[1])
+            elif action_name == "correct":
+                _, role, start, end = arguments
                 roles.correct(row=row, role=role, start_on=start, end_on=end, organisation=None, decision="")
             else:
-                roles.replace(row=row, person=people[said[1]], on=said[2])
+                roles.replace(row=row, person=people[arguments[1]], on=arguments[2])
 
     @staticmethod
     def check(group):

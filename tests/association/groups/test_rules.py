@@ -18,13 +18,13 @@ from association.groups.rules.periods import (
 
 DAY = date(2025, 1, 1)
 DAYS = [DAY + timedelta(days=number) for number in range(12)]
-ACTS = st.tuples(st.sampled_from(StatusAction), st.sampled_from(DAYS))
+ACTIONS = st.tuples(st.sampled_from(StatusAction), st.sampled_from(DAYS))
 
 
-def lived(acts):
+def lived(actions):
     """Return a group's status periods after applying each valid action in order."""
     periods = [Period(Status.ACTIVE, DAYS[0])]
-    for action, on in acts:
+    for action, on in actions:
         change = plan_status_change(periods, action, on)
         if not isinstance(change, StatusChangeProblem):
             periods = apply_status_change(periods, change, on)
@@ -37,18 +37,18 @@ def statuses(periods, day):
     ]
 
 
-@given(st.lists(ACTS, max_size=8))
-def test_group_has_at_most_one_status_per_day_and_one_open_period(acts):
-    periods = lived(acts)
+@given(st.lists(ACTIONS, max_size=8))
+def test_group_has_at_most_one_status_per_day_and_one_open_period(actions):
+    periods = lived(actions)
     assert not has_overlap(periods)
     assert all(len(statuses(periods, day)) <= 1 for day in [*DAYS, DAY + timedelta(days=400)])
     assert sum(span.end_on is None for span in periods) <= 1
     assert all(span.end_on is None or span.start_on < span.end_on for span in periods)
 
 
-@given(st.lists(ACTS, max_size=6), ACTS)
-def test_transition_changes_only_later_days(acts, last):
-    periods, (action, on) = lived(acts), last
+@given(st.lists(ACTIONS, max_size=6), ACTIONS)
+def test_transition_changes_only_later_days(actions, last):
+    periods, (action, on) = lived(actions), last
     change = plan_status_change(periods, action, on)
     if isinstance(change, StatusChangeProblem):
         return
@@ -64,9 +64,9 @@ def test_transition_changes_only_later_days(acts, last):
     assert statuses(new_periods, DAY + timedelta(days=400)) == expected
 
 
-@given(st.lists(ACTS, max_size=6), st.sampled_from(DAYS), st.none() | st.sampled_from(DAYS))
-def test_a_group_exists_throughout_when_it_exists_each_day(acts, start, end):
-    periods = lived(acts)
+@given(st.lists(ACTIONS, max_size=6), st.sampled_from(DAYS), st.none() | st.sampled_from(DAYS))
+def test_a_group_exists_throughout_when_it_exists_each_day(actions, start, end):
+    periods = lived(actions)
     last = end or DAY + timedelta(days=400)
     days = [start + timedelta(days=number) for number in range((last - start).days)]
     if days:

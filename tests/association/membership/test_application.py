@@ -102,7 +102,7 @@ def test_link_pages_are_not_cached(visitor):
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"siret": "12345678901234"}, "Un numéro SIRET a 14 chiffres"),
         ({"finess": "310781400"}, "mal recopié"),
@@ -114,10 +114,10 @@ def test_link_pages_are_not_cached(visitor):
         ({"contact_email": "pas une adresse"}, "Saisissez une adresse"),
     ],
 )
-def test_errors_are_in_french_and_input_is_preserved(visitor, changes, said):
+def test_errors_are_in_french_and_input_is_preserved(visitor, changes, message):
     page = visitor.post("/adherer/demande/", typed(message="Un mot à garder") | changes)
     assert page.status_code == 200
-    assert said in shown(page)
+    assert message in shown(page)
     assert "Un mot à garder" in shown(page)
     assert not Application.objects.exists()
 

@@ -25,9 +25,9 @@ NOW = datetime(2026, 3, 2, 12, tzinfo=UTC)
 
 
 @given(st.lists(st.sampled_from(ApplicationAction)))
-def test_final_application_state_allows_no_transition(acts):
+def test_final_application_state_allows_no_transition(actions):
     state, is_final = State.UNCONFIRMED, False
-    for action in acts:
+    for action in actions:
         if is_action_allowed(state, action):
             assert not is_final
             state = APPLICATION_TRANSITIONS[action][1]
@@ -43,13 +43,13 @@ def test_staff_actions_require_confirmed_email():
 
 @given(st.sampled_from(State), st.none() | st.sampled_from(Status), st.booleans())
 def test_steps_are_ordered_done_current_upcoming(state, status, signed):
-    marks = [step.mark for step in get_application_steps(state, status, signed=signed)]
+    marks = [step.status for step in get_application_steps(state, status, signed=signed)]
     assert len(marks) == len(applications.STEP_LABELS)
     done = marks.count(StepStatus.DONE)
     assert marks[:done] == [StepStatus.DONE] * done
     if done < len(marks):
         assert marks[done] in (StepStatus.CURRENT, StepStatus.STOPPED)
-        assert set(marks[done + 1 :]) <= {StepStatus.AHEAD}
+        assert set(marks[done + 1 :]) <= {StepStatus.UPCOMING}
 
 
 @pytest.mark.parametrize(
@@ -66,7 +66,7 @@ def test_steps_are_ordered_done_current_upcoming(state, status, signed):
     ],
 )
 def test_application_progress_by_state(state, status, done, mark):
-    marks = [step.mark for step in get_application_steps(state, status)]
+    marks = [step.status for step in get_application_steps(state, status)]
     assert marks.count(StepStatus.DONE) == done
     assert mark is None or marks[done] == mark
 

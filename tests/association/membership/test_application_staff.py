@@ -25,7 +25,7 @@ from tests.cms.mail.reading import mailed
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("joining")]
 
 
-def act(name, application):
+def action_url(name, application):
     return reverse(f"application:{name}", args=[application.pk])
 
 
@@ -59,7 +59,7 @@ def test_unknown_organisation_is_created_from_application(visitor):
         deputy_email="lea@essais.invalid", joining="network", network="Réseau du Gers",
     )  # fmt: skip
     accepted_application = accepted(application)
-    assert accepted_application.membership.through == "Réseau du Gers"
+    assert accepted_application.membership.territorial_network == "Réseau du Gers"
     organisation = accepted_application.organisation
     assert (organisation.name, organisation.postcode) == ("Association des Essais", "31000")
     assert organisation.representatives.count() == 2
@@ -95,7 +95,7 @@ def test_accepting_twice_makes_one_candidate(visitor, staffer):
 
 def test_correction_request_round_trip(visitor, staffer):
     application, link = confirmed(visitor)
-    staffer.post(act("corriger", application), {"answer": "Quel est votre SIRET ?"})
+    staffer.post(action_url("corriger", application), {"answer": "Quel est votre SIRET ?"})
     message = Message.objects.get(kind="membership.application_correction")
     assert "Quel est votre SIRET ?" in message.text
     assert "Quel est votre SIRET ?" in shown(visitor.get(link))
@@ -112,7 +112,7 @@ def test_correction_request_round_trip(visitor, staffer):
 
 def test_rejection_is_notified_with_reason(visitor, staffer):
     application, link = confirmed(visitor)
-    staffer.post(act("refuser", application), {"answer": "Votre siège est hors de la région."})
+    staffer.post(action_url("refuser", application), {"answer": "Votre siège est hors de la région."})
     assert "hors de la région" in Message.objects.get(kind="membership.application_refused").text
     page = shown(visitor.get(link))
     assert "La demande n’a pas été retenue" in page

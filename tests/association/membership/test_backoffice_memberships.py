@@ -29,15 +29,15 @@ pytestmark = pytest.mark.django_db
 PDF = b"%PDF-1.7\n1 0 obj\n<<>>\nendobj\n"
 
 
-def address(act, membership):
-    return reverse(f"membership:{act}", args=[membership.pk])
+def address(slug, membership):
+    return reverse(f"membership:{slug}", args=[membership.pk])
 
 
-def sheet(client, membership):
+def detail_page(client, membership):
     return shown(client.get(address("inspect", membership)))
 
 
-def acts(client, membership):
+def action_labels(client, membership):
     return [action["label"] for action in client.get(address("inspect", membership)).context["acts"]]
 
 
@@ -79,7 +79,7 @@ def test_an_organisation_becomes_candidate_then_member(staffer):
 
     membership.refresh_from_db()
     assert (membership.status, membership.active_from) == (Status.ACTIVE, date(2024, 3, 15))
-    assert "Il manque" not in sheet(staffer, membership)
+    assert "Il manque" not in detail_page(staffer, membership)
 
 
 EXCLUSION = "Ouvrir une procédure de radiation"
@@ -105,10 +105,10 @@ def test_only_applicable_actions_are_offered(staffer, status, expected):
         memberships.refuse(membership=membership, on=date(2024, 5, 1), reason="Hors territoire")
     endings = {"Enregistrer une démission", "Enregistrer une dissolution", "Enregistrer une fusion"}
     common_actions = endings | {"Noter le réseau d’entrée"}
-    assert set(acts(staffer, membership)) == (expected | common_actions if expected else set())
+    assert set(action_labels(staffer, membership)) == (expected | common_actions if expected else set())
 
 
-ACTS = [
+ACTIONS = [
     ("suspend", {"reason": "Cotisation"}, Status.SUSPENDED),
     (
         "resign",
@@ -119,13 +119,13 @@ ACTS = [
 ]
 
 
-@pytest.mark.parametrize(("act", "data", "status"), ACTS)
-def test_each_action_shows_confirmation_then_applies(staffer, act, data, status):
+@pytest.mark.parametrize(("slug", "data", "status"), ACTIONS)
+def test_each_action_shows_confirmation_then_applies(staffer, slug, data, status):
     membership = member()
-    page = staffer.get(address(act, membership))
+    page = staffer.get(address(slug, membership))
     assert page.context["consequences"]
     assert "Ce qui va se passer" in shown(page)
-    response = staffer.post(address(act, membership), {"on": "03/05/2024"} | data)
+    response = staffer.post(address(slug, membership), {"on": "03/05/2024"} | data)
     assert response.status_code == 302
     membership.refresh_from_db()
     assert membership.status == status
@@ -142,7 +142,7 @@ def test_a_suspension_is_lifted(staffer):
 def test_detail_page_shows_other_organisation_after_merger(staffer):
     membership, other = member(), OrganisationFactory(display_name="Groupe hospitalier")
     staffer.post(address("merge", membership), {"on": "03/05/2024", "into": other.pk})
-    assert "Groupe hospitalier" in sheet(staffer, membership)
+    assert "Groupe hospitalier" in detail_page(staffer, membership)
 
 
 def test_a_change_of_college_keeps_both_periods(staffer):
@@ -150,7 +150,7 @@ def test_a_change_of_college_keeps_both_periods(staffer):
     membership = member(college=first)
     data = {"on": "03/05/2024", "college": second.pk, "decision": "AG du 3 mai"}
     staffer.post(address("change-college", membership), data)
-    page = sheet(staffer, membership)
+    page = detail_page(staffer, membership)
     assert "Premier → Second" in page
     assert membership.college_periods.count() == 2
 
@@ -177,7 +177,7 @@ def test_double_submit_applies_action_once_with_message(staffer):
 def test_history_is_shown_newest_first(staffer):
     membership = member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation non réglée")
-    page = sheet(staffer, membership).rsplit("Histoire", 1)[1]
+    page = detail_page(staffer, membership).rsplit("Histoire", 1)[1]
     order = [page.index(word) for word in ("Cotisation non réglée", "CA du 15 mars 2024", "Candidature")]
     assert order == sorted(order)
     assert "1er mai 2024" in page
@@ -186,7 +186,7 @@ def test_history_is_shown_newest_first(staffer):
 def test_suspension_reason_is_visible_to_decision_makers_only(staff_client):
     membership = member()
     memberships.suspend(membership=membership, on=date(2024, 5, 1), reason="Cotisation non réglée")
-    page = sheet(staff_client(Role.TRAINING_MANAGER), membership)
+    page = detail_page(staff_client(Role.TRAINING_MANAGER), membership)
     assert "Suspension" in page
     assert "Cotisation non réglée" not in page
 

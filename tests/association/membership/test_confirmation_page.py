@@ -30,10 +30,10 @@ def clinic():
 
 @pytest.fixture
 def address(clinic):
-    return link_of(clinic.representatives.get().person)
+    return get_link(clinic.representatives.get().person)
 
 
-def link_of(person):
+def get_link(person):
     """Return a person's link to the only existing confirmation."""
     token = ConfirmationLink(Confirmation.objects.get(), person).token
     return reverse("confirm_organisation", args=[token])
@@ -60,7 +60,7 @@ def test_page_shows_current_data_and_is_not_indexed(client, address):
 def test_get_request_records_no_answer(client, address):
     client.get(address)
     client.get(f"{address}?corriger")
-    assert Confirmation.objects.silent().exists()
+    assert Confirmation.objects.unanswered().exists()
 
 
 def test_one_click_confirms_and_second_answer_is_refused(client, address):
@@ -85,7 +85,7 @@ def test_invalid_correction_preserves_input_and_records_no_answer(client, addres
     page = shown(client.post(address, typed(client, address, postcode="abc", city="Albi")))
     assert 'value="abc"' in page
     assert 'value="Albi"' in page
-    assert Confirmation.objects.silent().exists()
+    assert Confirmation.objects.unanswered().exists()
 
 
 def test_unchanged_correction_suggests_one_click_confirmation(client, address):
@@ -111,7 +111,7 @@ def test_add_button_shows_contact_form_without_recording_answer(client, address)
     data.pop("correct")
     page = client.post(address, data | {"add": ""})
     assert "Service à contacter" in shown(page)
-    assert Confirmation.objects.silent().exists()
+    assert Confirmation.objects.unanswered().exists()
 
 
 def test_closed_or_invalid_link_reveals_no_data(client, address, clinic):
@@ -120,7 +120,7 @@ def test_closed_or_invalid_link_reveals_no_data(client, address, clinic):
         for response in (client.get(url), client.post(url, {"exact": "oui"})):
             assert response.status_code == 410
             assert "Clinique" not in shown(response)
-    assert Confirmation.objects.silent().exists()
+    assert Confirmation.objects.unanswered().exists()
 
 
 def test_link_works_for_new_holder_but_not_former_holder(client, address, clinic):
@@ -131,8 +131,8 @@ def test_link_works_for_new_holder_but_not_former_holder(client, address, clinic
     for response in (client.get(address), client.post(address, {"exact": "oui"})):
         assert response.status_code == 410
         assert "Clinique" not in shown(response)
-    assert Confirmation.objects.silent().exists()
-    assert "c’est confirmé" in shown(client.post(link_of(newcomer), {"exact": "oui"}, follow=True))
+    assert Confirmation.objects.unanswered().exists()
+    assert "c’est confirmé" in shown(client.post(get_link(newcomer), {"exact": "oui"}, follow=True))
 
 
 def test_link_stays_valid_after_representative_email_is_removed(client, address, clinic):

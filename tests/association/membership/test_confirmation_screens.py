@@ -118,14 +118,14 @@ def test_response_rate_is_100_only_when_all_answered():
 
 
 @pytest.mark.parametrize(
-    ("number", "said"),
+    ("number", "message"),
     [
         (1, "1 adhérent sans adresse e-mail : rien ne lui a été envoyé"),
         (2, "2 adhérents sans adresse e-mail : rien ne leur a été envoyé"),
     ],
 )
-def test_unreachable_member_count_is_shown(staffer, number, said):
+def test_unreachable_member_count_is_shown(staffer, number, message):
     for _ in range(number):
         a_member()
     page = shown(staffer.get(opened().get_backoffice_url()))
-    assert said in page.replace("\u00a0", " ")
+    assert message in page.replace("\u00a0", " ")

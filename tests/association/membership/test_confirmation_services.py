@@ -208,7 +208,7 @@ def test_newly_added_email_address_is_contacted_immediately():
     campaign = opened()
     representative_of(organisation)
     assert confirmations.send_confirmation_reminders(campaign=campaign) == 1
-    assert of(organisation).asked is not None
+    assert of(organisation).recipient is not None
 
 
 def test_people_parts_list_representatives_and_experts_without_emails(clinic):

@@ -29,13 +29,13 @@ def test_only_unused_membership_can_be_deleted(staff_client):
     def button(membership):
         return reverse("membership:supprimer", args=[membership.pk])
 
-    def sheet(membership):
+    def detail_page(membership):
         return shown(staffer.get(membership.get_backoffice_url()))
 
-    assert button(mistake) in sheet(mistake)
+    assert button(mistake) in detail_page(mistake)
     assert "Candidature le 10/01/2024" in shown(staffer.get(button(mistake)))
     for used, reason in ((signed, "signature"), (convened, "convocation à une assemblée")):
-        assert button(used) not in sheet(used)
+        assert button(used) not in detail_page(used)
         text = shown(staffer.post(button(used), follow=True))
         assert f"Cette adhésion a servi ({reason})" in text and "Mettez-y plutôt fin" in text
     response = staffer.post(button(mistake), follow=True)

@@ -23,10 +23,10 @@ DAYS = st.integers(-400, 400).map(lambda days: TODAY + timedelta(days=days))
 
 
 @given(SUMS, st.lists(st.tuples(st.booleans(), SUMS, st.integers(0, 5)), max_size=12))
-def test_paid_plus_outstanding_equals_amount(amount, acts):
+def test_paid_plus_outstanding_equals_amount(amount, operations):
     """The invariant holds for any sequence of accepted, rejected and cancelled payments."""
     paid, active_payments = Decimal(0), []
-    for is_payment, payment_amount, index in acts:
+    for is_payment, payment_amount, index in operations:
         if is_payment:
             if not get_payment_error_code(DueAccount(amount, paid), payment_amount):
                 active_payments.append(payment_amount)
@@ -45,7 +45,7 @@ OWED = UnpaidDue(2025, Decimal("150.00"), date(2026, 5, 1))
 
 
 @pytest.mark.parametrize(
-    ("overdue", "on", "may", "said"),
+    ("overdue", "on", "may", "message"),
     [
         ([], TODAY, True, "À jour"),
         ([OWED], date(2026, 5, 31), True, "sera suspendu après le 31/05/2026"),
@@ -57,10 +57,10 @@ OWED = UnpaidDue(2025, Decimal("150.00"), date(2026, 5, 1))
         ),
     ],
 )
-def test_vote_is_suspended_after_grace_period(overdue, on, may, said):
+def test_vote_is_suspended_after_grace_period(overdue, on, may, message):
     voting_right = evaluate_voting_right(overdue, RULE, on)
     assert voting_right.may_vote == may
-    assert said in voting_right.explanation
+    assert message in voting_right.explanation
 
 
 @given(st.lists(st.builds(UnpaidDue, st.integers(2018, 2030), SUMS, DAYS), max_size=5), st.integers(0, 200))

@@ -23,12 +23,12 @@ pytestmark = pytest.mark.django_db
 YEAR = 2026
 
 
-def year(act):
-    return reverse(f"due:{act}", args=[YEAR])
+def year(slug):
+    return reverse(f"due:{slug}", args=[YEAR])
 
 
-def on(act, due):
-    return reverse(f"due:{act}", args=[due.pk])
+def on(slug, due):
+    return reverse(f"due:{slug}", args=[due.pk])
 
 
 def test_yearly_workflow_from_previous_rates_to_calls(staffer):

@@ -43,10 +43,10 @@ def test_preview_lists_amounts_and_saves_nothing():
     factories.member(college=college_without_rate)
     factories.candidate(college=college)
     plan = dues.plan_dues_preparation(year=2026)
-    [ready] = plan.ready
+    [ready] = plan.colleges_with_rate
     assert (ready.college, ready.amount, set(ready.members)) == (college, Decimal("100.00"), members)
     assert plan.total == Decimal("300.00")
-    assert [entry.college for entry in plan.lacking] == [college_without_rate]
+    assert [entry.college for entry in plan.colleges_without_rate] == [college_without_rate]
     assert not Due.objects.exists()
 
 

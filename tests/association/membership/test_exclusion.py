@@ -51,8 +51,8 @@ def later(procedure, days=21):
     return procedure
 
 
-def address(act, procedure):
-    return reverse(f"exclusionprocedure:{act}", args=[procedure.pk])
+def address(slug, procedure):
+    return reverse(f"exclusionprocedure:{slug}", args=[procedure.pk])
 
 
 def test_exclusion_workflow_from_opening_to_decision(staffer, member):
@@ -76,12 +76,12 @@ def test_exclusion_workflow_from_opening_to_decision(staffer, member):
     assert "BEGIN:VEVENT" in calendar
     assert "Siège du réseau" in calendar
     procedure.refresh_from_db()
-    page = staffer.post(address("entendue", procedure), {"account": "Venue avec un avocat."})
+    page = staffer.post(address("entendue", procedure), {"hearing_report": "Venue avec un avocat."})
     assert "attendez qu’elle ait eu lieu" in shown(page)
     later(procedure)
     home = shown(staffer.get(reverse("wagtailadmin_home")))
     assert "Auditions passées, à enregistrer" in home
-    staffer.post(address("entendue", procedure), {"account": "Venue avec un avocat."})
+    staffer.post(address("entendue", procedure), {"hearing_report": "Venue avec un avocat."})
     decided = {
         "decided_on": f"{today():%d/%m/%Y}",
         "decision": "CA du jour, n° 7",
@@ -102,7 +102,7 @@ def test_notice_period_is_enforced_and_configurable(procedure):
     with pytest.raises(BusinessRuleError, match="15 jours"):
         summoned(procedure, days=14)
     assert summoned(procedure, days=15).state == "summoned"
-    MembershipRules.objects.update_or_create(pk=1, defaults={"hearing_notice": 30})
+    MembershipRules.objects.update_or_create(pk=1, defaults={"hearing_notice_days": 30})
     with pytest.raises(BusinessRuleError, match="30 jours"):
         summoned(procedure, days=29)
 
@@ -115,14 +115,14 @@ def test_member_cannot_be_excluded_before_hearing(procedure):
     with pytest.raises(BusinessRuleError):
         services.exclude_member(procedure=procedure, **arguments)
     with pytest.raises(BusinessRuleError, match="attendez"):
-        services.record_hearing(procedure=procedure, came=False, account="", user=None)
+        services.record_hearing(procedure=procedure, attended=False, hearing_report="", user=None)
     procedure.membership.refresh_from_db()
     assert procedure.membership.status == "active"
 
 
 def test_absence_from_hearing_allows_decision(procedure):
     later(summoned(procedure))
-    services.record_hearing(procedure=procedure, came=False, account="", user=None)
+    services.record_hearing(procedure=procedure, attended=False, hearing_report="", user=None)
     with pytest.raises(BusinessRuleError, match="après l’audition"):
         services.exclude_member(
             procedure=procedure, decided_on=today() - timedelta(days=9), on=today(), decision="CA", user=None
@@ -165,21 +165,21 @@ def test_procedure_cannot_be_opened_against_candidate(db):
 
 def test_member_who_left_meanwhile_is_not_excluded(procedure, member, staffer):
     later(summoned(procedure))
-    services.record_hearing(procedure=procedure, came=True, account="", user=None)
+    services.record_hearing(procedure=procedure, attended=True, hearing_report="", user=None)
     memberships.resign(membership=member, on=today())
     with pytest.raises(BusinessRuleError):
         services.exclude_member(procedure=procedure, decided_on=today(), on=today(), decision="CA", user=None)
     assert "sans objet" in shown(staffer.get(procedure.get_backoffice_url()))
 
 
-def letter(**changes):
+def resignation_data(**changes):
     days = {"letter_on": today() - timedelta(days=4), "received_on": today(), "on": today()}
     days = {name: f"{day:%d/%m/%Y}" for name, day in (days | changes).items()}
     return days | {"signatory": "Anne Petit", "capacity": "Directrice", "reason": ""}
 
 
 def test_resignation_stores_uploaded_letter(staffer, member):
-    data = letter() | {"letter": SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")}
+    data = resignation_data() | {"letter": SimpleUploadedFile("lettre.pdf", b"%PDF-1.4 lettre")}
     response = staffer.post(reverse("membership:resign", args=[member.pk]), data)
     assert response.status_code == 302, response.context["form"].errors
     member.refresh_from_db()
@@ -191,24 +191,24 @@ def test_resignation_stores_uploaded_letter(staffer, member):
 
 
 @pytest.mark.parametrize(
-    ("field", "in_days", "said"),
+    ("field", "in_days", "error"),
     [
         ("letter_on", 1, "avant d’être reçue"),
         ("received_on", 1, "dans l’avenir"),
         ("on", -9, "après la lettre"),
     ],
 )
-def test_resignation_with_dates_out_of_order_is_rejected(staffer, member, field, in_days, said):
+def test_resignation_with_dates_out_of_order_is_rejected(staffer, member, field, in_days, error):
     changes = {field: today() + timedelta(days=in_days)}
-    page = staffer.post(reverse("membership:resign", args=[member.pk]), letter(**changes))
-    assert said in shown(page)
+    page = staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(**changes))
+    assert error in shown(page)
     member.refresh_from_db()
     assert member.status == "active"
 
 
 def test_future_resignation_keeps_member_active(staffer, member):
     end = today() + timedelta(days=37)
-    staffer.post(reverse("membership:resign", args=[member.pk]), letter(on=end))
+    staffer.post(reverse("membership:resign", args=[member.pk]), resignation_data(on=end))
     member.refresh_from_db()
     assert (member.status, member.ended_on) == ("active", end)
 

@@ -178,7 +178,7 @@ def test_imported_payments_never_exceed_amount_due(present, claim):
     result = compare_imported_due(
         present, claim, college_rate=Decimal("120.00"), payment_days=60, today=today
     )
-    if result.reasons:
+    if result.errors:
         return
     already = present.paid if present else 0
     assert 0 <= result.received <= result.amount - already

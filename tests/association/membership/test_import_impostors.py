@@ -24,7 +24,7 @@ def staged(**cells):
     return upload("people", [list(row), list(row.values())])
 
 
-def refusal(batch):
+def get_error(batch):
     assert states(batch) == {"refused": 1}
     return " ".join(texts(batch.rows.get()))
 
@@ -33,14 +33,14 @@ def test_self_declared_identifier_gains_nothing_from_import():
     account = factories.UserFactory()
     intruder = factories.person(user=account)
     own_profile.edit_own_profile(person=intruder, user=account, rpps=rpps(1))
-    assert "rien ne le prouve" in refusal(staged(**{"N° RPPS": rpps(1)}))
+    assert "rien ne le prouve" in get_error(staged(**{"N° RPPS": rpps(1)}))
 
 
 def test_account_with_same_name_gains_nothing_from_import():
     hospital = factories.OrganisationFactory(finess="310781406")
     intruder = factories.person(first_name="Éva", last_name="Durand", user=factories.UserFactory())
     factories.affiliation(intruder, hospital)
-    assert "aucune de ces adresses" in refusal(staged(**POST))
+    assert "aucune de ces adresses" in get_error(staged(**POST))
     assert states(staged(**POST, Référence=intruder.reference)) == {"changed": 1}
 
 
@@ -58,7 +58,7 @@ def made_up():
 def test_record_created_by_third_party_gains_nothing_from_import(made_up):
     """A row without any e-mail address could still add an RPPS number or a phone number to the record."""
     batch = staged(**POST, **{"N° RPPS": rpps(1), "Adresses e-mail": ""})
-    assert "pas encore été reconnue" in refusal(batch)
+    assert "pas encore été reconnue" in get_error(batch)
     hospital = made_up.affiliations.get().organisation
     row = [hospital.reference, "Éva Durand", "eva@chu.invalid", "Titulaire", "01/09/2026"]
     headings = ["Organisation : référence", "Personne", "Adresse e-mail", "Qualité", "À partir du"]

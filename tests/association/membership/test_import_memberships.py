@@ -66,7 +66,7 @@ def imported(*lines, user=None):
     return batch
 
 
-def refusal(**cells):
+def get_error(**cells):
     organisation = cells.pop("organisation", None) or Organisation.objects.first()
     row = staged(line(organisation, **cells)).rows.get()
     assert row.state == "refused"
@@ -178,7 +178,7 @@ def test_imported_membership_end_ends_representations(network):
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "text"),
     [
         ({"Référence": "O99999"}, "Aucune organisation enregistrée"),
         ({"Référence": ""}, "Indiquez l’organisation"),
@@ -196,14 +196,14 @@ def test_imported_membership_end_ends_representations(network):
         ({"Collège depuis le": "01/01/2024"}, "ne peut pas précéder la candidature"),
     ],
 )
-def test_invalid_row_is_refused_with_reason(network, cells, said):
-    assert said in refusal(**cells)
+def test_invalid_row_is_refused_with_reason(network, cells, text):
+    assert text in get_error(**cells)
 
 
 def test_only_end_date_may_be_in_future(network):
     tomorrow = f"{timezone.localdate() + timedelta(days=1):%d/%m/%Y}"
-    assert "dans l’avenir" in refusal(**{"Candidature le": tomorrow})
-    assert "dans l’avenir" in refusal(**{"Admission le": tomorrow})
+    assert "dans l’avenir" in get_error(**{"Candidature le": tomorrow})
+    assert "dans l’avenir" in get_error(**{"Admission le": tomorrow})
     row = ADMITTED | SIGNED | {"Fin : nature": "Démission", "Fin le": tomorrow}
     imported(line(network, **row))
     assert Membership.objects.get().status == "active"
@@ -211,35 +211,35 @@ def test_only_end_date_may_be_in_future(network):
 
 def test_row_contradicting_existing_membership_is_refused(network):
     imported(line(network, **ADMITTED, **SIGNED))
-    assert "une adhésion en cours, dont la candidature est du 10/01/2024" in refusal(
+    assert "une adhésion en cours, dont la candidature est du 10/01/2024" in get_error(
         **{"Candidature le": "11/01/2024"}
     )
-    assert "enregistrée le 15/03/2024" in refusal(**{"Admission le": "16/03/2024"})
-    assert "il est déjà écrit « CA n° 3 »" in refusal(**ADMITTED | {"Décision d’admission": "CA n° 4"})
-    assert "déjà signée, le 01/02/2024" in refusal(**SIGNED | {"Charte : signataire": "Autre"})
-    assert "indiquez « Collège depuis le »" in refusal(Collège="Usagers")
-    assert "choisissez un jour plus tard" in refusal(
+    assert "enregistrée le 15/03/2024" in get_error(**{"Admission le": "16/03/2024"})
+    assert "il est déjà écrit « CA n° 3 »" in get_error(**ADMITTED | {"Décision d’admission": "CA n° 4"})
+    assert "déjà signée, le 01/02/2024" in get_error(**SIGNED | {"Charte : signataire": "Autre"})
+    assert "indiquez « Collège depuis le »" in get_error(Collège="Usagers")
+    assert "choisissez un jour plus tard" in get_error(
         **{"Collège": "Usagers", "Collège depuis le": "10/01/2024"}
     )
-    assert "enregistré depuis le 10/01/2024" in refusal(**{"Collège depuis le": "11/01/2024"})
+    assert "enregistré depuis le 10/01/2024" in get_error(**{"Collège depuis le": "11/01/2024"})
 
 
 def test_attached_site_closed_organisation_and_partner_are_refused(network):
     from association.organisations.models import Partnership
 
     site = OrganisationFactory(kind="site", parent=network)
-    assert "c’est son entité juridique" in refusal(organisation=site)
+    assert "c’est son entité juridique" in get_error(organisation=site)
     closed = OrganisationFactory(closed_on=date(2023, 1, 1))
-    assert "fermée depuis le 01/01/2023" in refusal(organisation=closed)
+    assert "fermée depuis le 01/01/2023" in get_error(organisation=closed)
     partner = OrganisationFactory()
     Partnership.objects.create(organisation=partner, kind="network", start_on=date(2020, 1, 1))
-    assert "partenaire du réseau" in refusal(organisation=partner)
+    assert "partenaire du réseau" in get_error(organisation=partner)
 
 
 def test_former_member_can_reapply_only_after_membership_ends(network):
     ended = line(network, **ADMITTED, **SIGNED, **{"Fin : nature": "Démission", "Fin le": "31/12/2024"})
     imported(ended)
-    assert "court jusqu’au 31/12/2024" in refusal(**{"Candidature le": "01/06/2024"})
+    assert "court jusqu’au 31/12/2024" in get_error(**{"Candidature le": "01/06/2024"})
     imported(ended, line(network, **{"Candidature le": "01/02/2025"}))
     assert Membership.objects.count() == 2
 
@@ -296,11 +296,11 @@ lines = st.fixed_dictionaries(
 )
 
 
-def told(organisation, said):
-    cells = {heading: cell for heading, cell in said.items() if heading != "signed"}
-    if said["signed"]:
+def build_row(organisation, text):
+    cells = {heading: cell for heading, cell in text.items() if heading != "signed"}
+    if text["signed"]:
         for heading, value in SIGNED.items():
-            cells[heading] = said["signed"] if "signée le" in heading else value
+            cells[heading] = text["signed"] if "signée le" in heading else value
     if not (cells["Fin le"] and cells["Fin : nature"]):
         cells["Fin le"] = cells["Fin : nature"] = ""
     return {"Référence": organisation.reference} | cells
@@ -308,17 +308,17 @@ def told(organisation, said):
 
 @few_examples
 @given(st.lists(lines, min_size=1, max_size=4))
-def test_colleges_never_overlap_and_undo_restores_state(network, said):
+def test_colleges_never_overlap_and_undo_restores_state(network, text):
     Signature.objects.all().delete()
     Membership.objects.all().delete()
     confirmed_batches = []
-    for row_data in said:
+    for row_data in text:
         before = everything()
-        batch = staged(told(network, row_data))
+        batch = staged(build_row(network, row_data))
         if states(batch).keys() & {"new", "changed"}:
             confirm(batch=batch, user=None)
             confirmed_batches.append((batch, before))
-            assert states(staged(told(network, row_data))) == {"unchanged": 1}
+            assert states(staged(build_row(network, row_data))) == {"unchanged": 1}
             for membership in Membership.objects.all():
                 stored = (membership.status, membership.active_from, membership.ended_on)
                 compute_statuses([membership])

@@ -60,13 +60,13 @@ class ConcurrentMembershipTests(TransactionTestCase):
         assert opened(2026, 2026) == ["done", "refused"]
         assert Message.objects.count() == 1, "each member is written to once"
 
-    def prepare_again_while(self, act, *, locked):
+    def prepare_again_while(self, action, *, locked):
         """Prepare the year again at 80 euros instead of 120, while another user acts on one of its dues."""
         due = owing(organisation=factories.OrganisationFactory(email="contact@essai.invalid"))
         DuesRate.objects.update(amount=Decimal("80.00"))
         with nullcontext() if locked else without_locks():
             about_to_write = [(Due, "save"), (Payment.objects, "create")]
-            run_race(partial(dues.prepare_dues, year=YEAR), act(due), before=about_to_write)
+            run_race(partial(dues.prepare_dues, year=YEAR), action(due), before=about_to_write)
         return read(due)
 
     def test_call_email_amount_matches_due_during_rate_change(self):

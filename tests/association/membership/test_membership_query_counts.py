@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db
 #: Enough rows to trigger the repeated-query guard (tests/guards.py).
 SEVERAL = range(7)
 #: The maximum number of queries for any of these pages.
-MOST = 45
+MAX_QUERIES = 45
 
 
 @pytest.fixture
@@ -55,7 +55,7 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
 
     def opens(*addresses):
         for url in addresses:
-            assert count_page_queries(staffer, url) <= MOST, url
+            assert count_page_queries(staffer, url) <= MAX_QUERIES, url
 
     opens(
         reverse("membership:inspect", args=[members[0].pk]),
@@ -74,7 +74,7 @@ def test_membership_pages_stay_within_query_budget(staffer, members):
     confirmation_campaign = confirmations.open_campaign(year=YEAR, deadline=deadline)
     Confirmation.objects.update(asked_on=today() - timedelta(days=20))
     confirmation = confirmation_campaign.confirmations.get(organisation=members[0].organisation)
-    token = ConfirmationLink(confirmation, confirmation.asked).token
+    token = ConfirmationLink(confirmation, confirmation.recipient).token
     opens(
         confirmation_campaign.get_backoffice_url(),
         reverse("confirmationcampaign:relancer", args=[confirmation_campaign.pk]),

@@ -155,20 +155,20 @@ standings = st.lists(
         college=st.sampled_from(["A", "B", None]),
         department=st.sampled_from(["31", "81", None]),
     ),
-    unique_by=lambda one: one.organisation,
+    unique_by=lambda snapshot: snapshot.organisation,
 )
 
 
 @given(standings, standings)
 def test_cells_sum_to_total_and_movements_match_difference(now, before):
     comparison = MemberComparison(now, before)
-    total = comparison.figure()
+    total = comparison.count()
     assert (total.now, total.before) == (len(now), len(before))
-    cells = [comparison.figure(*place) for place in comparison.places]
+    cells = [comparison.count(*place) for place in comparison.places]
     assert sum(cell.now for cell in cells) == total.now
     assert sum(cell.before for cell in cells) == total.before
-    assert sum(comparison.figure(college).now for college in ("A", "B", None)) == total.now
-    assert len(comparison.came()) - len(comparison.left()) == total.difference
+    assert sum(comparison.count(college).now for college in ("A", "B", None)) == total.now
+    assert len(comparison.get_arrivals()) - len(comparison.get_departures()) == total.difference
 
 
 # --- authorised facilities that are not members ------------------------------------------

@@ -15,7 +15,7 @@ from association.membership.models import (
     MembershipEvent,
     Signature,
 )
-from association.membership.models.membership_rules import both_texts
+from association.membership.models.membership_rules import get_default_required_texts
 from association.membership.representatives.models import Representative
 from association.membership.rules.lifecycle import (
     DatedEvent,
@@ -125,13 +125,13 @@ def test_status_on_date_matches_event_replay(db, events, signatures, day):
     dated_events = [DatedEvent(kind, when) for when, kind in sorted(events, key=lambda event: event[0])]
     membership = Membership.objects.create(
         organisation=factories.OrganisationFactory(),
-        active_from=get_activation_date(dated_events, signatures, both_texts()),
+        active_from=get_activation_date(dated_events, signatures, get_default_required_texts()),
         ended_on=get_end_date(dated_events),
     )
     for dated_event in dated_events:
         MembershipEvent.objects.create(membership=membership, kind=dated_event.kind, on=dated_event.on)
     row = Membership.objects.with_status(day).get()
-    expected = compute_membership_state(dated_events, signatures, day, both_texts()).status
+    expected = compute_membership_state(dated_events, signatures, day, get_default_required_texts()).status
     assert row.status_on == expected
     assert Membership.objects.active(day).exists() == (expected == "active")
 

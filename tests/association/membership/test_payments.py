@@ -67,9 +67,9 @@ def test_payment_is_cancelled_by_reversal_with_reason():
 class AnySequence(TestCase):
     @given(st.lists(st.tuples(st.booleans(), st.integers(1, 9000)), max_size=8))
     @few_examples
-    def test_stored_payments_plus_outstanding_equal_amount(self, acts):
+    def test_stored_payments_plus_outstanding_equal_amount(self, operations):
         due = called()
-        for is_payment, number in acts:
+        for is_payment, number in operations:
             active_payments = Payment.objects.filter(due=due, cancels=None, cancelled_by=None)
             try:
                 if is_payment:

@@ -12,10 +12,10 @@ from association.membership.confirmations.rules import (
 
 FIELDS = st.sampled_from(["street", "city", "phone", "email"])
 VALUE = st.sampled_from(["", "a", "b", "c"])
-SHEETS = st.fixed_dictionaries(dict.fromkeys(("street", "city", "phone", "email"), VALUE))
+FIELD_VALUES = st.fixed_dictionaries(dict.fromkeys(("street", "city", "phone", "email"), VALUE))
 
 
-@given(SHEETS, SHEETS, SHEETS, st.sets(FIELDS))
+@given(FIELD_VALUES, FIELD_VALUES, FIELD_VALUES, st.sets(FIELDS))
 def test_only_accepted_fields_are_written(then, wanted, now, accepted):
     proposed = build_proposed_changes(diff_values(then, wanted), now)
     writes = get_changes_to_apply(proposed, accepted)
@@ -29,14 +29,14 @@ def test_only_accepted_fields_are_written(then, wanted, now, accepted):
         assert old == now[name] != new, "the log tells what was really there"
 
 
-@given(SHEETS, SHEETS, SHEETS)
+@given(FIELD_VALUES, FIELD_VALUES, FIELD_VALUES)
 def test_value_changed_since_proposal_is_a_conflict(then, wanted, now):
     for line in build_proposed_changes(diff_values(then, wanted), now):
         assert line.is_conflict == (now[line.field] not in (then[line.field], wanted[line.field]))
         assert not (line.is_conflict and line.is_done)
 
 
-@given(SHEETS, SHEETS, SHEETS, SHEETS)
+@given(FIELD_VALUES, FIELD_VALUES, FIELD_VALUES, FIELD_VALUES)
 def test_hash_changes_only_when_a_proposed_field_changes(then, wanted, now, later):
     values = diff_values(then, wanted)
     same = all(now[name] == later[name] for name in values)
@@ -46,6 +46,6 @@ def test_hash_changes_only_when_a_proposed_field_changes(then, wanted, now, late
     ) == same
 
 
-@given(SHEETS)
-def test_diff_of_identical_values_is_empty(sheet):
-    assert diff_values(sheet, dict(sheet)) == {}
+@given(FIELD_VALUES)
+def test_diff_of_identical_values_is_empty(field_values):
+    assert diff_values(field_values, dict(field_values)) == {}

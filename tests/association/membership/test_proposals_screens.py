@@ -29,15 +29,15 @@ def proposal(hospital):
     return proposals.propose(organisation=hospital, values=values, comment="Depuis lundi", user=user)
 
 
-def address(act, proposal):
-    return reverse(f"changeproposal:{act}", args=[proposal.pk])
+def address(slug, proposal):
+    return reverse(f"changeproposal:{slug}", args=[proposal.pk])
 
 
-def answer(client, act, proposal, accepted=(), said="", **data):
+def answer(client, slug, proposal, accepted=(), explanation="", **data):
     """Open an action's page, then submit its form with the `accepted` fields ticked."""
-    seen = client.get(address(act, proposal)).context["form"].initial["seen"]
-    data = {"seen": seen, "accepted": list(accepted), "answer": said} | data
-    return client.post(address(act, proposal), data, follow=True)
+    seen = client.get(address(slug, proposal)).context["form"].initial["seen"]
+    data = {"seen": seen, "accepted": list(accepted), "answer": explanation} | data
+    return client.post(address(slug, proposal), data, follow=True)
 
 
 def test_detail_page_shows_proposed_and_current_values(staffer, proposal):
@@ -80,7 +80,7 @@ def test_refusal_requires_reply(staffer, proposal, hospital):
     page = answer(staffer, "refuser", proposal)
     assert "Champ requis" in shown(page)
     assert ChangeProposal.objects.get().is_waiting
-    answer(staffer, "refuser", proposal, said="Ce n’est pas votre site.")
+    answer(staffer, "refuser", proposal, explanation="Ce n’est pas votre site.")
     assert ChangeProposal.objects.get().state == "declined"
     hospital.refresh_from_db()
     assert hospital.street == "1 rue Vieille"
@@ -144,5 +144,5 @@ def test_dashboard_shows_pending_proposal(staffer, proposal):
     page = shown(staffer.get("/admin/"))
     assert "Modifications proposées par les adhérents" in page
     assert "Clinique des Essais" in page
-    answer(staffer, "refuser", proposal, said="Non.")
+    answer(staffer, "refuser", proposal, explanation="Non.")
     assert "Modifications proposées par les adhérents" not in shown(staffer.get("/admin/"))

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 State = ChangeProposal.State
 
 
-def representative_of(organisation, kind="holder", **fields):
+def make_representative(organisation, kind="holder", **fields):
     """Return a new account whose person represents the organisation."""
     user = factories.UserFactory()
     person = factories.person(email=f"rep{user.pk}@clinique.invalid", user=user, **fields)
@@ -49,7 +49,7 @@ def hospital(db):
 
 @pytest.fixture
 def user(hospital):
-    return representative_of(hospital, first_name="Anne", last_name="Martin")
+    return make_representative(hospital, first_name="Anne", last_name="Martin")
 
 
 @pytest.fixture
@@ -67,7 +67,7 @@ def test_proposal_stores_only_changed_fields_with_old_values(hospital, user):
 
 
 @pytest.mark.parametrize(
-    ("values", "said"),
+    ("values", "error"),
     [
         ({}, "Rien ne change"),
         ({"phone": "123456"}, "Téléphone.*10 chiffres"),
@@ -79,8 +79,8 @@ def test_proposal_stores_only_changed_fields_with_old_values(hospital, user):
         ({"contacts": [{"label": "Accueil", "phone": "", "email": ""}]}, "un téléphone ou une adresse"),
     ],
 )
-def test_invalid_or_unchanged_proposal_is_refused(hospital, user, values, said):
-    with pytest.raises(BusinessRuleError, match=said):
+def test_invalid_or_unchanged_proposal_is_refused(hospital, user, values, error):
+    with pytest.raises(BusinessRuleError, match=error):
         proposals.propose(organisation=hospital, values=values, user=user)
     assert not ChangeProposal.objects.exists()
 
@@ -102,7 +102,7 @@ def test_only_current_representative_can_propose(hospital, user):
 def test_single_pending_proposal_can_be_edited_or_withdrawn(hospital, user, proposal):
     with pytest.raises(BusinessRuleError, match="attend déjà"):
         proposals.propose(organisation=hospital, values={"city": "Albi"}, user=user)
-    deputy = representative_of(hospital, kind="deputy")
+    deputy = make_representative(hospital, kind="deputy")
     proposals.revise(proposal=proposal, values={"city": "Albi"}, user=deputy)
     proposal.refresh_from_db()
     assert (proposal.values, proposal.proposed_by) == ({"city": ["Toulouse", "Albi"]}, deputy)
@@ -198,7 +198,7 @@ def test_rights_end_on_the_day_the_representation_ends(hospital, user, proposal)
 class TestConcurrentProposalDecisions(TransactionTestCase):
     def test_only_one_concurrent_decision_succeeds(self):
         hospital = factories.OrganisationFactory()
-        user = representative_of(hospital)
+        user = make_representative(hospital)
         proposal = proposals.propose(organisation=hospital, values={"city": "Albi"}, user=user)
         calls = [partial(decide, proposal, "city", user=factories.UserFactory()) for _ in range(2)]
         assert run_concurrently(*calls) == ["done", "refused"]

@@ -35,7 +35,7 @@ def known(first_name="Anne", last_name="Martin", hospital=None, **fields):
     return person
 
 
-def sheet(client, record):
+def detail_page(client, record):
     return shown(client.get(record.get_backoffice_url()))
 
 
@@ -50,11 +50,11 @@ def test_representative_is_designated_from_organisation_page(staffer, hospital):
             "decision": "Lettre du 20 mars 2024"}  # fmt: skip
     response = staffer.post(action["url"], data, follow=True)
     assert "la désignation est enregistrée" in shown(response)
-    text = sheet(staffer, hospital)
+    text = detail_page(staffer, hospital)
     for expected in ("Anne Martin", "Titulaire", "1er avril 2024", "Lettre du 20 mars 2024"):
         assert expected in text, expected
-    assert "Clinique des Essais" in sheet(staffer, person)
-    assert "Représente" in sheet(staffer, person)
+    assert "Clinique des Essais" in detail_page(staffer, person)
+    assert "Représente" in detail_page(staffer, person)
 
 
 def test_unusual_designation_shows_warning_and_needs_confirmation(staffer, hospital):
@@ -89,21 +89,21 @@ def test_holder_is_notified_of_new_representatives_including_imports(staffer, ho
     row = factories.representative(known(hospital=hospital), hospital)
     deputy, today = known("Éva", "Durand", hospital), f"{timezone.localdate():%d/%m/%Y}"
 
-    def told():
+    def notifications():
         return [" ".join(mail.text.split()) for mail in mailed("anne.martin@clinique.invalid")]
 
     staffer.post(
         reverse("representative:corriger", args=[row.pk]), {"kind": "holder", "start_on": "01/05/2024"}
     )
-    assert told() == [], "a day of the past changes nothing"
+    assert notifications() == [], "a day of the past changes nothing"
     data = {"organisation": hospital.pk, "person": deputy.pk, "kind": "deputy", "start_on": today}
     staffer.post(reverse("representative:add"), data)
-    assert "Éva Durand, suppléant" in told()[0]
+    assert "Éva Durand, suppléant" in notifications()[0]
     headings = ["Organisation : référence", "Personne : référence", "Qualité", "À partir du"]
     line = [hospital.reference, deputy.reference, "Titulaire", "01/01/2099"]
     batch = upload("representatives", [headings, line])
     confirm(batch=batch, user=factories.UserFactory())
-    assert "Éva Durand, titulaire" in told()[1]
+    assert "Éva Durand, titulaire" in notifications()[1]
 
 
 def test_holder_is_notified_of_representatives_added_by_merge(hospital):
@@ -123,7 +123,7 @@ def test_a_representation_is_ended_once(staffer, hospital):
     assert "n’est pas possible" in shown(second_response)
     row.refresh_from_db()
     assert row.end_on == date(2025, 5, 1)
-    assert "Ne représente plus depuis le 1er mai 2025" in sheet(staffer, row)
+    assert "Ne représente plus depuis le 1er mai 2025" in detail_page(staffer, row)
 
 
 def test_correction_logs_previous_values(staffer, hospital):
@@ -185,7 +185,7 @@ def test_export_includes_email_and_departure_warning(staffer, four):
     assert staffer.get(reverse("representative:index"), {"export": "xlsx"}).status_code == 200
 
 
-def cards(client):
+def panel_titles(client):
     page = shown(client.get("/admin/"))
     return [
         title
@@ -199,11 +199,11 @@ def cards(client):
 
 
 def test_dashboard_lists_representations_to_verify(staffer, hospital):
-    assert cards(staffer) == ["Membres sans représentant"]
+    assert panel_titles(staffer) == ["Membres sans représentant"]
     page = staffer.get(reverse("organisation:index"), {"membership": "member", "silent": "yes"})
     assert list(page.context["object_list"]) == [hospital]
     factories.representative(factories.PersonFactory(), hospital)
-    assert cards(staffer) == [
+    assert panel_titles(staffer) == [
         "Représentants qui n’exercent plus à leur organisation",
         "Représentants sans adresse e-mail",
     ]
@@ -212,7 +212,7 @@ def test_dashboard_lists_representations_to_verify(staffer, hospital):
 def test_future_representative_is_labelled(staffer, hospital):
     tomorrow = timezone.localdate() + timedelta(days=1)
     row = factories.representative(known(hospital=hospital), hospital, start_on=tomorrow)
-    assert "Représente à partir du" in sheet(staffer, row)
+    assert "Représente à partir du" in detail_page(staffer, row)
 
 
 def test_read_only_user_sees_no_actions(staff_client, hospital):

@@ -31,7 +31,7 @@ def designate(organisation, person=None, kind=HOLDER, start_on=JANUARY, **fields
     return factories.representative(person, organisation, kind, start_on, **fields)
 
 
-def speaking(organisation, on):
+def terms_on(organisation, on):
     """Return the sorted (kind, person) pairs of the organisation's representatives on a date."""
     rows = Representative.objects.of(organisation).active(on)
     return sorted((row.kind, row.person) for row in rows)
@@ -76,22 +76,22 @@ def test_holder_replacement_leaves_no_gap_or_overlap(hospital):
     current_term = designate(hospital, old_holder)
     new_term = representatives.replace(row=current_term, person=new_holder, on=MAY, decision="CA n° 4")
     assert (new_term.start_on, new_term.decision) == (MAY, "CA n° 4")
-    assert speaking(hospital, date(2025, 4, 30)) == [("holder", old_holder)]
-    assert speaking(hospital, MAY) == [("holder", new_holder)]
+    assert terms_on(hospital, date(2025, 4, 30)) == [("holder", old_holder)]
+    assert terms_on(hospital, MAY) == [("holder", new_holder)]
 
 
 def test_promoting_deputy_to_holder_ends_deputy_term(hospital):
     holder, deputy = designate(hospital), designate(hospital, kind=DEPUTY)
     representatives.replace(row=holder, person=deputy.person, on=MAY)
-    assert speaking(hospital, MAY) == [("holder", deputy.person)]
+    assert terms_on(hospital, MAY) == [("holder", deputy.person)]
 
 
 @pytest.mark.parametrize(
-    ("on", "said"), [(JANUARY, "choisissez un jour plus tard"), (JULY, "se termine déjà le 01/07/2025")]
+    ("on", "error"), [(JANUARY, "choisissez un jour plus tard"), (JULY, "se termine déjà le 01/07/2025")]
 )
-def test_a_holder_is_replaced_during_the_term_only(hospital, on, said):
+def test_a_holder_is_replaced_during_the_term_only(hospital, on, error):
     holder = designate(hospital, end_on=JULY)
-    with pytest.raises(BusinessRuleError, match=said):
+    with pytest.raises(BusinessRuleError, match=error):
         representatives.replace(row=holder, person=factories.PersonFactory(), on=on)
 
 
@@ -115,7 +115,7 @@ def test_later_holder_term_is_never_silently_shortened(hospital):
 def test_representation_ends_once_and_only_after_its_start(hospital):
     row = designate(hospital)
     representatives.end(row=row, on=MAY)
-    assert speaking(hospital, date(2025, 4, 30)) and not speaking(hospital, MAY)
+    assert terms_on(hospital, date(2025, 4, 30)) and not terms_on(hospital, MAY)
     with pytest.raises(BusinessRuleError, match="se termine déjà"):
         representatives.end(row=row, on=MAY)
     other = designate(hospital, start_on=JULY)
@@ -141,7 +141,7 @@ def test_start_before_membership_is_allowed_with_warning(hospital):
     site = factories.OrganisationFactory(kind="site", parent=hospital)
     person = factories.person(email="anne@clinique.invalid")
     factories.affiliation(person, site)
-    remarks = representatives.remarks
+    remarks = representatives.get_warnings
     assert "pas d’adhésion en cours" in remarks(organisation=hospital, person=person, start_on=MAY)[0]
     factories.member(hospital, on=MAY)
     assert "membre depuis le 01/05/2025" in remarks(organisation=hospital, person=person, start_on=JANUARY)[0]
@@ -178,7 +178,7 @@ class TestConcurrentDesignations(TransactionTestCase):
         ]
         assert run_concurrently(*calls) == ["done", "refused"]
         organisation = Organisation.objects.get(pk=self.hospital.pk)
-        assert len(speaking(organisation, MAY)) == 1
+        assert len(terms_on(organisation, MAY)) == 1
 
 
 def test_holder_is_notified_of_suspension_without_reason(hospital):

@@ -16,7 +16,7 @@ DAYS = [DAY + timedelta(days=n) for n in range(30)]
 def lists(draw):
     """Draw the mandates of two organisations, each with one holder per day and no duplicate person."""
     rows = []
-    for stays in (True, False):
+    for is_kept in (True, False):
         for key in range(draw(st.integers(0, 5))):
             start = draw(st.integers(0, 20))
             length = draw(st.none() | st.integers(1, 12))
@@ -26,18 +26,18 @@ def lists(draw):
                 draw(st.sampled_from([HOLDER, DEPUTY])),
                 DAY + timedelta(days=start),
                 end,
-                (stays, key),
-                stays=stays,
+                (is_kept, key),
+                is_kept=is_kept,
             )
-            others = [other for other in rows if other.stays == stays and other.overlaps(term)]
+            others = [other for other in rows if other.is_kept == is_kept and other.overlaps(term)]
             if not any(other.person == term.person or other.role == term.role == HOLDER for other in others):
                 rows.append(term)
     return rows
 
 
-def mandate(key, start, end, *, stays, role=HOLDER, person="A"):
+def mandate(key, start, end, *, is_kept, role=HOLDER, person="A"):
     days = [DAY + timedelta(days=n) if n is not None else None for n in (start, end)]
-    return MergedTerm(person, role, *days, key, stays=stays)
+    return MergedTerm(person, role, *days, key, is_kept=is_kept)
 
 
 def active_mandates(mandates, day, **wanted):
@@ -51,8 +51,8 @@ def active_mandates(mandates, day, **wanted):
 # Ended mandates count too: a deputy from the 10th to the 22nd who was holder from the 19th.
 @example(
     [
-        mandate("holder", 19, 25, stays=False),
-        mandate("deputy", 10, 22, stays=True, role=DEPUTY),
+        mandate("holder", 19, 25, is_kept=False),
+        mandate("deputy", 10, 22, is_kept=True, role=DEPUTY),
     ]
 )
 @given(lists())
@@ -71,12 +71,14 @@ def test_merge_keeps_every_representative_and_the_kept_holder(mandates):
         before, after = active_mandates(mandates, day), active_mandates(resolved, day)
         assert {term.person for term in before} == {term.person for term in after}
         holders = {term.person for term in active_mandates(mandates, day, role=HOLDER)}
-        surviving_holders = {term.person for term in active_mandates(mandates, day, role=HOLDER, stays=True)}
+        surviving_holders = {
+            term.person for term in active_mandates(mandates, day, role=HOLDER, is_kept=True)
+        }
         assert {term.person for term in active_mandates(resolved, day, role=HOLDER)} == (
             surviving_holders or holders
         )
 
 
 def test_duplicate_mandates_merge_into_one_covering_both_periods():
-    duplicates = [mandate("kept", 5, 10, stays=True), mandate("other", 0, None, stays=False)]
-    assert resolve_term_conflicts(duplicates) == [mandate("kept", 0, None, stays=True)]
+    duplicates = [mandate("kept", 5, 10, is_kept=True), mandate("other", 0, None, is_kept=False)]
+    assert resolve_term_conflicts(duplicates) == [mandate("kept", 0, None, is_kept=True)]

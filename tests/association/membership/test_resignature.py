@@ -116,7 +116,7 @@ def test_member_signs_by_link_and_keeps_membership(campaign, members):
     assert "C’est signé" in page
     signature = alpha.signatures.get(text=campaign.text)
     assert (signature.signatory, signature.capacity) == ("Rep Alpha", "Directrice")
-    assert signature.online.address == "alpha@essais.invalid"
+    assert signature.online.email == "alpha@essais.invalid"
     for membership in Membership.objects.filter(pk__in=[member.pk for member in members]):
         assert (membership.status, membership.active_from) == ("active", since)
 
@@ -189,20 +189,20 @@ def test_closing_campaign_revokes_links_and_keeps_signatures(campaign, members):
 
 
 @pytest.mark.parametrize(
-    ("text", "days", "said"),
+    ("text", "days", "error"),
     [
         ({"adopted_on": timedelta(days=5)}, 30, "n’est adopté que"),
         ({}, -1, "La date limite est passée"),
     ],
 )
-def test_invalid_campaign_cannot_be_opened(db, text, days, said):
+def test_invalid_campaign_cannot_be_opened(db, text, days, error):
     if "adopted_on" in text:
         text = {"adopted_on": today() + text["adopted_on"]}
     founding_text = factories.FoundingTextFactory(
         **{"kind": "network_charter", "version": "9", "adopted_on": today()} | text
     )
     campaign = SignatureCampaign.objects.create(text=founding_text, deadline=today() + timedelta(days=days))
-    with pytest.raises(BusinessRuleError, match=said):
+    with pytest.raises(BusinessRuleError, match=error):
         campaigns.open_campaign(campaign=campaign, user=None)
 
 

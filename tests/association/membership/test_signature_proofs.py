@@ -68,7 +68,7 @@ def assert_proof_is_complete(response, online):
         "Anne Relais, Directrice",
         "habilité à engager l’organisation",
         "anne@essais.invalid",
-        f"{timezone.localtime(online.at):%H:%M:%S}",
+        f"{timezone.localtime(online.signed_at):%H:%M:%S}",
         online.reference,
     ):
         assert expected in document.words, expected

@@ -110,7 +110,7 @@ def test_a_label_changed_by_staff_survives_the_next_version(tmp_path):
     entry = OrganisationType.objects.get(code="ch")
     assert entry.label == "Hôpital public"
     assert entry.order == 35, "what staff did not touch follows the product"
-    assert (result.updated, result.kept) == (1, 1)
+    assert (result.updated, result.customised) == (1, 1)
 
 
 def test_unedited_label_is_updated_by_new_version(tmp_path):

@@ -223,7 +223,7 @@ def test_confirmation_remarks_are_hidden_from_the_person_asked(client, person):
     Confirmation.objects.create(
         campaign=ConfirmationCampaign.objects.create(year=2027, deadline=today()),
         organisation=factories.OrganisationFactory(display_name="Clinique des Essais"),
-        asked=person,
+        recipient=person,
         remarks="Il est licencié",
         settlement="Retiré du registre",
     )

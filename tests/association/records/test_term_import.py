@@ -100,7 +100,7 @@ def thorax(db):
 
 
 @pytest.fixture(params=["clinic", "thorax"])
-def sheet(request):
+def term_format(request):
     return request.getfixturevalue(request.param)
 
 
@@ -114,45 +114,45 @@ def eva(db):
     return factories.person(first_name="Éva", last_name="Durand", email="eva@clinique.invalid")
 
 
-def test_row_creates_term(sheet, anne):
-    if sheet.name == "representatives":
-        factories.affiliation(anne, sheet.of)
-    batch = sheet.staged(sheet.line(anne))
+def test_row_creates_term(term_format, anne):
+    if term_format.name == "representatives":
+        factories.affiliation(anne, term_format.of)
+    batch = term_format.staged(term_format.line(anne))
     row = batch.rows.get()
-    assert (row.state, row.title, row.warned) == ("new", f"Anne Martin, {sheet.of}", False)
-    assert not sheet.rows.exists()
+    assert (row.state, row.title, row.warned) == ("new", f"Anne Martin, {term_format.of}", False)
+    assert not term_format.rows.exists()
     confirm(batch=batch, user=None)
-    term = sheet.rows.get()
-    assert (term.person, getattr(term, sheet.service.within)) == (anne, sheet.of)
-    assert getattr(term, sheet.service.role) in ("holder", "member")
+    term = term_format.rows.get()
+    assert (term.person, getattr(term, term_format.service.parent_field)) == (anne, term_format.of)
+    assert getattr(term, term_format.service.role_field) in ("holder", "member")
     assert (term.start_on, term.end_on, term.decision) == (date(2024, 4, 1), None, "Lettre de mars")
     entry = AuditEntry.objects.for_instance(term).get()
-    assert (entry.action, entry.data["import"]) == (sheet.service.designated, batch.pk)
+    assert (entry.action, entry.data["import"]) == (term_format.service.designate_action, batch.pk)
 
 
-def test_reimporting_same_file_changes_nothing(sheet, anne, eva):
-    on_behalf_cells = {"Au titre de : FINESS": "310000484"} if sheet.name == "group-roles" else {}
+def test_reimporting_same_file_changes_nothing(term_format, anne, eva):
+    on_behalf_cells = {"Au titre de : FINESS": "310000484"} if term_format.name == "group-roles" else {}
     factories.OrganisationFactory(finess="310000484")
-    lines = [sheet.line(anne), sheet.line(eva, 1, "01/05/2024", **on_behalf_cells)]
-    sheet.imported(*lines)
-    assert states(sheet.staged(*lines)) == {"unchanged": 2}
-    headings, rows = get_format(sheet.name).exported()
-    reimport = upload(sheet.name, [headings, *[list(map(str, row)) for row in rows]])
+    lines = [term_format.line(anne), term_format.line(eva, 1, "01/05/2024", **on_behalf_cells)]
+    term_format.imported(*lines)
+    assert states(term_format.staged(*lines)) == {"unchanged": 2}
+    headings, rows = get_format(term_format.name).exported()
+    reimport = upload(term_format.name, [headings, *[list(map(str, row)) for row in rows]])
     assert states(reimport) == {"unchanged": 2}
 
 
-def test_row_ends_or_corrects_existing_term(sheet, anne):
-    sheet.imported(sheet.line(anne))
-    batch = sheet.imported(sheet.line(anne, **{"Jusqu’au": "01/01/2026", "Désigné par": ""}))
+def test_row_ends_or_corrects_existing_term(term_format, anne):
+    term_format.imported(term_format.line(anne))
+    batch = term_format.imported(term_format.line(anne, **{"Jusqu’au": "01/01/2026", "Désigné par": ""}))
     assert states(batch) == {"changed": 1}
-    row = sheet.rows.get()
+    row = term_format.rows.get()
     assert (row.end_on, row.decision) == (date(2026, 1, 1), "Lettre de mars"), "an empty cell says nothing"
-    sheet.imported(sheet.line(anne, **{"Jusqu’au": "(vide)"}))
-    assert sheet.rows.get().end_on is None
+    term_format.imported(term_format.line(anne, **{"Jusqu’au": "(vide)"}))
+    assert term_format.rows.get().end_on is None
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "error"),
     [
         ({"Personne : référence": "P99999"}, "Aucune personne enregistrée"),
         ({"Personne : référence": ""}, "Indiquez la personne"),
@@ -162,12 +162,12 @@ def test_row_ends_or_corrects_existing_term(sheet, anne):
         ({"Jusqu’au": "01/04/2024"}, "La fin vient après le début"),
     ],
 )
-def test_invalid_row_is_rejected_with_reason(sheet, anne, cells, said):
-    assert said in sheet.refused(anne, **cells)
+def test_invalid_row_is_rejected_with_reason(term_format, anne, cells, error):
+    assert error in term_format.refused(anne, **cells)
 
 
 @pytest.mark.parametrize(
-    ("name", "cells", "said"),
+    ("name", "cells", "error"),
     [
         ("clinic", {"Organisation : référence": "O99999"}, "Aucune organisation enregistrée"),
         ("clinic", {"Organisation : référence": ""}, "Indiquez l’organisation"),
@@ -176,8 +176,8 @@ def test_invalid_row_is_rejected_with_reason(sheet, anne, cells, said):
         ("thorax", {"Au titre de : FINESS": "310000484"}, "Aucune organisation enregistrée"),
     ],
 )
-def test_each_format_reports_its_specific_errors(request, anne, name, cells, said):
-    assert said in request.getfixturevalue(name).refused(anne, **cells)
+def test_each_format_reports_its_specific_errors(request, anne, name, cells, error):
+    assert error in request.getfixturevalue(name).refused(anne, **cells)
 
 
 def test_people_list_imports_optional_and_backdated_group_roles(thorax, anne, eva):
@@ -203,45 +203,55 @@ def test_people_list_imports_optional_and_backdated_group_roles(thorax, anne, ev
     assert {row.person for row in thorax.rows} == {anne, eva}
 
 
-def test_conflicting_row_error_names_other_row(sheet, anne, eva):
-    second = anne if sheet.name == "group-roles" else eva
-    batch = sheet.staged(sheet.line(anne, since="01/01/2025"), sheet.line(second, since="01/01/2024"))
-    assert f"À la ligne 2, {sheet.twice}" in join_row_messages(batch.rows.get(line=3))
+def test_conflicting_row_error_names_other_row(term_format, anne, eva):
+    second = anne if term_format.name == "group-roles" else eva
+    batch = term_format.staged(
+        term_format.line(anne, since="01/01/2025"), term_format.line(second, since="01/01/2024")
+    )
+    assert f"À la ligne 2, {term_format.twice}" in join_row_messages(batch.rows.get(line=3))
 
 
-def test_change_since_preview_blocks_confirmation(sheet, anne, eva):
-    batch = sheet.staged(sheet.line(anne))
-    person, role = (anne, "member") if sheet.name == "group-roles" else (eva, "holder")
-    values = {sheet.service.within: sheet.of, sheet.service.role: role, "start_on": date(2024, 1, 1)}
-    sheet.service.designate(person=person, **values)
+def test_change_since_preview_blocks_confirmation(term_format, anne, eva):
+    batch = term_format.staged(term_format.line(anne))
+    person, role = (anne, "member") if term_format.name == "group-roles" else (eva, "holder")
+    values = {
+        term_format.service.parent_field: term_format.of,
+        term_format.service.role_field: role,
+        "start_on": date(2024, 1, 1),
+    }
+    term_format.service.designate(person=person, **values)
     with pytest.raises(StaleRowsError):
         confirm(batch=batch, user=None)
-    assert sheet.rows.get().person == person
+    assert term_format.rows.get().person == person
 
 
-def test_import_can_be_undone_only_while_unmodified(sheet, anne, eva):
-    sheet.imported(sheet.line(anne))
-    before = list(sheet.rows.values())
-    lines = [sheet.line(anne, **{"Jusqu’au": "01/01/2026"}), sheet.line(eva, 1)]
-    undo(batch=sheet.imported(*lines), user=None)
-    assert list(sheet.rows.values()) == before
-    batch = sheet.imported(*lines)
-    sheet.service.end(row=sheet.rows.get(person=eva), on=date(2025, 1, 1))
+def test_import_can_be_undone_only_while_unmodified(term_format, anne, eva):
+    term_format.imported(term_format.line(anne))
+    before = list(term_format.rows.values())
+    lines = [term_format.line(anne, **{"Jusqu’au": "01/01/2026"}), term_format.line(eva, 1)]
+    undo(batch=term_format.imported(*lines), user=None)
+    assert list(term_format.rows.values()) == before
+    batch = term_format.imported(*lines)
+    term_format.service.end(row=term_format.rows.get(person=eva), on=date(2025, 1, 1))
     with pytest.raises(ImportUndoBlockedError) as blocked:
         undo(batch=batch, user=None)
     assert "a été modifié depuis" in " ".join(blocked.value.reasons)
-    assert sheet.rows.count() == 2
+    assert term_format.rows.count() == 2
 
 
-def test_import_is_offered_to_permitted_users(staff_client, sheet, anne):
+def test_import_is_offered_to_permitted_users(staff_client, term_format, anne):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    assert sheet.label in shown(client.get(reverse("imports:index")))
+    assert term_format.label in shown(client.get(reverse("imports:index")))
     hospital = factories.OrganisationFactory(display_name="Hôpital des Essais")
-    on_behalf_cells = {"Au titre de : référence": hospital.reference} if sheet.name == "group-roles" else {}
-    page = shown(
-        client.get(reverse("imports:batch", args=[sheet.staged(sheet.line(anne, **on_behalf_cells)).pk]))
+    on_behalf_cells = (
+        {"Au titre de : référence": hospital.reference} if term_format.name == "group-roles" else {}
     )
-    for text in ("Anne Martin", str(sheet.of), *(["Hôpital des Essais"] if on_behalf_cells else [])):
+    page = shown(
+        client.get(
+            reverse("imports:batch", args=[term_format.staged(term_format.line(anne, **on_behalf_cells)).pk])
+        )
+    )
+    for text in ("Anne Martin", str(term_format.of), *(["Hôpital des Essais"] if on_behalf_cells else [])):
         assert text in page, text
 
 
@@ -268,7 +278,7 @@ def test_new_holder_ends_term_of_current_holder(clinic, anne, eva):
     clinic.imported(clinic.line(anne))
     before = list(clinic.rows.values())
     link = SigningLink.objects.create(
-        membership=membership, person=anne, address="anne@clinique.invalid", sent_at=factories.now(),
+        membership=membership, person=anne, email="anne@clinique.invalid", sent_at=factories.now(),
         expires_on=date(2035, 1, 1),
     )  # fmt: skip
     batch = clinic.staged(clinic.line(eva, since="01/05/2025"))
@@ -344,14 +354,14 @@ def test_query_count_is_independent_of_row_count(thorax, django_assert_max_num_q
             assert {result.state for result in results} == {"new"}
 
 
-def test_self_entered_identifiers_match_nobody(sheet):
+def test_self_entered_identifiers_match_nobody(term_format):
     """Otherwise a user who entered a hospital director's address or number could vote for the hospital."""
     account = factories.UserFactory(email="moi@exemple.invalid")
     intruder = factories.person(email=account.email, user=account)
     emails.add_email(person=intruder, address="directrice@clinique.invalid", source=PersonEmail.FROM_SPACE)
     own_profile.edit_own_profile(person=intruder, user=account, rpps=rpps(7))
     for cells in ({"Adresse e-mail": "directrice@clinique.invalid"}, {"N° RPPS": rpps(7)}):
-        batch = sheet.staged(sheet.line(intruder, **{"Personne : référence": ""}, **cells))
+        batch = term_format.staged(term_format.line(intruder, **{"Personne : référence": ""}, **cells))
         assert states(batch) == {"refused": 1}
     assert "rien ne le prouve" in str(batch.rows.get().messages)
-    assert states(sheet.staged(sheet.line(intruder, **{"N° RPPS": rpps(7)}))) == {"new": 1}
+    assert states(term_format.staged(term_format.line(intruder, **{"N° RPPS": rpps(7)}))) == {"new": 1}

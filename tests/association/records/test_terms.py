@@ -32,13 +32,15 @@ ALLOWED = {
     "one holder, nobody twice": (
         representatives,
         lambda there: (
-            are_unique([one.person for one in there]) and sum(one.role == HOLDER for one in there) <= 1
+            are_unique([held.person for held in there]) and sum(held.role == HOLDER for held in there) <= 1
         ),
     ),
-    "nobody one role twice": (roles, lambda there: are_unique([(one.person, one.role) for one in there])),
+    "nobody one role twice": (roles, lambda there: are_unique([(held.person, held.role) for held in there])),
     "one holder, one deputy, nobody twice": (
         mandates,
-        lambda there: are_unique([one.person for one in there]) and are_unique([one.role for one in there]),
+        lambda there: (
+            are_unique([held.person for held in there]) and are_unique([held.role for held in there])
+        ),
     ),
 }
 pytestmark = pytest.mark.parametrize(("service", "allowed"), ALLOWED.values(), ids=ALLOWED)
@@ -50,11 +52,11 @@ def is_consistent(terms, allowed):
     return all(allowed([term for term in terms if term.covers(day)]) for day in days)
 
 
-def accepted(wanted, clashes):
+def accepted(wanted, conflict_rules):
     """Return the terms that are accepted when each is submitted in turn."""
     terms = []
     for number, term in enumerate(wanted):
-        if find_term_conflict(terms, term, clashes) is None:
+        if find_term_conflict(terms, term, conflict_rules) is None:
             terms.append(replace(term, key=number))
     return terms
 
@@ -63,7 +65,7 @@ def accepted(wanted, clashes):
 def test_term_is_accepted_only_if_consistent(service, allowed, wanted):
     terms = []
     for number, term in enumerate(wanted):
-        conflict = find_term_conflict(terms, term, service.clashes)
+        conflict = find_term_conflict(terms, term, service.conflict_rules)
         has_duration = term.end_on is None or term.end_on > term.start_on
         assert (conflict is None) == (has_duration and is_consistent([*terms, term], allowed))
         if conflict is None:
@@ -76,23 +78,23 @@ def test_term_is_accepted_only_if_consistent(service, allowed, wanted):
 
 @given(wanted=st.lists(TERMS, max_size=8), correction=TERMS)
 def test_edited_term_is_compared_with_other_terms_only(service, allowed, wanted, correction):
-    terms = accepted(wanted, service.clashes)
+    terms = accepted(wanted, service.conflict_rules)
     for term in terms:
-        assert find_term_conflict(terms, term, service.clashes) is None, "itself is not in its way"
+        assert find_term_conflict(terms, term, service.conflict_rules) is None, "itself is not in its way"
         corrected = replace(correction, key=term.key)
-        if find_term_conflict(terms, corrected, service.clashes) is None:
+        if find_term_conflict(terms, corrected, service.conflict_rules) is None:
             assert is_consistent([*(other for other in terms if other.key != term.key), corrected], allowed)
 
 
 @given(wanted=st.lists(TERMS, max_size=8), following=TERMS)
 def test_superseded_terms_end_when_the_new_term_starts(service, allowed, wanted, following):
-    terms, following = accepted(wanted, service.clashes), replace(following, end_on=None)
-    superseded = get_superseded_terms(terms, following, service.clashes)
+    terms, following = accepted(wanted, service.conflict_rules), replace(following, end_on=None)
+    superseded = get_superseded_terms(terms, following, service.conflict_rules)
     superseded_keys = {term.key for term in superseded}
     remaining = [term for term in terms if term.key not in superseded_keys] + superseded
     assert is_consistent(remaining, allowed)
     assert all(term.start_on < term.end_on == following.start_on for term in superseded)
-    conflict = find_term_conflict(remaining, following, service.clashes)
+    conflict = find_term_conflict(remaining, following, service.conflict_rules)
     if conflict is None:
         assert is_consistent([*remaining, following], allowed)
     else:
@@ -100,9 +102,9 @@ def test_superseded_terms_end_when_the_new_term_starts(service, allowed, wanted,
         assert conflict[1].start_on >= following.start_on
 
 
-@given(one=TERMS, other=TERMS)
-def test_overlap_is_symmetric(service, allowed, one, other):
-    if one.end_on is None or one.end_on > one.start_on:
-        days = [day for day in [*DAYS, DAY + timedelta(days=400)] if one.covers(day) and other.covers(day)]
-        assert not days or one.overlaps(other)
-        assert one.overlaps(other) == other.overlaps(one)
+@given(held=TERMS, other=TERMS)
+def test_overlap_is_symmetric(service, allowed, held, other):
+    if held.end_on is None or held.end_on > held.start_on:
+        days = [day for day in [*DAYS, DAY + timedelta(days=400)] if held.covers(day) and other.covers(day)]
+        assert not days or held.overlaps(other)
+        assert held.overlaps(other) == other.overlaps(held)

@@ -52,7 +52,7 @@ def test_new_site_shows_checklist_and_tracks_progress(first, staff):
     for step, _ in page.context["steps"]:
         assert first.get(step.url, follow=True).status_code == 200, step.title
     CollegeFactory()
-    change_rules(required_texts=[], hearing_notice=15)
+    change_rules(required_texts=[], hearing_notice_days=15)
     staff(Role.NETWORK_ADMINISTRATOR)
     assert get_completed_steps(first) == [
         "Créer les collèges",

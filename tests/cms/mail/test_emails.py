@@ -19,7 +19,7 @@ PARTS = {
     "account/not_you",
     "account/not_your_factor",
     "account/other_ways",
-    "groups/facts",
+    "groups/meeting_details",
     "care/includes/otherwise",
     "groups/answers",
     "governance/facts",

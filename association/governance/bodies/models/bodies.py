@@ -212,8 +212,8 @@ class Mandate(Dated):
     @property
     def term(self) -> Term:
         """Return this mandate as a Term, the value object that the rules work on."""
-        cut_short = self.end_reason not in ("", self.EndReason.TERM)
-        return Term(self.person_id, self.kind, self.start_on, self.end_on, self.pk, cut_short)
+        ended_early = self.end_reason not in ("", self.EndReason.TERM)
+        return Term(self.person_id, self.kind, self.start_on, self.end_on, self.pk, ended_early)
 
     def get_backoffice_url(self) -> str:
         return reverse("mandate:inspect", args=[self.pk])

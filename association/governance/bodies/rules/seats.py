@@ -46,7 +46,7 @@ def get_seat_status(terms: Iterable[Term], on: date, *, belongs: bool = True) ->
     if current is None:
         past = [term for term in holders if term.start_on <= on]
         last = max(past, key=lambda term: term.end_on, default=None)
-        return SeatStatus.VACANT if last is None or last.cut_short else SeatStatus.EXPIRED
+        return SeatStatus.VACANT if last is None or last.ended_early else SeatStatus.EXPIRED
     if not belongs:
         return SeatStatus.ORPHANED
     if current.end_on is None or current.end_on > on + EXPIRING_WITHIN:

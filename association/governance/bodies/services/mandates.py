@@ -35,17 +35,17 @@ class MandateService(TermService):
     """
 
     model = Mandate
-    within = "seat"
-    clashes = {
+    parent_field = "seat"
+    conflict_rules = {
         TermConflict.TAKEN: lambda one, other: one.role == other.role,
         TermConflict.TWICE: lambda one, other: one.person == other.person,
     }
-    designated = "governance.seat_somebody"
-    ended = "governance.end_mandate"
-    corrected = "governance.correct_mandate"
-    logged = ("seat", "person", "organisation")
+    designate_action = "governance.seat_somebody"
+    end_action = "governance.end_mandate"
+    correct_action = "governance.correct_mandate"
+    logged_fields = ("seat", "person", "organisation")
     end_all_options = {"reason": EndReason.OTHER}
-    refusals = {
+    error_messages = {
         TermConflict.TAKEN: "Ce siège a déjà un {role} : {row.person}, {since}.",
         TermConflict.TWICE: "Cette personne occupe déjà ce siège à l’autre qualité : {row.person}, {since}.",
         "over": "Ce mandat se termine déjà le {row.end_on:%d/%m/%Y}.",
@@ -55,7 +55,7 @@ class MandateService(TermService):
     def is_superseded_by(self, other: Mandate, row: Mandate) -> bool:
         return other.kind == row.kind
 
-    def warning(self, place):
+    def notify_changes(self, place):
         return notify_on_mandate_change(place)
 
     def end_locked(self, row: Mandate, on: date, user: User | None, reason: str = EndReason.REPLACED) -> None:
@@ -84,13 +84,13 @@ class MandateService(TermService):
         audit.record(seat, "governance.close_seat", user=user, changes={"end_on": [before, on]})
         return seat
 
-    def _refuse(self, row, changed):
+    def _validate(self, row, changed):
         validate_seat_dates(row.seat, row.start_on, row.end_on)
         if row.pk is None or "organisation" in changed:
             validate_seat_college(row.seat, row.organisation, row.start_on)
         if row.pk is None or "person" in changed:
             validate_seat_holder(row.seat, row.person, row.organisation)
-        super()._refuse(row, changed)
+        super()._validate(row, changed)
 
 
 def validate_seat_dates(seat: Seat, start_on: date, end_on: date | None) -> None:

@@ -75,7 +75,7 @@ class MeetingInspectView(RecordInspectView):
         if is_left_open(meeting):
             return [Notice("Cette séance est encore ouverte : si elle est finie, levez-la.")]
         if meeting.state == State.CANCELLED:
-            return [Notice(f"Annulée : {meeting.cancelled_because}", "info")]
+            return [Notice(f"Annulée : {meeting.cancellation_reason}", "info")]
         if meeting.closed_at and meeting.lacked_quorum and not meeting.called_again:
             if meeting.without_quorum:
                 next_step = "la séance peut être convoquée une seconde fois"

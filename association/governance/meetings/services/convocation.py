@@ -225,7 +225,7 @@ def send_meeting_reminders(*, meeting: Meeting, user: User | None = None) -> Not
         get_meeting_recipients(meeting, unanswered),
         occasion=meeting.reminded_on.isoformat(),
     )
-    log_meeting_action(meeting, "governance.remind", user, data={"written": result.written})
+    log_meeting_action(meeting, "governance.remind", user, data={"written": result.queued_count})
     return result
 
 

@@ -166,7 +166,7 @@ def get_holders_and_deputies(
     index_by_seat = {
         participant.seat_id: index for index, participant in enumerate(participants) if participant.seat_id
     }
-    representatives = Representative.objects.speaking(on).filter(organisation__in=index_by_organisation)
+    representatives = Representative.objects.authorised(on).filter(organisation__in=index_by_organisation)
     mandates = Mandate.objects.active(on).filter(seat__in=index_by_seat)
     rows = [
         (index_by_organisation[row.organisation_id], row) for row in representatives.select_related("person")
@@ -309,7 +309,7 @@ def get_representatives(participant: Participant) -> QuerySet:
     if participant.seat_id:
         rows = Mandate.objects.active(on).filter(seat=participant.seat_id)
     else:
-        rows = Representative.objects.speaking(on).filter(organisation=participant.organisation_id)
+        rows = Representative.objects.authorised(on).filter(organisation=participant.organisation_id)
     return Person.objects.filter(pk__in=rows.values("person"))
 
 

@@ -210,18 +210,18 @@ class CampaignViewSet(RecordViewSet):
         "__str__",
         AbsoluteDateColumn("opened_at", label="Ouverte le", sort_key="opened_at", classname="bo-wide"),
         AbsoluteDateColumn("deadline", label="Jusqu’au", sort_key="deadline"),
-        NumberColumn("asked_number", label="Interrogés"),
-        NumberColumn("answered_number", label="Ont répondu"),
-        NumberColumn("review_number", label="À examiner"),
+        NumberColumn("asked_count", label="Interrogés"),
+        NumberColumn("answered_count", label="Ont répondu"),
+        NumberColumn("review_count", label="À examiner"),
     ]
     export = [
         ("Année", "year"),
         ("Ouverte le", "opened_at"),
         ("Dernier jour", "deadline"),
         ("Close le", "closed_at"),
-        ("Interrogés", "asked_number"),
-        ("Ont répondu", "answered_number"),
-        ("À examiner", "review_number"),
+        ("Interrogés", "asked_count"),
+        ("Ont répondu", "answered_count"),
+        ("À examiner", "review_count"),
     ]
 
     def get_queryset(self, request):
@@ -264,7 +264,7 @@ class ConfirmationInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("Demande", ["organisation", "campaign", "asked", "asked_on", "reminded_on"]),
+            self.facts("Demande", ["organisation", "campaign", "recipient", "asked_on", "reminded_on"]),
             self.facts(
                 "Réponse",
                 [
@@ -349,7 +349,7 @@ class ConfirmationViewSet(RecordViewSet):
     ]
 
     def get_queryset(self, request):
-        related = ("organisation", "campaign", "proposal", "asked")
+        related = ("organisation", "campaign", "proposal", "recipient")
         return Confirmation.objects.with_progress().with_college().select_related(*related)
 
     def search(self, queryset, text):

@@ -91,7 +91,7 @@ def get_confirmations_to_remind(campaign: ConfirmationCampaign, on: date | None 
     """Return the unanswered confirmations of current members that have not been e-mailed recently."""
     on = on or timezone.localdate()
     members = get_member_organisations(on).order_by().values("pk")
-    unanswered = campaign.confirmations.silent().filter(organisation__in=members)
+    unanswered = campaign.confirmations.unanswered().filter(organisation__in=members)
     return [
         confirmation
         for confirmation in unanswered.select_related("organisation")
@@ -120,7 +120,7 @@ def _explain_no_reminder(campaign: ConfirmationCampaign, waiting: Sequence[Confi
     """Return why no reminder was sent. `waiting` lists those that were due one but have no address."""
     if waiting:
         return f"{format_count(len(waiting), 'adhérent')} sans réponse, et sans adresse e-mail"
-    if campaign.confirmations.silent().exists():
+    if campaign.confirmations.unanswered().exists():
         return f"jamais deux fois en {REMINDER_DAYS} jours"
     return "tous ont répondu"
 
@@ -145,8 +145,8 @@ def confirm(*, confirmation: Confirmation) -> Confirmation:
         BusinessRuleError: The member has already answered, or the campaign is no longer open.
     """
     confirmation = _lock_unanswered(confirmation)
-    confirmation.answered_at, confirmation.exact = timezone.now(), True
-    confirmation.save(update_fields=["answered_at", "exact"])
+    confirmation.answered_at, confirmation.is_exact = timezone.now(), True
+    confirmation.save(update_fields=["answered_at", "is_exact"])
     mark_parts_confirmed(confirmation.organisation)
     audit.record(confirmation, "membership.confirm", data={"organisation": confirmation.organisation_id})
     return confirmation
@@ -231,8 +231,8 @@ def _send_links(
             confirmation.asked_on = today
         else:
             confirmation.reminded_on = today
-        confirmation.asked = person
-        confirmation.save(update_fields=["asked", "asked_on", "reminded_on"])
+        confirmation.recipient = person
+        confirmation.save(update_fields=["recipient", "asked_on", "reminded_on"])
         sent += 1
     audit.record(campaign, "membership.ask_confirmation", user=user, data={"written": sent})
     return sent

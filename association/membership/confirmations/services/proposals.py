@@ -203,9 +203,9 @@ def get_not_pending_message(proposal: ChangeProposal) -> str:
     state = proposal.get_state_display().lower()
     if proposal.decided_at is None:
         return f"Cette proposition n’attend plus de réponse : {state} par le représentant."
-    by_whom = f" par {proposal.decided_by}" if proposal.decided_by else ""
+    by_author = f" par {proposal.decided_by}" if proposal.decided_by else ""
     day = timezone.localtime(proposal.decided_at)
-    return f"Cette proposition a déjà reçu sa réponse : {state}{by_whom} le {day:%d/%m/%Y}."
+    return f"Cette proposition a déjà reçu sa réponse : {state}{by_author} le {day:%d/%m/%Y}."
 
 
 def _diff_with_organisation(

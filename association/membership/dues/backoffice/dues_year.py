@@ -263,7 +263,7 @@ class PrepareView(DuesYearActionView):
     def rows(self):
         new = [
             [str(membership), str(group.college), euros(group.amount)]
-            for group in self.plan.ready
+            for group in self.plan.colleges_with_rate
             for membership in group.members
         ]
         changed = [
@@ -276,35 +276,36 @@ class PrepareView(DuesYearActionView):
         plan = self.plan
         sentences = [
             f"{item.college} : {len(item.members)} à {euros(item.amount)}, soit {euros(item.total)}."
-            for item in plan.ready
+            for item in plan.colleges_with_rate
         ]
-        new = format_count(plan.number, "cotisation nouvelle")
+        new = format_count(plan.new_count, "cotisation nouvelle")
         sentences.append(f"En tout, {new}, {euros(plan.total)}. Rien ne part encore.")
         if plan.existing_count:
             sentences.append(f"Déjà préparées : {plan.existing_count}.")
         sentences += [
-            f"Sans montant, laissé de côté : {item.college} ({len(item.members)})." for item in plan.lacking
+            f"Sans montant, laissé de côté : {item.college} ({len(item.members)})."
+            for item in plan.colleges_without_rate
         ]
         sentences += [f"Sans collège, laissé de côté : {item}." for item in plan.without_college[:10]]
         return sentences
 
     def perform(self, data):
         done = dues.prepare_dues(year=self.year, user=self.request.user)
-        return f"{format_count(done.number, 'cotisation préparée')} pour {self.year}."
+        return f"{format_count(done.new_count, 'cotisation préparée')} pour {self.year}."
 
 
 class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
-    """The base view for a bulk action that e-mails members. Subclasses list the dues in `owing`."""
+    """The base view for a bulk action that e-mails members. Subclasses list the dues in `dues`."""
 
     no_email_label = "sans adresse"
 
     @cached_property
     def recipients_by_id(self):
-        return get_organisation_recipients(due.membership.organisation_id for due in self.owing)
+        return get_organisation_recipients(due.membership.organisation_id for due in self.dues)
 
     def get_missing_email_warnings(self) -> list[str]:
         """Return a sentence about the members that have no e-mail address, if there are any."""
-        count = sum(due.membership.organisation_id not in self.recipients_by_id for due in self.owing)
+        count = sum(due.membership.organisation_id not in self.recipients_by_id for due in self.dues)
         if not count:
             return []
         return [
@@ -324,19 +325,17 @@ class CallAllView(DuesMailingView):
     no_email_label = "sans adresse : à imprimer"
 
     @cached_property
-    def owing(self) -> list[Due]:
+    def dues(self) -> list[Due]:
         uncalled = dues.get_dues_to_call(self.year).select_related("membership__organisation")
         return list(uncalled.order_by("membership__organisation__search_text", "pk"))
 
     def rows(self):
-        return [
-            [str(due.membership), euros(due.outstanding), self.get_email_label(due)] for due in self.owing
-        ]
+        return [[str(due.membership), euros(due.outstanding), self.get_email_label(due)] for due in self.dues]
 
     def consequences(self):
-        total = sum((due.outstanding for due in self.owing), ZERO)
+        total = sum((due.outstanding for due in self.dues), ZERO)
         return [
-            f"{format_count(len(self.owing), 'cotisation appelée')}, {euros(total)} en tout.",
+            f"{format_count(len(self.dues), 'cotisation appelée')}, {euros(total)} en tout.",
             f"{format_count(len(self.recipients_by_id), 'lettre')} "
             "par e-mail, chacune avec son appel en PDF.",
             *self.get_missing_email_warnings(),
@@ -356,7 +355,7 @@ class RemindAllView(DuesMailingView):
     headings = ("Adhérent", "Reste dû", "À payer au plus tard le", "Dernière relance", "Lettre à")
 
     @cached_property
-    def owing(self) -> list[Due]:
+    def dues(self) -> list[Due]:
         return dues.get_dues_to_remind(self.year)
 
     def rows(self):
@@ -368,11 +367,11 @@ class RemindAllView(DuesMailingView):
                 f"{due.reminded_on:%d/%m/%Y}" if due.reminded_on else "jamais",
                 self.get_email_label(due),
             ]
-            for due in self.owing
+            for due in self.dues
         ]
 
     def consequences(self):
-        number = sum(due.membership.organisation_id in self.recipients_by_id for due in self.owing)
+        number = sum(due.membership.organisation_id in self.recipients_by_id for due in self.dues)
         return [
             f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",
             *self.get_missing_email_warnings(),

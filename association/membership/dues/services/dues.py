@@ -69,23 +69,23 @@ class DuesPreparationPlan:
     existing_count: int
 
     @property
-    def ready(self) -> list[CollegeTotal]:
+    def colleges_with_rate(self) -> list[CollegeTotal]:
         """The colleges that have members to prepare and a rate for the year."""
         return [college_total for college_total in self.colleges if college_total.amount is not None]
 
     @property
-    def lacking(self) -> list[CollegeTotal]:
+    def colleges_without_rate(self) -> list[CollegeTotal]:
         """The colleges that have members to prepare but no rate for the year."""
         return [college_total for college_total in self.colleges if college_total.amount is None]
 
     @property
-    def number(self) -> int:
+    def new_count(self) -> int:
         """The number of dues to create."""
-        return sum(len(college_total.members) for college_total in self.ready)
+        return sum(len(college_total.members) for college_total in self.colleges_with_rate)
 
     @property
     def total(self) -> Decimal:
-        return sum((college_total.total for college_total in self.ready), ZERO)
+        return sum((college_total.total for college_total in self.colleges_with_rate), ZERO)
 
 
 @transaction.atomic
@@ -169,9 +169,9 @@ def prepare_dues(*, year: int, on: date | None = None, user: User | None = None)
     # read or waits until the end.
     list(Due.objects.select_for_update(of=("self",)).filter(year=year).order_by("pk"))
     plan = plan_dues_preparation(year=year, on=on)
-    if not plan.number and not plan.changed:
+    if not plan.new_count and not plan.changed:
         raise BusinessRuleError(f"Rien à préparer pour {year} : {_explain_empty_plan(plan)}.")
-    for group in plan.ready:
+    for group in plan.colleges_with_rate:
         for membership in group.members:
             due = Due.objects.create(
                 membership=membership, year=year, college=group.college, amount=group.amount
@@ -186,7 +186,7 @@ def prepare_dues(*, year: int, on: date | None = None, user: User | None = None)
 
 
 def _explain_empty_plan(plan: DuesPreparationPlan) -> str:
-    reasons = [f"aucun montant n’est fixé pour « {group.college} »" for group in plan.lacking]
+    reasons = [f"aucun montant n’est fixé pour « {group.college} »" for group in plan.colleges_without_rate]
     if plan.without_college:
         reasons.append(f"{format_count(len(plan.without_college), 'adhérent')} sans collège")
     if plan.existing_count:

@@ -197,8 +197,8 @@ def format_email_status(line):
         return "par courrier"
     if line.link is None:
         return "à envoyer"
-    plural = "s" if line.link.letters > 1 else ""
-    return f"{line.link.letters} envoyée{plural}, dernière le {line.written_on:%d/%m/%Y}"
+    plural = "s" if line.link.email_count > 1 else ""
+    return f"{line.link.email_count} envoyée{plural}, dernière le {line.written_on:%d/%m/%Y}"
 
 
 HEADINGS = ("Organisation", "Collège", "Signé le", "Destinataire", "Adresse", "Lettres", "Dernière lettre")
@@ -221,7 +221,7 @@ class SignatureStatusExportView(PermissionCheckedMixin, View):
                 line.signed_on,
                 line.recipient.name if line.recipient else "",
                 line.recipient.address if line.recipient else "",
-                line.link.letters if line.link else 0,
+                line.link.email_count if line.link else 0,
                 line.written_on,
             ]
             for line in services.get_campaign_members(campaign)

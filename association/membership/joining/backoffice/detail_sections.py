@@ -70,7 +70,7 @@ def _signing_links_section(membership: Membership) -> list[TableSection]:
         [
             link_to_record(link.campaign) if link.campaign else "Admission",
             str(link.person or ""),
-            link.address,
+            link.email,
             display_value(link.sent_at),
             "annulé" if link.revoked_at else f"jusqu’au {link.expires_on:%d/%m/%Y}",
         ]
@@ -86,7 +86,7 @@ def _resignation_section(membership: Membership) -> list[FieldsSection]:
     rows = [
         ("Lettre du", french_date(resignation.letter_on)),
         ("Reçue le", french_date(resignation.received_on)),
-        ("Effet le", french_date(resignation.effect_on)),
+        ("Effet le", french_date(resignation.effective_on)),
         ("Signée par", ", ".join(part for part in (resignation.signatory, resignation.capacity) if part)),
     ]
     if resignation.letter:

@@ -75,10 +75,10 @@ class SigningLink(models.Model):
     person = models.ForeignKey(
         Person, models.SET_NULL, null=True, related_name="signing_links", verbose_name="destinataire"
     )
-    address = models.EmailField("adresse")
+    email = models.EmailField("adresse")
     sent_at = models.DateTimeField("envoyé le")
     #: The number of e-mails sent with this link, including the first one.
-    letters = models.PositiveSmallIntegerField("lettres envoyées", default=1)
+    email_count = models.PositiveSmallIntegerField("lettres envoyées", default=1)
     expires_on = models.DateField("valable jusqu’au")
     revoked_at = models.DateTimeField("annulé le", null=True, blank=True)
     created_at = models.DateTimeField("créé le", auto_now_add=True)
@@ -114,9 +114,9 @@ class OnlineSignature(models.Model):
     link = models.ForeignKey(
         SigningLink, models.SET_NULL, null=True, related_name="signatures", verbose_name="lien"
     )
-    address = models.EmailField("lien envoyé à")
+    email = models.EmailField("lien envoyé à")
     statement = models.TextField("ce qui a été coché")
-    at = models.DateTimeField("à")
+    signed_at = models.DateTimeField("à")
     user = account_field("compte connecté", editable=True)
 
     objects = OnlineSignatureQuerySet.as_manager()

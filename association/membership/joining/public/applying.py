@@ -123,7 +123,7 @@ class ApplyView(JoiningPage):
                 values=form.cleaned_data,
                 texts=get_required_texts(),
                 organisation=self.find_organisation(form.cleaned_data["organisation"]),
-                first_of_visitor=not is_rate_limited(request, "first_application", key=get_ip_key(request)),
+                is_visitors_first=not is_rate_limited(request, "first_application", key=get_ip_key(request)),
             )
         except BusinessRuleError as error:
             form.add_error(None, str(error))
@@ -141,7 +141,7 @@ class ApplicationLinkView(PersonalLinkMixin, JoiningPage):
 
     link_class = ApplicationLink
     target_name = "application"
-    invalid_link_template = "membership/joining/dead_link.html"
+    invalid_link_template = "membership/joining/invalid_link.html"
 
 
 class TrackApplicationView(ApplicationLinkView):

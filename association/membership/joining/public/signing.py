@@ -15,7 +15,7 @@ class SignView(PersonalLinkMixin, JoiningPage):
     template_name = "membership/joining/sign.html"
     link_class = signing.SignatureLink
     target_name = "link"
-    invalid_link_template = "membership/joining/dead_link.html"
+    invalid_link_template = "membership/joining/invalid_link.html"
 
     def load_link(self, token):
         """Accept the link if its recipient still represents the member, or if nothing is left to sign.

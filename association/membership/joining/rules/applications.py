@@ -58,14 +58,14 @@ def hash_reviewed_values(submitted: dict, recorded: dict) -> str:
 class StepStatus(TextChoices):
     DONE = "done", "fait"
     CURRENT = "current", "en cours"
-    AHEAD = "ahead", "à venir"
+    UPCOMING = "ahead", "à venir"
     STOPPED = "stopped", "arrêté"
 
 
 @dataclass(frozen=True)
-class Step:
+class ApplicationStep:
     label: str
-    mark: StepStatus
+    status: StepStatus
 
 
 SIGNING_STEP_LABEL = "Signature des textes fondateurs"
@@ -79,7 +79,7 @@ STEP_LABELS = (
 )
 
 
-def get_application_steps(state: str, status: str | None, *, signed: bool = False) -> list[Step]:
+def get_application_steps(state: str, status: str | None, *, signed: bool = False) -> list[ApplicationStep]:
     """Return the steps of an application, each with its status, for the applicant's tracking page.
 
     Exactly one step is current or stopped, unless all of them are done.
@@ -92,9 +92,9 @@ def get_application_steps(state: str, status: str | None, *, signed: bool = Fals
     marks = (
         [StepStatus.DONE] * done
         + [StepStatus.STOPPED if stopped else StepStatus.CURRENT]
-        + [StepStatus.AHEAD] * len(STEP_LABELS)
+        + [StepStatus.UPCOMING] * len(STEP_LABELS)
     )
-    return [Step(label, mark) for label, mark in zip(STEP_LABELS, marks, strict=False)]
+    return [ApplicationStep(label, mark) for label, mark in zip(STEP_LABELS, marks, strict=False)]
 
 
 def _progress(state: str, status: str | None, *, signed: bool) -> tuple[int, bool]:

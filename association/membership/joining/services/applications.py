@@ -56,7 +56,7 @@ def apply_online(
     values: Mapping[str, Any],
     texts: Collection[FoundingText],
     organisation: Organisation | None = None,
-    first_of_visitor: bool = False,
+    is_visitors_first: bool = False,
 ) -> Application:
     """Save an application, and e-mail its contact the link to confirm and track it.
 
@@ -66,7 +66,7 @@ def apply_online(
         values: The form's cleaned values for SUBMITTED_FIELDS.
         texts: The versions of the founding texts that the applicant accepts.
         organisation: The existing organisation that the applicant claims to be.
-        first_of_visitor: Whether this is the visitor's first application in the hour. It is exempt from the
+        is_visitors_first: Whether this is the visitor's first application in the hour. It is exempt from the
             hourly limit, so that someone who floods the form blocks only themselves.
 
     Raises:
@@ -85,7 +85,7 @@ def apply_online(
             "l’une d’elles, ou écrivez au réseau."
         )
     last_hour = Application.objects.filter(created_at__gte=now - timedelta(hours=1))
-    if not first_of_visitor and last_hour.count() >= settings.APPLICATIONS_AN_HOUR:
+    if not is_visitors_first and last_hour.count() >= settings.APPLICATIONS_AN_HOUR:
         raise BusinessRuleError(
             "Le réseau reçoit trop de demandes en ce moment : la vôtre n’est pas enregistrée. "
             "Renvoyez-la dans une heure, ou écrivez au réseau."
@@ -247,7 +247,7 @@ def accept(
         organisation=organisation, college=college or application.college, on=on, user=user
     )
     if application.joining == Application.Joining.NETWORK:
-        set_territorial_network(membership=membership, through=application.network, user=user)
+        set_territorial_network(membership=membership, territorial_network=application.network, user=user)
     applicant_representatives.designate_from_application(
         application, organisation, holder=holder, deputy=deputy, user=user
     )

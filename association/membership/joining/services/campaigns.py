@@ -165,7 +165,7 @@ def _send_links(campaign: SignatureCampaign, members: Iterable[CampaignMember]) 
                 membership=member.membership,
                 campaign=campaign,
                 person=member.recipient.person,
-                address=member.recipient.address,
+                email=member.recipient.address,
                 sent_at=timezone.now(),
                 expires_on=campaign.deadline + LINK_GRACE_PERIOD,
             )

@@ -156,12 +156,12 @@ def is_recipient_still_authorised(link: SigningLink) -> bool:
     membership = link.membership
     if link.person:
         terms = Representative.objects.active().of(membership.organisation_id)
-        return terms.for_person(link.person).exists() and _can_still_use_email(link.person, link.address)
+        return terms.for_person(link.person).exists() and _can_still_use_email(link.person, link.email)
     application = getattr(membership, "application", None)
     member_emails = {membership.organisation.email.lower()}
     if application and application.confirmed_at:
         member_emails.add(application.contact_email.lower())
-    return link.address.lower() in member_emails
+    return link.email.lower() in member_emails
 
 
 @transaction.atomic
@@ -192,7 +192,7 @@ def send_signing_link(*, membership: Membership, user: User | None = None) -> Si
     link = SigningLink.objects.create(
         membership=membership,
         person=recipient.person,
-        address=recipient.address,
+        email=recipient.address,
         sent_at=now,
         expires_on=timezone.localdate() + SIGNING_LINK_LIFETIME,
     )
@@ -223,7 +223,7 @@ def send_link_email(
             **context,
         },
         recipient=recipient.person,
-        key=f"{kind}:{link.pk}:{link.letters}",
+        key=f"{kind}:{link.pk}:{link.email_count}",
     )
 
 
@@ -236,12 +236,12 @@ def renew_link(*, link: SigningLink, recipient: SigningRecipient) -> SigningLink
     """
     link = SigningLink.objects.select_for_update(of=("self",)).get(pk=link.pk)
     now = timezone.now()
-    if link.revoked_at is None and (link.address, link.person_id) == (
+    if link.revoked_at is None and (link.email, link.person_id) == (
         recipient.address,
         recipient.person and recipient.person.pk,
     ):
-        link.letters, link.sent_at = link.letters + 1, now
-        link.save(update_fields=["letters", "sent_at"])
+        link.email_count, link.sent_at = link.email_count + 1, now
+        link.save(update_fields=["email_count", "sent_at"])
         return link
     if link.revoked_at is None:
         link.revoked_at = now
@@ -250,7 +250,7 @@ def renew_link(*, link: SigningLink, recipient: SigningRecipient) -> SigningLink
         membership_id=link.membership_id,
         campaign_id=link.campaign_id,
         person=recipient.person,
-        address=recipient.address,
+        email=recipient.address,
         sent_at=now,
         expires_on=link.expires_on,
     )
@@ -310,9 +310,9 @@ def sign_online(
         OnlineSignature.objects.create(
             signature=signature,
             link=link,
-            address=link.address,
+            email=link.email,
             statement=SIGNATURE_STATEMENT.format(text=text),
-            at=now,
+            signed_at=now,
             user=user,
         )
         signatures.append(signature)

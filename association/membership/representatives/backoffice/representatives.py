@@ -94,7 +94,7 @@ class RepresentativeFilterSet(TermFilterSet):
         fields = []
 
     def filter_watch(self, queryset, name, value):
-        return queryset.filter(**{{"email": "has_email", "left": "works_there"}[value]: False})
+        return queryset.filter(**{{"email": "has_email", "left": "is_affiliated"}[value]: False})
 
 
 def describe_contact_problems(representative: Representative) -> str:
@@ -102,7 +102,7 @@ def describe_contact_problems(representative: Representative) -> str:
     if not representative.holds(getattr(representative, "day", None)):
         return ""
     problems = [] if representative.has_email else ["sans adresse e-mail"]
-    return ", ".join(problems if representative.works_there else [*problems, "n’y exerce plus"])
+    return ", ".join(problems if representative.is_affiliated else [*problems, "n’y exerce plus"])
 
 
 def get_college_name(representative: Representative) -> str:
