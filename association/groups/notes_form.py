@@ -11,8 +11,8 @@ from association.groups.services.decisions import NotesConflictError, get_notes_
 class NotesForm(forms.Form):
     """The base form for the notes of a meeting. Its cleaned data are the arguments of write_notes().
 
-    `notes_hash` is the hash of the notes as they were when the form was opened. Subclasses add the fields for the
-    summary and the decisions.
+    `notes_hash` is the hash of the notes as they were when the form was opened. Subclasses add the fields
+    for the summary and the decisions.
     """
 
     notes_hash = forms.CharField(required=False, max_length=64, widget=forms.HiddenInput)

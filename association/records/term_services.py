@@ -13,7 +13,7 @@ from django.db.models import Model, QuerySet
 
 from association.records.terms import ConflictRules, TermConflict, find_term_conflict, get_superseded_terms
 from cms.core import audit
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -271,7 +271,7 @@ class TermService(Generic[TermT, ParentT]):
             raise BusinessRuleError(error)
 
     def _validate_end_date(self, row: TermT, on: date, too_early_key: str) -> None:
-        if row.end_on and row.end_on <= on:
+        if has_ended(row, on):
             raise BusinessRuleError(self.error_messages["over"].format(row=row))
         if on <= row.start_on:
             raise BusinessRuleError(self.error_messages[too_early_key].format(row=row))

@@ -16,7 +16,7 @@ from typing import Self
 from django.db.models import Q, QuerySet, TextChoices
 
 from cms.backoffice.filters import AsOfDateFilterSet
-from cms.core.dated import active_on_q, today
+from cms.core.dated import active_on_q, has_ended, today
 
 HOLDER, DEPUTY = "holder", "deputy"
 
@@ -45,7 +45,7 @@ class Term:
     ended_early: bool = False
 
     def covers(self, day: date) -> bool:
-        return self.start_on <= day and (self.end_on is None or day < self.end_on)
+        return self.start_on <= day and not has_ended(self, day)
 
     def overlaps(self, other: Term) -> bool:
         """Return whether the two terms have at least one day in common."""

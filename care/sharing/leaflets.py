@@ -110,7 +110,7 @@ def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
         by_department[membership.organisation.department].append(str(membership.organisation))
     departments = sorted(by_department, key=lambda one: one.code if one else "~")
     bodies = Body.objects.filter(published=True, in_use=True)
-    groups = WorkingGroup.objects.filter(published=True).running() if name == "professionnels" else ()
+    groups = WorkingGroup.objects.filter(is_published=True).running() if name == "professionnels" else ()
     parts = [
         ("Ce qu’est le réseau", page.missions),
         ("Ce que vous devez savoir", page.for_users)

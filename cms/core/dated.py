@@ -4,7 +4,7 @@ Wherever a function takes `on`, None means today.
 """
 
 from datetime import date
-from typing import Self
+from typing import Protocol, Self
 
 from django.db import models
 from django.db.models import Q
@@ -24,6 +24,16 @@ def active_on_q(on: date | None = None, start: str = "start_on", end: str = "end
 def ends_after_q(day: date) -> Q:
     """Return the filter for rows that have not ended on a day, including those that start later."""
     return Q(end_on=None) | Q(end_on__gt=day)
+
+
+class HasEndDate(Protocol):
+    @property
+    def end_on(self) -> date | None: ...
+
+
+def has_ended(row: HasEndDate, on: date | None = None) -> bool:
+    """Return whether a period is over on a day. This is the opposite of `ends_after_q()`, for one row."""
+    return row.end_on is not None and row.end_on <= (on or today())
 
 
 class DatedQuerySet(models.QuerySet):
@@ -51,7 +61,7 @@ class Dated(models.Model):
     def holds(self, on: date | None = None) -> bool:
         """Return whether the period includes a day."""
         on = on or today()
-        return self.start_on <= on and (self.end_on is None or self.end_on > on)
+        return self.start_on <= on and not has_ended(self, on)
 
 
 def end_after_start_constraint(name: str) -> models.CheckConstraint:

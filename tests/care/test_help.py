@@ -269,7 +269,7 @@ def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
 
 def test_documents_list_current_members_and_groups(client):
     add_member("Clinique des Essais")
-    factories.working_group(name="Groupe sein", published=True)
+    factories.working_group(name="Groupe sein", is_published=True)
     users, professionals = (read_leaflet(client, name).words for name in leaflets.DOCUMENTS)
     assert "Clinique des Essais" in users and "second avis" in users
     assert "Groupe sein" in professionals and "Groupe sein" not in users

@@ -94,7 +94,7 @@ def test_working_group_is_linked_while_it_has_a_page(site, client):
     page = client.get(status.page.url).text
     assert '<dd><a href="/groupes/digestif/">Digestif</a></dd>' in page
     assert client.get("/groupes/digestif/").status_code == 200
-    WorkingGroup.objects.update(published=False)
+    WorkingGroup.objects.update(is_published=False)
     assert "<dd>Digestif</dd>" in client.get(status.page.url).text
 
 

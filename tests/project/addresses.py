@@ -280,7 +280,9 @@ def fill_page_subpath(path, page):
     if isinstance(page, GuidelinePage):
         return path.replace("<int:number>", "1")
     if isinstance(page, GroupsPage):
-        return path.replace("<slug:slug>", WorkingGroup.objects.filter(published=True).running().first().slug)
+        return path.replace(
+            "<slug:slug>", WorkingGroup.objects.filter(is_published=True).running().first().slug
+        )
     if isinstance(page, GovernancePage):
         path = path.replace("<int:pk>", str(governance_world.public_decision().pk))
         return path.replace("<slug:slug>", Body.objects.get(kind=Body.Kind.BOARD).slug)

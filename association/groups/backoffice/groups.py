@@ -27,7 +27,7 @@ from cms.backoffice.views.inspection import (
 )
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
+from cms.core.dated import has_ended, today
 from cms.core.french import french_date
 
 Status = StatusPeriod.Status
@@ -173,8 +173,8 @@ class GroupInspectView(RecordInspectView):
     def get_people_sections(self) -> list[TableSection | CollapsedTableSection]:
         """Return the section of current and future roles, then a collapsed section of the ended ones."""
         day, rows = today(), get_group_roles(self.object)
-        current = [row for row in rows if row.end_on is None or row.end_on > day]
-        ended = [row for row in rows if row.end_on is not None and row.end_on <= day]
+        current = [row for row in rows if not has_ended(row, day)]
+        ended = [row for row in rows if has_ended(row, day)]
         headings = ["Rôle", "Personne", "Au titre de", "Depuis le", "Jusqu’au", "Désigné par"]
         can_edit = self.request.user.has_perm("groups.change_grouprole")
         rows = [

@@ -123,7 +123,7 @@ class HealthReport(GroupReportView):
                 row.group.get_kind_display(),
                 StatusPeriod.Status(row.group.status).label,
                 row.group.member_count,
-                row.last_meeting,
+                row.last_meeting_at,
                 " ; ".join(map(str, row.reasons)),
             ]
             for row in self.form.rows()

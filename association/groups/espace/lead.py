@@ -171,7 +171,7 @@ def format_health(group_health: GroupHealth) -> list[str]:
     sentences = (
         []
         if HealthWarningKind.MEETING in group_health.kinds
-        else [_format_last_meeting(group_health.last_meeting)]
+        else [_format_last_meeting(group_health.last_meeting_at)]
     )
     return sentences + [f"{reason}." for reason in group_health.reasons]
 

@@ -7,7 +7,7 @@ from functools import cached_property
 from django.forms import Form, model_to_dict
 from django.utils import timezone
 
-from association.groups.espace import meetings as forms
+from association.groups.espace import lead_meeting_forms as forms
 from association.groups.espace.forms import PersonLookupForm
 from association.groups.models import GroupMeeting, Invitee, WorkingGroup
 from association.groups.services import recipients

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404
 from django.utils.functional import cached_property
 
 from association.groups.espace import forms as work_forms
-from association.groups.espace import meetings as forms
+from association.groups.espace import lead_meeting_forms as forms
 from association.groups.espace.lead import LeadActionView
 from association.groups.notes_form import MeetingNotesMixin
 from association.groups.services import meetings

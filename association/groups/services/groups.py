@@ -24,6 +24,7 @@ from association.groups.services import meetings
 from association.groups.services.roles import roles
 from association.groups.services.withdrawn_invitations import withdraw_invitations
 from cms.core import audit
+from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -226,7 +227,7 @@ def _end_roles(group: WorkingGroup, on: date, user: User | None) -> list[int]:
         BusinessRuleError: A role starts on that day or later. It was promised, so staff must review it first.
     """
     rows = group.roles.select_related("person")
-    running = [row for row in rows if row.end_on is None or row.end_on > on]
+    running = [row for row in rows if not has_ended(row, on)]
     if future_role := next((row for row in running if row.start_on >= on), None):
         raise BusinessRuleError(
             f"{future_role.person} est {future_role.get_role_display().lower()} à partir du "

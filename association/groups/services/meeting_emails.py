@@ -53,7 +53,7 @@ def send_emails(
 
     Args:
         occasion: Part of the idempotency key: an invitee gets one e-mail per kind and occasion.
-        withdrawn: Attach a calendar file that removes the event, even if the meeting takes place without them.
+        withdrawn: Attach a calendar file that removes the event, even if the meeting still takes place.
         **context: Extra template context.
     """
     result = NotificationResult(meeting)

@@ -13,8 +13,8 @@ ONE_YEAR_SECONDS = 365 * 24 * 3600
 class MapRoutesMixin:
     """A mixin for routable pages that serves the outlines of the region and an SVG map.
 
-    The page must define the route « carte/lieux/ », and a method get_map_positions() that returns the (longitude,
-    latitude) of every place that it lists.
+    The page must define the route « carte/lieux/ », and a method get_map_positions() that returns the
+    (longitude, latitude) of every place that it lists.
     """
 
     @classmethod

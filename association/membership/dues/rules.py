@@ -7,9 +7,23 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 
-from django.db.models import TextChoices
+from django.db.models import Q, TextChoices
 
 from cms.core.french import CENT, ZERO, euros, format_list
+
+
+def is_past_deadline(due_on: date | None, on: date) -> bool:
+    """Return whether an unpaid due is overdue on a date: it is from the day after its payment deadline.
+
+    A due that has not been called has no deadline, and is never overdue.
+    """
+    return due_on is not None and due_on < on
+
+
+def past_deadline_q(on: date) -> Q:
+    """Return `is_past_deadline()` as a filter on dues."""
+    return Q(due_on__lt=on)
+
 
 # Arrears and voting rights. The statutes define the rule and DuesSettings stores it.
 
@@ -52,13 +66,15 @@ class VotingRight:
     overdue: list[UnpaidDue] = field(default_factory=list)
 
 
-def evaluate_voting_right(overdue: Iterable[UnpaidDue], rule: ArrearsRule, on: date) -> VotingRight:
+def evaluate_voting_right(unpaid: Iterable[UnpaidDue], rule: ArrearsRule, on: date) -> VotingRight:
     """Decide whether a member may vote on a date, given its unpaid dues.
 
-    A due is overdue from the day after its payment deadline. If the rule says so, it suspends the right to
-    vote from the day after the grace period ends.
+    If the rule says so, an overdue due suspends the right to vote from the day after the grace period ends.
     """
-    late = sorted((due for due in overdue if due.outstanding > 0 and due.due_on < on), key=_oldest_first_key)
+    late = sorted(
+        (due for due in unpaid if due.outstanding > 0 and is_past_deadline(due.due_on, on)),
+        key=_oldest_first_key,
+    )
     if not late:
         return VotingRight(True, "À jour de ses cotisations : le droit de vote est entier.")
     owed = format_list([f"{euros(due.outstanding)} pour {due.year}" for due in late])
@@ -129,7 +145,7 @@ class DueAccount:
             return DueState.NOTHING
         if self.paid >= self.amount:
             return DueState.PAID
-        if self.due_on is not None and on > self.due_on:
+        if is_past_deadline(self.due_on, on):
             return DueState.LATE
         if self.paid:
             return DueState.PARTLY

@@ -21,7 +21,7 @@ from association.membership.rules.lifecycle import Status
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from association.people.models import Affiliation
-from cms.core.dated import today
+from cms.core.dated import has_ended, today
 from cms.site.pages.pagination import paginate
 
 PEOPLE_PER_PAGE = 50
@@ -78,7 +78,7 @@ class OrganisationView(OrganisationPage, TemplateView):
         organisation = self.organisation
         represented = Organisation.objects.represented_by(self.request.user)
         representatives = organisation.representatives.select_related("person")
-        not_ended = [row for row in representatives if row.end_on is None or row.end_on > today()]
+        not_ended = [row for row in representatives if not has_ended(row)]
         proposals = list(organisation.proposals.select_related("proposed_by")[:MAX_PROPOSALS_SHOWN])
         return super().get_context_data(**kwargs) | {
             "page_title": str(organisation),

@@ -228,9 +228,9 @@ class MembershipReader(LineReader):
                 "La fin d’une adhésion a une nature et une date : il en manque une.", "Fin : nature"
             )
         signatures = [
-            signing
+            signature
             for name in SIGNATURE_COLUMN_TEXTS
-            if (signing := self._parse_signature(name, cells, finding))
+            if (signature := self._parse_signature(name, cells, finding))
         ]
         return MembershipRowData(
             sort_in_lifecycle_order(events), signatures, cells.get("college"), cells.get("college_since")

@@ -21,6 +21,7 @@ from association.membership.rules.import_rows import (
 )
 from association.membership.rules.lifecycle import ENDING_EVENTS, EventKind
 from association.organisations.models import Organisation, Partnership
+from cms.core.dated import has_ended
 
 if TYPE_CHECKING:
     from cms.imports.formats import LineResult
@@ -96,7 +97,7 @@ class MembershipIndex:
         if ends and on < max(ends):
             finding.refuse(f"La précédente adhésion court jusqu’au {max(ends):%d/%m/%Y}.", "Candidature le")
         for partnership in self.partnerships[organisation.pk]:
-            if partnership.start_on <= on and (partnership.end_on is None or on < partnership.end_on):
+            if partnership.start_on <= on and not has_ended(partnership, on):
                 finding.refuse("C’est un partenaire du réseau : terminez d’abord le partenariat.")
                 break
 

@@ -43,7 +43,7 @@ class RepresentativeQuerySet(DatedQuerySet):
         )
 
     def with_contact(self, on: date | None = None) -> Self:
-        """Annotate `has_email`, and `is_affiliated` (affiliated with the organisation or one of its sites)."""
+        """Annotate `has_email`, and `is_affiliated` (with the organisation or one of its sites)."""
         person = self.model._meta.get_field("person").related_model
         affiliations = person._meta.get_field("affiliations").related_model.objects.filter(active_on_q(on))
         emails = person._meta.get_field("emails").related_model.objects

@@ -100,8 +100,8 @@ def _select_representatives_to_notify(rows: list[Representative]) -> list[Repres
 def get_unexpired_terms(organisations: Collection[int | None]) -> defaultdict[int, list[Representative]]:
     """Return the current and future terms of representatives, by primary key of their organisation.
 
-    Each row is annotated with `is_authorised` (the person may act for the organisation today) and `was_member` (the
-    organisation has ever been admitted, whether or not it signed the texts).
+    Each row is annotated with `is_authorised` (the person may act for the organisation today) and
+    `was_member` (the organisation has ever been admitted, whether or not it signed the texts).
     """
     rows = Representative.objects.filter(ends_after_q(today()), organisation__in=organisations)
     rows = rows.annotate(is_authorised=Exists(Representative.objects.authorised().filter(pk=OuterRef("pk"))))

@@ -167,7 +167,7 @@ def _add_signatures(
     today: date,
     result: MembershipAdditions,
 ) -> None:
-    saved_by_text = {signature.text: signing for signature in history.signatures}
+    saved_by_text = {signature.text: signature for signature in history.signatures}
     for signature in row.signatures:
         saved = saved_by_text.get(signature.text)
         if saved is None:

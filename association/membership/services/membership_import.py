@@ -333,8 +333,8 @@ def remove_additions(written: Sequence[tuple[int, dict, dict | None]]) -> list[t
     """Undo what an import saved.
 
     Args:
-        written: (primary key, created, snapshot) for each membership, as in WrittenMembership. `snapshot` is None
-            for a membership that the import created.
+        written: (primary key, created, snapshot) for each membership, as in WrittenMembership. `snapshot` is
+            None for a membership that the import created.
 
     Returns:
         (primary key, membership, whether it was deleted) for each membership.

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from association.organisations.models import Organisation, TreatmentLicence
-from cms.core.dated import today
+from cms.core.dated import has_ended
 
 BATCH_SIZE = 500
 
@@ -103,7 +103,7 @@ def undo_licence_sync(undo_entries: Sequence[dict]) -> None:
 
 def _is_unexpired(licence: TreatmentLicence) -> bool:
     """Return whether a licence is current or has yet to start. The file lists both."""
-    return licence.end_on is None or licence.end_on > today()
+    return not has_ended(licence)
 
 
 def _parse_date(text: str | None) -> date | None:

@@ -12,7 +12,7 @@ from django import forms
 from django.db.models import Model
 
 from cms.backoffice.transitions import ActionView, TransitionView
-from cms.core.dated import today
+from cms.core.dated import has_ended
 
 
 class ConfirmWarningsForm(forms.Form):
@@ -88,7 +88,7 @@ class UnfinishedTermActionView(TermActionView):
 
     @classmethod
     def possible(cls, row):
-        return row.end_on is None or row.end_on > today()
+        return not has_ended(row)
 
 
 class ReplaceView(UnfinishedTermActionView):

@@ -21,7 +21,7 @@ from association.people.espace.registry import EspacePanel, register_espace_pane
 from association.people.services import affiliations, email_verification, own_profile
 from association.people.services.public_profiles import get_published_profiles
 from cms.core.cleaners import normalize_text
-from cms.core.dated import today
+from cms.core.dated import has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.security.rate_limits import is_rate_limited, too_many_requests
 
@@ -80,16 +80,8 @@ class ProfileView(ProfileViewMixin, TemplateView):
             "sign_in_addresses": set(email_verification.get_allauth_verified_addresses(self.request.user)),
             "emails": person.emails.all(),
             "email_form": EmailForm(),
-            "running": [
-                affiliation
-                for affiliation in person_affiliations
-                if affiliation.end_on is None or affiliation.end_on > today()
-            ],
-            "past": [
-                affiliation
-                for affiliation in person_affiliations
-                if affiliation.end_on and affiliation.end_on <= today()
-            ],
+            "running": [affiliation for affiliation in person_affiliations if not has_ended(affiliation)],
+            "past": [affiliation for affiliation in person_affiliations if has_ended(affiliation)],
             "to_confirm": is_confirmation_due(person),
         }
 

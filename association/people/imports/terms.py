@@ -16,6 +16,7 @@ from django.db.models import Model, prefetch_related_objects
 from association.organisations.models import Organisation
 from association.people.imports.record_lookup import RecordLookup
 from association.records.terms import find_term_conflict
+from cms.core.dated import has_ended
 from cms.imports.columns import Column
 from cms.imports.formats import LineReader, LineResult
 from cms.imports.records import RecordFormat, State, to_json_value
@@ -111,7 +112,7 @@ class TermFormat(RecordFormat):
         terms_by_id |= {result.record.pk: result.record for result in written if result.before is not None}
         for result in written:
             for other in (terms_by_id[int(key)] for key in result.row.values["ends"]):
-                if other.end_on is None or other.end_on > result.record.start_on:
+                if not has_ended(other, result.record.start_on):
                     other.end_on = result.record.start_on
                     result.also[other] = previous_values[other.pk]
 

@@ -9,7 +9,7 @@ from django.db import transaction
 
 from association.people.models import Affiliation, Person, User
 from cms.core import audit
-from cms.core.dated import ends_after_q, today
+from cms.core.dated import ends_after_q, has_ended, today
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -77,7 +77,7 @@ def end_affiliation(*, affiliation: Affiliation, on: date, user: User | None = N
     """
     person = Person.objects.locked(affiliation.person)
     affiliation = Affiliation.objects.select_for_update(of=("self",)).get(pk=affiliation.pk, person=person)
-    if affiliation.end_on and affiliation.end_on <= on:
+    if has_ended(affiliation, on):
         raise BusinessRuleError(
             f"Cette affiliation est déjà terminée depuis le {affiliation.end_on:%d/%m/%Y}."
         )
@@ -110,7 +110,7 @@ def change_affiliation(
     changes = {name: value for name, value in changes.items() if getattr(affiliation, name) != value}
     if not changes:
         raise BusinessRuleError("Rien ne change.")
-    if affiliation.end_on and affiliation.end_on <= on:
+    if has_ended(affiliation, on):
         raise BusinessRuleError("Cette affiliation est terminée.")
     new_values = {
         name: getattr(affiliation, name) for name in ("function", "service", "practice_mode")

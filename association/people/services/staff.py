@@ -23,7 +23,7 @@ from association.people.models import Invitation, RoleHolding, User
 from association.people.rules import staff_ranks
 from cms.backoffice.roles import Role
 from cms.core import audit
-from cms.core.dated import today
+from cms.core.dated import has_ended, today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from cms.security import alerts, security_log
@@ -143,7 +143,7 @@ def end_role(*, holding: RoleHolding, by: User, on: date | None = None) -> User:
     user, by = lock_accounts(holding.user, by)
     holding = RoleHolding.objects.select_for_update().get(pk=holding.pk)
     _check_can_act_on(by, user)
-    if holding.end_on and holding.end_on <= today():
+    if has_ended(holding):
         raise BusinessRuleError("Ce rôle est déjà terminé.")
     if on < today():
         raise BusinessRuleError("Un rôle ne se termine pas dans le passé.")

@@ -159,5 +159,5 @@ def get_group_tables(year: Year) -> list[tuple]:
             [breakdown.title, "Personnes"],
             [(part.label, part.count) for part in breakdown.parts if part.count],
         )
-        for breakdown in map(breakdowns.by, ("family", "facility"))
+        for breakdown in map(breakdowns.get_breakdown, ("family", "facility"))
     ]

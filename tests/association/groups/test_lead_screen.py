@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from association.groups.espace.meetings import DecisionForm
+from association.groups.espace.lead_meeting_forms import DecisionForm
 from association.groups.figures.health import get_group_health
 from association.groups.models import GroupMeeting, GroupRole, Invitee, WorkingGroup
 from association.groups.services import groups, meetings

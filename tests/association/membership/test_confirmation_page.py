@@ -11,7 +11,7 @@ from association.membership.confirmations.services import confirmations, proposa
 from association.membership.confirmations.services.confirmations import ConfirmationLink
 from association.membership.models import Confirmation
 from tests import factories
-from tests.association.membership.test_proposals_services import representative_of
+from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -23,7 +23,7 @@ def clinic():
         display_name="Clinique des Essais", phone="05 36 49 00 01", email="contact@clinique.invalid"
     )
     factories.member(organisation=organisation)
-    representative_of(organisation, first_name="Anne", last_name="Martin")
+    make_representative(organisation, first_name="Anne", last_name="Martin")
     confirmations.open_campaign(year=2026, deadline=timezone.localdate() + timedelta(days=30))
     return organisation
 
@@ -147,7 +147,7 @@ def test_contact_point_link_is_revoked_once_representative_exists(client):
     token = ConfirmationLink(Confirmation.objects.get(), "contact@hopital.invalid").token
     contact_url = reverse("confirm_organisation", args=[token])
     assert client.get(contact_url).status_code == 200
-    representative_of(organisation)
+    make_representative(organisation)
     assert client.get(contact_url).status_code == 410
 
 

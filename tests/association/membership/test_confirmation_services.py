@@ -19,7 +19,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.test_proposals_services import decide, representative_of
+from tests.association.membership.test_proposals_services import decide, make_representative
 
 TODAY = timezone.localdate
 DAYS = st.integers(-60, 60).map(lambda days: date(2026, 6, 15) + timedelta(days=days))
@@ -55,7 +55,7 @@ def of(organisation):
 def test_link_is_emailed_to_holder_or_else_to_contact_point(clinic):
     represented = factories.OrganisationFactory(email="contact@hopital.invalid")
     factories.member(organisation=represented)
-    user = representative_of(represented, first_name="Anne", last_name="Martin")
+    user = make_representative(represented, first_name="Anne", last_name="Martin")
     unreachable = factories.OrganisationFactory()
     factories.member(organisation=unreachable)
     factories.candidate()
@@ -144,7 +144,7 @@ def test_correction_reply_is_sent_to_link_recipient(clinic):
 
 
 def test_link_cannot_change_pending_proposal_of_named_user(clinic):
-    user = representative_of(clinic)
+    user = make_representative(clinic)
     pending_proposal = proposals.propose(
         organisation=clinic, values={"city": "Albi"}, comment="Depuis mai", user=user
     )
@@ -206,14 +206,14 @@ def test_newly_added_email_address_is_contacted_immediately():
     organisation = factories.OrganisationFactory()
     factories.member(organisation=organisation)
     campaign = opened()
-    representative_of(organisation)
+    make_representative(organisation)
     assert confirmations.send_confirmation_reminders(campaign=campaign) == 1
     assert of(organisation).recipient is not None
 
 
 def test_people_parts_list_representatives_and_experts_without_emails(clinic):
-    holder = representative_of(clinic, first_name="Anne", last_name="Martin").person
-    representative_of(clinic, kind="deputy", first_name="Luc", last_name="Roux")
+    holder = make_representative(clinic, first_name="Anne", last_name="Martin").person
+    make_representative(clinic, kind="deputy", first_name="Luc", last_name="Roux")
     add_email(person=holder, address="anne@perso.invalid", source="staff", user=None)
     group = WorkingGroup.objects.create(name="Sein", slug="sein")
     expert = factories.person(first_name="Zoé", last_name="Noir")

@@ -10,7 +10,7 @@ from association.membership.dues.services.payments import cancel_payment, record
 from association.membership.models import Receipt
 from tests import factories
 from tests.association.membership.dues import called, owing
-from tests.association.membership.test_proposals_services import representative_of
+from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -23,7 +23,7 @@ def clinic():
 
 @pytest.fixture
 def theirs(client, clinic):
-    client.force_login(representative_of(clinic))
+    client.force_login(make_representative(clinic))
     return client
 
 
@@ -56,7 +56,7 @@ def test_due_paid_before_call_shows_receipt_only(theirs, clinic):
 def test_representative_cannot_see_dues_of_another_organisation(client, clinic):
     due = called(organisation=clinic)
     record_payment(due=due, amount=Decimal("20.00"), received_on=date(2026, 1, 3))
-    client.force_login(representative_of(factories.OrganisationFactory()))
+    client.force_login(make_representative(factories.OrganisationFactory()))
     assert "120,00" not in page(client)
     assert client.get(reverse("espace_dues_call", args=[due.pk])).status_code == 404
     assert client.get(reverse("espace_receipt", args=[Receipt.objects.get().pk])).status_code == 404

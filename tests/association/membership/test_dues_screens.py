@@ -16,7 +16,7 @@ from cms.mail.models import Message
 from cms.mail.sender import drain
 from tests import factories
 from tests.association.membership.dues import AG, called, owing, rate, read, set_dues_settings
-from tests.association.membership.test_proposals_services import representative_of
+from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -191,7 +191,7 @@ def test_balance_on_membership_page_requires_dues_permission(staff_client, role,
 )
 def test_reminders_on_person_page_require_dues_permission(staff_client, role, reads):
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais")
-    person = representative_of(organisation).person
+    person = make_representative(organisation).person
     services.send_dues_reminder(due=called(organisation=organisation, due_on=date(2026, 1, 31)))
     page = shown(staff_client(role).get(reverse("person:inspect", args=[person.pk])))
     assert "Derniers messages envoyés" in page

@@ -16,7 +16,7 @@ from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
 from tests.association.membership.dues import AG, called, owing, rate, read, set_dues_settings
-from tests.association.membership.test_proposals_services import representative_of
+from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.documents.reading import read as read_pdf
 
 pytestmark = pytest.mark.django_db
@@ -86,7 +86,7 @@ def test_rate_change_updates_due_only_after_payment_is_cancelled():
 
 def test_dues_call_is_emailed_to_holder_with_pdf():
     organisation = factories.OrganisationFactory(display_name="Clinique des Essais", email="c@essai.invalid")
-    user = representative_of(organisation, first_name="Anne", last_name="Martin")
+    user = make_representative(organisation, first_name="Anne", last_name="Martin")
     DuesSettings.objects.create(payment_days=30, how_to_pay="IBAN FR76 0000")
     due = dues.call_due(due=owing(organisation=organisation))
     assert due.due_on == timezone.localdate() + timedelta(days=30)

@@ -9,7 +9,7 @@ from association.organisations.models import Organisation
 from cms.core.models import AuditEntry
 from cms.mail.models import Message
 from tests import factories
-from tests.association.membership.test_proposals_services import representative_of
+from tests.association.membership.test_proposals_services import make_representative
 from tests.cms.backoffice.forms import shown
 
 pytestmark = pytest.mark.django_db
@@ -24,7 +24,7 @@ def hospital(db):
 
 @pytest.fixture
 def proposal(hospital):
-    user = representative_of(hospital, first_name="Anne", last_name="Martin")
+    user = make_representative(hospital, first_name="Anne", last_name="Martin")
     values = {"street": "2 rue Neuve", "phone": "0536490002"}
     return proposals.propose(organisation=hospital, values=values, comment="Depuis lundi", user=user)
 

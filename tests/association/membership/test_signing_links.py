@@ -187,7 +187,7 @@ def test_link_stays_valid_until_mandate_end_date(holder, membership, campaign):
 
 def test_a_deputy_who_becomes_holder_still_signs(holder, bruno, membership, campaign):
     factories.representative(bruno, membership.organisation, "deputy")
-    SigningLink.objects.update(person=bruno, address=BRUNO)
+    SigningLink.objects.update(person=bruno, email=BRUNO)
     link = membership.signing_links.get()
     representatives.replace(row=holder, person=bruno, on=today())
     data = get_signing_form_data(link)

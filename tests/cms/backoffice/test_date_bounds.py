@@ -9,7 +9,7 @@ from wagtail.admin.forms.models import formfield_for_dbfield
 from wagtail.models import Page
 
 from association.groups.backoffice.meeting_actions import MeetingForm as StaffMeetingForm
-from association.groups.espace.meetings import MeetingForm
+from association.groups.espace.lead_meeting_forms import MeetingForm
 from association.membership.backoffice import membership_forms
 from association.membership.dues.backoffice import dues_actions
 from association.membership.representatives.backoffice.representative_actions import EndForm

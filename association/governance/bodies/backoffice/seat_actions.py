@@ -20,7 +20,7 @@ from association.organisations.models import Organisation
 from association.people.backoffice.fields import PersonField
 from cms.backoffice.fields import DatePickerField
 from cms.backoffice.transitions import TransitionView
-from cms.core.dated import today
+from cms.core.dated import has_ended, today
 from cms.core.french import format_count, french_date
 
 if TYPE_CHECKING:
@@ -204,10 +204,10 @@ class AppointView(TransitionView):
     @classmethod
     def possible(cls, seat):
         """Return whether the seat is free or soon will be. The seat must be loaded with `with_history()`."""
-        if seat.end_on and seat.end_on <= today():
+        if has_ended(seat):
             return False
         soon = today() + EXPIRING_WITHIN
-        return all(row.end_on and row.end_on <= soon for row in seat.history if row.kind == cls.kind)
+        return all(has_ended(row, soon) for row in seat.history if row.kind == cls.kind)
 
     @property
     def last(self) -> Mandate | None:
@@ -280,7 +280,7 @@ class CloseView(TransitionView):
 
     @classmethod
     def possible(cls, seat):
-        return seat.end_on is None or seat.end_on > today()
+        return not has_ended(seat)
 
     def perform(self, data):
         with notify_on_mandate_change(self.object):

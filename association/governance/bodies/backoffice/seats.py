@@ -35,7 +35,7 @@ from cms.backoffice.views.editing import RecordCreateView, RecordEditView
 from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
 from cms.backoffice.views.listing import RecordIndexView
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.dated import today
+from cms.core.dated import has_ended, today
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 
@@ -253,7 +253,7 @@ class SeatInspectView(RecordInspectView):
         return [Notice(f"{state.standing.label} : {state.why}.")] if state.watched else []
 
     def get_sections(self):
-        current = [row for row in self.object.history if row.end_on is None or row.end_on > today()]
+        current = [row for row in self.object.history if not has_ended(row)]
         past = [row for row in self.object.history if row not in current]
         sections = [
             TableSection(

@@ -18,6 +18,7 @@ from association.people.models.reference import GENERAL_PRACTICE_CODES
 from association.records.term_services import TermService
 from association.records.terms import TermConflict
 from cms.core import audit
+from cms.core.dated import has_ended
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -71,7 +72,7 @@ class MandateService(TermService):
                 starts on or after it.
         """
         seat = self._lock(seat)
-        if seat.end_on and seat.end_on <= on:
+        if has_ended(seat, on):
             raise BusinessRuleError(f"Ce siège est supprimé depuis le {seat.end_on:%d/%m/%Y}.")
         if on <= seat.start_on:
             raise BusinessRuleError(f"Ce siège existe depuis le {seat.start_on:%d/%m/%Y} : il finit après.")

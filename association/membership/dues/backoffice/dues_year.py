@@ -295,17 +295,17 @@ class PrepareView(DuesYearActionView):
 
 
 class DuesMailingView(forms.PaymentInstructionsMixin, DuesYearActionView):
-    """The base view for a bulk action that e-mails members. Subclasses list the dues in `dues`."""
+    """The base view for a bulk action that e-mails members. Subclasses list the dues in `selected_dues`."""
 
     no_email_label = "sans adresse"
 
     @cached_property
     def recipients_by_id(self):
-        return get_organisation_recipients(due.membership.organisation_id for due in self.dues)
+        return get_organisation_recipients(due.membership.organisation_id for due in self.selected_dues)
 
     def get_missing_email_warnings(self) -> list[str]:
         """Return a sentence about the members that have no e-mail address, if there are any."""
-        count = sum(due.membership.organisation_id not in self.recipients_by_id for due in self.dues)
+        count = sum(due.membership.organisation_id not in self.recipients_by_id for due in self.selected_dues)
         if not count:
             return []
         return [
@@ -325,17 +325,20 @@ class CallAllView(DuesMailingView):
     no_email_label = "sans adresse : à imprimer"
 
     @cached_property
-    def dues(self) -> list[Due]:
+    def selected_dues(self) -> list[Due]:
         uncalled = dues.get_dues_to_call(self.year).select_related("membership__organisation")
         return list(uncalled.order_by("membership__organisation__search_text", "pk"))
 
     def rows(self):
-        return [[str(due.membership), euros(due.outstanding), self.get_email_label(due)] for due in self.dues]
+        return [
+            [str(due.membership), euros(due.outstanding), self.get_email_label(due)]
+            for due in self.selected_dues
+        ]
 
     def consequences(self):
-        total = sum((due.outstanding for due in self.dues), ZERO)
+        total = sum((due.outstanding for due in self.selected_dues), ZERO)
         return [
-            f"{format_count(len(self.dues), 'cotisation appelée')}, {euros(total)} en tout.",
+            f"{format_count(len(self.selected_dues), 'cotisation appelée')}, {euros(total)} en tout.",
             f"{format_count(len(self.recipients_by_id), 'lettre')} "
             "par e-mail, chacune avec son appel en PDF.",
             *self.get_missing_email_warnings(),
@@ -355,7 +358,7 @@ class RemindAllView(DuesMailingView):
     headings = ("Adhérent", "Reste dû", "À payer au plus tard le", "Dernière relance", "Lettre à")
 
     @cached_property
-    def dues(self) -> list[Due]:
+    def selected_dues(self) -> list[Due]:
         return dues.get_dues_to_remind(self.year)
 
     def rows(self):
@@ -367,11 +370,11 @@ class RemindAllView(DuesMailingView):
                 f"{due.reminded_on:%d/%m/%Y}" if due.reminded_on else "jamais",
                 self.get_email_label(due),
             ]
-            for due in self.dues
+            for due in self.selected_dues
         ]
 
     def consequences(self):
-        number = sum(due.membership.organisation_id in self.recipients_by_id for due in self.dues)
+        number = sum(due.membership.organisation_id in self.recipients_by_id for due in self.selected_dues)
         return [
             f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",
             *self.get_missing_email_warnings(),

@@ -13,5 +13,6 @@ class Command(BaseCommand):
         if options["verbosity"]:
             self.stdout.write(
                 f"Vocabulaires : {result.rows} lignes livrées, {result.added} ajoutées, "
-                f"{result.updated} mises à jour, {result.customised} gardées telles que le réseau les a changées."
+                f"{result.updated} mises à jour, "
+                f"{result.customised} gardées telles que le réseau les a changées."
             )

@@ -16,6 +16,7 @@ from association.people.models import Invitation, Person, RoleHolding, User
 from association.people.rules import staff_ranks
 from association.people.services import staff
 from cms.backoffice.roles import Role
+from cms.core.dated import has_ended
 
 
 def get_staff_accounts() -> QuerySet[User]:
@@ -108,10 +109,7 @@ class StaffAccountView(BaseStaffView):
         return super().get_context_data(**kwargs) | {
             "account": account,
             "roles": describe_roles(account),
-            "holdings": [
-                (holding, holding.end_on is None or holding.end_on > timezone.localdate())
-                for holding in account.role_holdings.all()
-            ],
+            "holdings": [(holding, not has_ended(holding)) for holding in account.role_holdings.all()],
             "may_act": account.pk != self.request.user.pk
             and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account)),
             "oneself": account.pk == self.request.user.pk,

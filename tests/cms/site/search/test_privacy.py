@@ -304,11 +304,11 @@ def test_groups_are_found_while_public_and_active(site, now):
     assert (entry.url, entry.text) == ("/groupes/canari/", "Une mission.")
     assert "kryptonite" not in entry.words
     with now():
-        group.published = False
+        group.is_published = False
         group.save()
     assert titles() == set()
     with now():
-        group.published = True
+        group.is_published = True
         group.save()
     assert titles() == {"Groupe canari"}
     with now():
