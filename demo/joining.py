@@ -153,7 +153,7 @@ def _procedure(secretary):
         state=ExclusionProcedure.State.SUMMONED,
         hearing_at=local_datetime(date(2026, 12, 8), 14, 0),
         hearing_place="Siège du réseau, 1 place de l’Exemple, Toulouse",
-        summons=1,
+        summons_count=1,
         summoned_on=date(2026, 11, 12),
     )
     ExclusionProcedure.objects.bulk_create([procedure])

@@ -193,7 +193,7 @@ class GroupInspectView(RecordInspectView):
 
 
 def get_group_roles(group: WorkingGroup) -> list[GroupRole]:
-    """Return all the roles in a group, ended or not, each with the organisation it represents as `behalf`."""
+    """Return all the roles in a group, ended or not, each with its `represented_organisation`."""
     rows = group.roles.select_related("person").with_represented_organisation()
     ordered = sorted(rows, key=lambda row: (ROLE_ORDER[row.role], row.person.search_text, row.start_on))
     organisations = Organisation.objects.in_bulk(

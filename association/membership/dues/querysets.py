@@ -9,7 +9,7 @@ from django.db import models
 from django.db.models import Case, Exists, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Coalesce, Round
 
-from association.membership.dues.rules import DueState, past_deadline_q
+from association.membership.dues.rules import DueState, get_last_missed_deadline
 from cms.core.dated import today
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ class DueQuerySet(models.QuerySet):
             When(exempt_on__isnull=False, then=Value(DueState.EXEMPT.value)),
             When(amount=0, then=Value(DueState.NOTHING.value)),
             When(paid_sum__gte=models.F("amount"), then=Value(DueState.PAID.value)),
-            When(past_deadline_q(on), then=Value(DueState.LATE.value)),
+            When(due_on__lte=get_last_missed_deadline(on), then=Value(DueState.LATE.value)),
             When(paid_sum__gt=0, then=Value(DueState.PARTLY.value)),
             When(called_on__isnull=False, then=Value(DueState.CALLED.value)),
         ]

@@ -7,22 +7,22 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from decimal import Decimal
 
-from django.db.models import Q, TextChoices
+from django.db.models import TextChoices
 
 from cms.core.french import CENT, ZERO, euros, format_list
 
 
-def is_past_deadline(due_on: date | None, on: date) -> bool:
-    """Return whether an unpaid due is overdue on a date: it is from the day after its payment deadline.
+def get_last_missed_deadline(on: date) -> date:
+    """Return the latest payment deadline that has passed on a date.
 
-    A due that has not been called has no deadline, and is never overdue.
+    An unpaid due is overdue from the day after its deadline. `DueQuerySet.with_account()` uses this too.
     """
-    return due_on is not None and due_on < on
+    return on - timedelta(days=1)
 
 
-def past_deadline_q(on: date) -> Q:
-    """Return `is_past_deadline()` as a filter on dues."""
-    return Q(due_on__lt=on)
+def is_past_deadline(due_on: date | None, on: date) -> bool:
+    """Return whether a payment deadline has passed on a date. A due that is not called has none."""
+    return due_on is not None and due_on <= get_last_missed_deadline(on)
 
 
 # Arrears and voting rights. The statutes define the rule and DuesSettings stores it.

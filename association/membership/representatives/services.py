@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
+from typing import cast
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef
@@ -266,7 +267,7 @@ def get_organisation_recipients(organisations: Iterable[int], on: date | None = 
     )
     for contact in contacts.select_related("organisation"):
         by_organisation.setdefault(
-            contact.organisation_id, Recipient(contact.email, "", contact.organisation)
+            contact.organisation_id, Recipient(contact.email, "", cast("Organisation", contact.organisation))
         )
     for organisation in Organisation.objects.filter(pk__in=missing).exclude(email=""):
         by_organisation.setdefault(organisation.pk, Recipient(organisation.email, "", organisation))

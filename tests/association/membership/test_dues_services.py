@@ -58,7 +58,7 @@ def test_preparing_again_adds_only_new_members():
     with pytest.raises(BusinessRuleError, match="tout est déjà prêt"):
         dues.prepare_dues(year=2026)
     factories.member(college=college)
-    assert dues.prepare_dues(year=2026).number == 1
+    assert dues.prepare_dues(year=2026).new_count == 1
     assert Due.objects.count() == 2
 
 
@@ -219,7 +219,7 @@ def test_membership_ending_on_1_january_owes_nothing_for_that_year():
     rate(college, year=next_year)
     staying, leaving, leaving_after_preparation = (factories.member(college=college) for _ in range(3))
     type(leaving).objects.filter(pk=leaving.pk).update(ended_on=date(next_year, 1, 1), status="resigned")
-    [ready] = dues.plan_dues_preparation(year=next_year).ready
+    [ready] = dues.plan_dues_preparation(year=next_year).colleges_with_rate
     assert set(ready.members) == {staying, leaving_after_preparation}
     dues.prepare_dues(year=next_year)
     type(leaving).objects.filter(pk=leaving_after_preparation.pk).update(

@@ -93,7 +93,7 @@ def test_next_reminder_sends_new_holder_their_own_link(holder, bruno, membership
     assert campaigns.remind(campaign=campaign, user=None) == 1
     second = membership.signing_links.get(revoked_at=None)
     assert second != first
-    assert (second.person, second.address, second.expires_on) == (bruno, BRUNO, first.expires_on)
+    assert (second.person, second.email, second.expires_on) == (bruno, BRUNO, first.expires_on)
     assert "Rappel" not in Message.objects.get(address=BRUNO).subject, "it is the first Bruno reads of it"
     assert Client().get(link_in("membership.resignature", BRUNO)).status_code == 200
     assert Client().get(link_in("membership.resignature", ANNE)).status_code == 404
@@ -114,7 +114,7 @@ def test_reminder_to_another_email_revokes_old_link(anne, membership, campaign):
     anne.emails.filter(address=ANNE).delete()
     assert campaigns.remind(campaign=campaign, user=None) == 1
     assert_link_signs_nothing(first, data, membership)
-    assert membership.signing_links.get(revoked_at=None).address == "anne@ailleurs.invalid"
+    assert membership.signing_links.get(revoked_at=None).email == "anne@ailleurs.invalid"
 
 
 def test_reminder_to_organisation_email_revokes_old_link(membership, campaign, holder):
@@ -125,7 +125,7 @@ def test_reminder_to_organisation_email_revokes_old_link(membership, campaign, h
     Representative.objects.filter(pk=holder.pk).update(end_on=today())
     assert campaigns.remind(campaign=campaign, user=None) == 1
     second = membership.signing_links.get(revoked_at=None)
-    assert (second.person, second.address) == (None, "accueil@essais.invalid")
+    assert (second.person, second.email) == (None, "accueil@essais.invalid")
     first.refresh_from_db()
     assert first.revoked_at
 

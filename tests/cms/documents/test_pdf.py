@@ -85,7 +85,7 @@ def test_user_text_is_not_evaluated_as_markup(text):
                 summary=text,
                 agenda=[text],
                 presences=[[text[:200], [{"name": text[:200], "role": text[:200], "organisation": ""}]]],
-                decisions=[{"text": text, "how": text[:200]}],
+                decisions=[{"text": text, "method": text[:200]}],
             ),
         )
     )
