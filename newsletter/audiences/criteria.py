@@ -200,7 +200,7 @@ STAFF_CONTROLLED_CRITERIA = frozenset({"group", "led_group", "group_role", "body
 NOBODY = Q(pk__isnull=True)
 
 
-def build_segment_filter(tree):
+def build_segment_filter(tree: dict) -> Q:
     """Return the Q object that selects the people matching a segment's condition tree."""
     match_all, match_any = _make_combiner(and_, ~NOBODY), _make_combiner(or_, NOBODY)
     return evaluate_tree(tree, _build_criterion_filter, match_all, match_any, opposite=lambda q: ~q)

@@ -12,10 +12,12 @@ as lines, read from the top:
 « ou » starts an alternative group of conditions. « sauf » excludes people from all the groups.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
+from typing import TypeVar
 
 AND, OR, EXCEPT = "and", "or", "except"
+Result = TypeVar("Result")
 
 
 def build_condition_tree(lines: Iterable[dict]) -> dict:
@@ -27,7 +29,8 @@ def build_condition_tree(lines: Iterable[dict]) -> dict:
     Args:
         lines: Dicts of the form `{"join": AND, OR or EXCEPT, "is": criterion, "of": [values]}`.
     """
-    alternatives, exclusions = [], []
+    alternatives: list[dict] = []
+    exclusions = []
     for line in lines:
         condition = {"is": line["is"], "of": list(line["of"])}
         if line["join"] == EXCEPT:
@@ -38,11 +41,17 @@ def build_condition_tree(lines: Iterable[dict]) -> dict:
             alternatives[-1]["all"].append(condition)
     if not alternatives and not exclusions:
         return {"any": []}
-    everybody = {"all": []}
+    everybody: dict = {"all": []}
     return {"all": [{"any": alternatives} if alternatives else everybody, {"not": {"any": exclusions}}]}
 
 
-def evaluate_tree(tree, condition, every, some, opposite):
+def evaluate_tree(
+    tree: dict,
+    condition: Callable[[str, list[str]], Result],
+    every: Callable[[list[Result]], Result],
+    some: Callable[[list[Result]], Result],
+    opposite: Callable[[Result], Result],
+) -> Result:
     """Evaluate a condition tree from its leaves, with the given operators.
 
     Args:
@@ -74,7 +83,7 @@ def get_matching_conditions(
     lines: Iterable[dict], facts: Mapping[str, set[str]]
 ) -> list[tuple[str, list[str]]]:
     """Return the first group of conditions that a person meets, as (criterion, matching values) pairs."""
-    alternatives = []
+    alternatives: list[list[tuple[str, list[str]]]] = []
     for line in lines:
         if line["join"] == EXCEPT:
             continue
@@ -105,7 +114,7 @@ def resolve_preference(
         for_letter: The time and value of their latest preference for this newsletter.
         for_all: The same for newsletters in general.
     """
-    refused_all = for_all is not None and not for_all[1]
-    if for_letter and not (refused_all and for_all[0] >= for_letter[0]):
+    all_refused_at = for_all[0] if for_all and not for_all[1] else None
+    if for_letter and not (all_refused_at and all_refused_at >= for_letter[0]):
         return for_letter[1]
-    return False if refused_all else None
+    return False if all_refused_at else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Q
@@ -71,6 +71,7 @@ def duplicate_issue(*, issue: IssuePage, title: str, user: User | None = None) -
     """Create the next issue from the body and picture of another's latest draft, with its restrictions."""
     draft = issue.get_latest_revision_as_object()
     copy = create_issue(letter=draft.letter, title=title, user=user, body=draft.body, picture=draft.picture)
+    copy = cast(IssuePage, copy)  # The index page exists, since it is the parent of `issue`.
     copy_restrictions(issue, copy)
     return copy
 
@@ -116,8 +117,8 @@ class FeaturedContent:
 
     issue: IssuePage
     had: bool
-    pages: set
-    courses: set
+    pages: set[int]
+    courses: set[int]
 
 
 @dataclass
@@ -131,9 +132,9 @@ class NewContent:
     """
 
     since: datetime
-    pages: list = field(default_factory=list)
-    courses: list = field(default_factory=list)
-    waiting: dict = field(default_factory=lambda: {"pages": {}, "courses": {}})
+    pages: list[Page] = field(default_factory=list)
+    courses: list[Course] = field(default_factory=list)
+    waiting: dict[str, dict[int, IssuePage]] = field(default_factory=lambda: {"pages": {}, "courses": {}})
 
 
 def find_new_content(
@@ -165,7 +166,9 @@ def find_new_content(
     draft = _get_featured_content(issue.get_latest_revision_as_object(), had=False)
     received = [other for other in others if other.had and other.issue.first_published_at]
     publication_times = [other.issue.first_published_at for other in received if other.pages or other.courses]
-    since = since or max(publication_times, default=(now or timezone.now()) - FIRST_ISSUE_LOOKBACK)
+    since = since or max(
+        filter(None, publication_times), default=(now or timezone.now()) - FIRST_ISSUE_LOOKBACK
+    )
 
     pages = draft.pages.union(*(other.pages for other in received))
     new = Q(first_published_at__gt=since) & ~Q(pk__in=pages)
@@ -198,7 +201,10 @@ def _get_revised_guideline_ids(since: datetime, received: list[FeaturedContent])
     return {
         page
         for page, at in rows.values_list("page", "current__published_at")
-        if not any(page in featured.pages and featured.issue.last_published_at > at for featured in received)
+        if not any(
+            page in featured.pages and cast(datetime, featured.issue.last_published_at) > at
+            for featured in received
+        )
     }
 
 

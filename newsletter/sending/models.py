@@ -195,6 +195,8 @@ class Lane(models.Model):
     said = models.CharField("dernière réponse", max_length=300, blank=True, editable=False)
     #: When the next e-mail may be sent (see rules.py).
     free_at = models.DateTimeField(null=True, editable=False)
+    #: The time on the database server, which services/throttling.py annotates.
+    database_now: datetime
 
     class Meta:
         verbose_name = "cadence"

@@ -143,7 +143,7 @@ def send_crisis_reminder(on: date | None = None) -> Message | None:
     if crisis is None or crisis.page is None:
         return None
     number = get_reminder_number(timezone.localdate(crisis.begun_at), on, every_days=crisis.remind_every)
-    user = _get_reminder_recipient(crisis)
+    user = _get_reminder_recipient(crisis.page.owner, crisis.begun_by)
     if not number or user is None:
         return None
     edit_path = reverse("wagtailadmin_pages:edit", args=[crisis.page_id])
@@ -162,10 +162,9 @@ def send_crisis_reminder(on: date | None = None) -> Message | None:
     )
 
 
-def _get_reminder_recipient(crisis: Crisis) -> AbstractUser | None:
-    """Return the page's owner, or else the user who started the crisis, if they have back-office access."""
-    candidates = (crisis.page.owner, crisis.begun_by)
-    return next((user for user in candidates if user and user.works_in_back_office), None)
+def _get_reminder_recipient(*candidates: AbstractUser | None) -> AbstractUser | None:
+    """Return the first of the users who has back-office access."""
+    return next((user for user in candidates if getattr(user, "works_in_back_office", False)), None)
 
 
 def _lock_crisis(crisis: Crisis) -> Crisis:
@@ -198,12 +197,13 @@ def collect_page_links() -> tuple[int, int]:
         The number of external links and the number of broken internal links.
     """
     checker = InternalLinkChecker()
-    external, broken = set(), set()
+    external: set[tuple[int, str]] = set()
+    broken: set[tuple[int, str, str, str]] = set()
     for page in _iter_live_pages():
         for link in extract_page_links(page):
-            if link.kind == "url" and not checker.is_internal(link.target):
-                if _is_checkable_url(link.target):
-                    external.add((page.pk, link.target))
+            if link.kind == "url" and not checker.is_internal(url := str(link.target)):
+                if _is_checkable_url(url):
+                    external.add((page.pk, url))
                 continue
             target_label, problem = checker.problem(link.kind, link.target)
             if problem:
@@ -245,7 +245,7 @@ def _sync_link_tables(external: set[tuple[int, str]], broken: set[tuple[int, str
     urls = {hash_url(url): url for _, url in external}
     OutsideAddress.objects.bulk_create(
         [
-            OutsideAddress(url=url, digest=key, host=urlsplit(url).hostname[:255], due_at=now)
+            OutsideAddress(url=url, digest=key, host=(urlsplit(url).hostname or "")[:255], due_at=now)
             for key, url in urls.items()
         ],
         ignore_conflicts=True,
@@ -279,7 +279,8 @@ def check_external_urls(pause: float = HOST_PAUSE_SECONDS, max_seconds: float = 
     """
     if not settings.CHECK_EXTERNAL_LINKS:
         return 0
-    deadline, checked_count, last_request_at = time.monotonic() + max_seconds, 0, {}
+    deadline, checked_count = time.monotonic() + max_seconds, 0
+    last_request_at: dict[str, float] = {}
     for address in OutsideAddress.objects.filter(due_at__lte=timezone.now()).order_by("due_at", "digest"):
         if time.monotonic() > deadline:
             break

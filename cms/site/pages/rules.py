@@ -137,7 +137,7 @@ def make_projection(
     scale = (width - 2 * margin) / max(span_x, span_y)
     left = (width - span_x * scale) / 2
 
-    def project(point):
+    def project(point: tuple[float, float]) -> tuple[float, float]:
         longitude, latitude = point
         return left + (longitude - west) * longitude_scale * scale, margin + (north - latitude) * scale
 

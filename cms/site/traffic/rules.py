@@ -59,7 +59,7 @@ def _is_full_range(range_header: str, size: int | None) -> bool:
     match = RANGE_FROM_START.fullmatch(range_header.strip())
     if match is None or not match["last"]:
         return match is not None
-    return bool(size) and int(match["last"]) >= size - 1
+    return size is not None and size > 0 and int(match["last"]) >= size - 1
 
 
 def truncate_ip_address(address: str) -> str:

@@ -29,7 +29,7 @@ def get_recorded_preference(
 
     A contact without a preference counts as opted out if anybody with the same e-mail address has opted out.
     """
-    preference = preferences.contacts.get(contact)
+    preference = preferences.contacts.get(contact) if contact else None
     return False if preference is None and address in preferences.refusing else preference
 
 

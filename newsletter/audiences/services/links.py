@@ -14,7 +14,7 @@ from datetime import UTC, datetime, timedelta
 from functools import cache
 from typing import Literal
 
-from cryptography.fernet import InvalidToken
+from cryptography.fernet import InvalidToken, MultiFernet
 from django.conf import settings
 from django.core import signing
 from django.db.models import Q, QuerySet
@@ -70,18 +70,22 @@ def load_recipient_token(token: str, *, to_stop: bool = False) -> tuple[Person |
         kind, recipient_id, letter_id, *email_hashes = signing.Signer(salt=CHOOSE).unsign_object(token)
     except (signing.BadSignature, ValueError):
         return None
-    subscriber = merged_records.get_record_or_successor(
-        Person.objects.not_erased() if kind == "p" else Contact.objects.all(), recipient_id
+    subscriber: Person | Contact | None = (
+        merged_records.get_record_or_successor(Person.objects.not_erased(), recipient_id)
+        if kind == "p"
+        else merged_records.get_record_or_successor(Contact.objects.all(), recipient_id)
     )
-    must_check_email = subscriber and (
-        kind == "c"
+    if subscriber is None:
+        return None
+    must_check_email = (
+        isinstance(subscriber, Contact)
         or subscriber.handed_back_at
         or (not to_stop and merged_records.get_merged_pks(subscriber))
     )
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):
         return None
     newsletter = Letter.objects.filter(pk=letter_id).first()
-    return (subscriber, newsletter) if subscriber and newsletter else None
+    return (subscriber, newsletter) if newsletter else None
 
 
 def _owns_email(subscriber: Person | Contact, email_hash: str) -> bool:
@@ -112,7 +116,7 @@ def _get_path_template(name: str) -> str:
     return reverse(name, args=[TOKEN_PLACEHOLDER])
 
 
-def _get_request_cipher():
+def _get_request_cipher() -> MultiFernet:
     """Return the cipher of subscription requests, which keeps the e-mail address unreadable in the URL."""
     return make_cipher(f"{ASK}:".encode(), get_signing_keys())
 

@@ -20,11 +20,13 @@ NEWSLETTERS = ConsentPurpose.NEWSLETTERS
 #: The limit applies to one recipient, newsletter and source. Thousands of rows, submitted in a loop, would
 #: slow down every list of recipients.
 MAX_PREFERENCES_PER_DAY = 5
+#: A (person ID, contact ID) pair, one of which is None.
+SubscriberKey = tuple[int | None, int | None]
 
 
 def get_subscriber_lookup(subscriber: Person | Contact) -> dict[str, Person | Contact]:
     """Return the keyword argument, `person` or `contact`, that links a preference to its subscriber."""
-    return {"person" if subscriber._meta.model_name == "person" else "contact": subscriber}
+    return {"person" if isinstance(subscriber, Person) else "contact": subscriber}
 
 
 @transaction.atomic
@@ -59,12 +61,12 @@ def record_preference(
     )
     # An opt-out recorded by staff ends a subscription to a closed newsletter. The recipient's own does not.
     ends_subscription = (letter is None or letter.is_closed) and source == Wish.Source.STAFF
-    if is_repeated and (previous.source == source or not ends_subscription):
+    if previous and is_repeated and (previous.source == source or not ends_subscription):
         return previous
     recent = Wish.objects.filter(
         letter=letter, source=source, at__gt=timezone.now() - timedelta(days=1), **get_subscriber_lookup(who)
     )
-    if wants and letter.is_closed and source not in (Wish.Source.STAFF, Wish.Source.IMPORT):
+    if wants and letter and letter.is_closed and source not in (Wish.Source.STAFF, Wish.Source.IMPORT):
         proof = (proof or {}) | {ONLY_ACCEPTS: True}
     Wish.objects.filter(
         pk__in=list(recent.values_list("pk", flat=True))[MAX_PREFERENCES_PER_DAY - 2 : -1]
@@ -101,7 +103,7 @@ def get_subscriber_preferences(subscriber: Person | Contact) -> dict[int | None,
     crisis_preferences = {
         letter: resolve_preference(latest.get(letter), for_all) for letter in crisis_letter_ids
     }
-    if subscriber._meta.model_name == "person" and (
+    if isinstance(subscriber, Person) and (
         consent := subscriber.consents.filter(purpose=NEWSLETTERS).first()
     ):
         for_all = max(filter(None, (for_all, (consent.at, consent.given))))
@@ -122,13 +124,13 @@ class NewsletterPreferences:
         refusing: By e-mail address, the time of the latest opt-out of anybody who uses it.
     """
 
-    people: dict
-    contacts: dict
-    willing: frozenset = frozenset()
-    asked: dict = field(default_factory=dict)
-    refusing: dict = field(default_factory=dict)
+    people: dict[int, bool | None]
+    contacts: dict[int, bool | None]
+    willing: frozenset[int] = frozenset()
+    asked: dict[SubscriberKey, datetime] = field(default_factory=dict)
+    refusing: dict[str, datetime] = field(default_factory=dict)
 
-    def has_email_opted_out(self, key: tuple[int | None, int | None], address: str) -> bool:
+    def has_email_opted_out(self, key: SubscriberKey, address: str) -> bool:
         """Return whether anybody with this address opted out after this (person ID, contact ID) subscribed.
 
         A mailbox counts as one recipient, whichever records share it.
@@ -142,7 +144,8 @@ def get_newsletter_preferences(letter: Letter) -> NewsletterPreferences:
 
     A `Consent` that refuses newsletters does not apply to the crisis newsletter, which needs no consent.
     """
-    latest, general = {}, {}
+    latest: dict[SubscriberKey, tuple[datetime, bool]] = {}
+    general: dict[SubscriberKey, tuple[datetime, bool]] = {}
     rows = Wish.objects.filter(Q(letter=letter.pk) | Q(letter=None)).order_by("at", "pk")
     for person, contact, letter_id, wants, at in rows.values_list(
         "person", "contact", "letter", "wants", "at"
@@ -153,7 +156,7 @@ def get_newsletter_preferences(letter: Letter) -> NewsletterPreferences:
     resolved = {
         key: resolve_preference(latest.get(key), general.get(key)) for key in latest.keys() | general.keys()
     }
-    opted_out_at = {}
+    opted_out_at: dict[SubscriberKey, datetime] = {}
     for key, (at, wants) in (*latest.items(), *general.items()):
         if not wants:
             opted_out_at[key] = max(at, opted_out_at.get(key, at))
@@ -168,9 +171,7 @@ def get_newsletter_preferences(letter: Letter) -> NewsletterPreferences:
     )
 
 
-def _get_opted_out_emails(
-    letter: Letter, opt_outs: Mapping[tuple[int | None, int | None], datetime]
-) -> dict[str, datetime]:
+def _get_opted_out_emails(letter: Letter, opt_outs: Mapping[SubscriberKey, datetime]) -> dict[str, datetime]:
     """Convert opt-out times by (person ID, contact ID) into the latest opt-out time by e-mail address."""
     opt_out_rows = Wish.objects.filter(Q(letter=letter.pk) | Q(letter=None), wants=False)
     refused_consents = Consent.objects.filter(purpose=NEWSLETTERS, given=False)
@@ -182,7 +183,7 @@ def _get_opted_out_emails(
     shared = Exists(PersonEmail.objects.filter(address__in=active_emails, person=OuterRef("pk")))
     people = people.exclude(shared, gone_on__isnull=False)
     contacts = Contact.objects.filter(pk__in=opt_out_rows.values("contact")).values_list("pk", "address")
-    by_email = {}
+    by_email: dict[str, datetime] = {}
     for key, address in (
         *(((person, None), address) for person, address in get_emails_by_person(people.values("pk")).items()),
         *(((None, contact), address) for contact, address in contacts),

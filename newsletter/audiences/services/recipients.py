@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models.expressions import Combinable
 
 from association.people.models import Affiliation, Consent, Person
 from cms.core.dated import active_on_q
@@ -160,7 +161,7 @@ def _get_people_to_load(person_ids: Collection[int]) -> QuerySet[Person]:
 def _get_person_candidates(
     letter: Letter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
 ) -> Iterator[Recipient]:
-    chosen = build_segment_filter({"any": [segment.tree for segment in segments]})
+    chosen: Q | Combinable = build_segment_filter({"any": [segment.tree for segment in segments]})
     if letter:
         chosen |= Exists(_get_subscriptions(letter).filter(person=OuterRef("pk")))
     if not segments and _is_crisis_newsletter(letter):
@@ -289,12 +290,11 @@ def _get_contact_candidates(
     letter: Letter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
 ) -> Iterator[Recipient]:
     kinds = {kind for segment in segments for kind in segment.contacts}
-    chosen = Q(kind__in=kinds)
+    chosen: Q | Combinable = Q(kind__in=kinds)
     if letter:
         chosen |= Exists(_get_subscriptions(letter).filter(contact=OuterRef("pk")))
-    if not segments and _is_crisis_newsletter(
-        letter
-    ):  # A website subscriber who has no subscription left is no longer a contact of the network.
+    if not segments and _is_crisis_newsletter(letter):
+        # A website subscriber who has no subscription left is no longer a contact of the network.
         chosen = ~Q(kind=Contact.Kind.READER) | Exists(Wish.objects.standing().filter(contact=OuterRef("pk")))
     for contact in Contact.objects.filter(chosen):
         wants = preferences.contacts.get(contact.pk)

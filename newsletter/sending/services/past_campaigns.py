@@ -30,7 +30,7 @@ def get_latest_campaign_per_audience(letter: Letter, before: Campaign | None = N
     recent = Campaign.objects.begun().filter(issue__letter=letter).order_by("-approved_at", "-pk")
     if before:
         recent = recent.exclude(issue=before.issue_id)
-    by_audience = {}
+    by_audience: dict[str, Campaign] = {}
     for campaign in recent.select_related("issue").prefetch_related("segments").defer("html", "text")[:LAST]:
         by_audience.setdefault(campaign.audience, campaign)
     return sorted(by_audience.values(), key=lambda campaign: -campaign.candidates)

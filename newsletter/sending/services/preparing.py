@@ -33,7 +33,7 @@ State = Delivery.State
 #: These bounces mean that the e-mail was not received. A complaint means that it was.
 NOT_RECEIVED = (BounceKind.GONE, BounceKind.FULL, BounceKind.POLICY)
 #: The reasons for excluding somebody who already has the issue, by state of the earlier delivery.
-ALREADY_RECEIVED_REASONS = {
+ALREADY_RECEIVED_REASONS: dict[str, str] = {
     State.ACCEPTED: "a déjà reçu ce numéro",
     State.UNCERTAIN: "a peut-être déjà reçu ce numéro",
 }
@@ -98,7 +98,7 @@ def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) 
     earlier = Delivery.objects.filter(campaign__issue=issue)
     if earlier.filter(state=State.SENDING).exists():
         raise BusinessRuleError("Des lettres de l’envoi annulé partent encore : réessayez dans une minute.")
-    reasons = {}
+    reasons: dict[str | tuple[int | None, int | None], str] = {}
     received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(returns__kind__in=NOT_RECEIVED)
     for address, person, contact, state in received.values_list("address_hash", "person", "contact", "state"):
         reasons |= dict.fromkeys((address, (person, contact)), ALREADY_RECEIVED_REASONS[state])

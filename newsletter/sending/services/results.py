@@ -55,13 +55,13 @@ class CampaignResults:
 def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignResults]:
     """Return the results by campaign ID, in a number of queries that does not depend on their number."""
     campaigns = list(campaigns)
-    states = defaultdict(Counter)
+    states: dict[int, Counter[str]] = defaultdict(Counter)
     rows = Delivery.objects.filter(campaign__in=campaigns).order_by()
     for campaign_id, state, number in rows.values_list("campaign", "state").annotate(Count("pk")):
         states[campaign_id][state] = number
-    bounces = defaultdict(Counter)
-    rows = Return.objects.filter(delivery__campaign__in=campaigns).order_by()
-    for campaign_id, kind, number in rows.values_list("delivery__campaign", "kind").annotate(
+    bounces: dict[int, Counter[str]] = defaultdict(Counter)
+    bounce_rows = Return.objects.filter(delivery__campaign__in=campaigns).order_by()
+    for campaign_id, kind, number in bounce_rows.values_list("delivery__campaign", "kind").annotate(
         Count("delivery", distinct=True)
     ):
         bounces[campaign_id][kind] = number
@@ -122,9 +122,13 @@ def _count_opt_outs(campaigns: list[Campaign]) -> Counter[int | None]:
     return Counter(campaign for campaign, _, _ in opt_outs)
 
 
-def _get_last_campaign_before(moment: datetime, campaigns: Iterable[tuple[datetime, int]]) -> int | None:
+def _get_last_campaign_before(
+    moment: datetime, campaigns: Iterable[tuple[datetime | None, int]]
+) -> int | None:
     """Return the ID from the last (time, campaign ID) pair at or before a moment, or None."""
-    return max(((at, campaign_id) for at, campaign_id in campaigns if at <= moment), default=(None, None))[1]
+    return max(
+        ((at, campaign_id) for at, campaign_id in campaigns if at and at <= moment), default=(None, None)
+    )[1]
 
 
 def _count_page_views(campaigns: list[Campaign]) -> dict[int, int]:
@@ -144,7 +148,8 @@ def _count_downloads(campaigns: list[Campaign]) -> Counter[int]:
     documents = {
         campaign.pk: _get_document_ids(campaign.issue) for campaign in campaigns if campaign.began_at
     }
-    totals, all_ids = Counter(), set().union(*documents.values())
+    totals: Counter[int] = Counter()
+    all_ids = set().union(*documents.values())
     if not all_ids:
         return totals
     rows = Downloads.objects.filter(kind=DOCUMENTS, object_id__in=all_ids)

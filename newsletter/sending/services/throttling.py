@@ -25,11 +25,12 @@ def lock_next_deliveries(limit: int) -> list[int]:
     due = Delivery.objects.filter(
         Q(not_before=None) | Q(not_before__lte=Now()), _get_sendable_filter(), state=State.QUEUED
     ).order_by("pk")
-    rate_limits = list(Lane.objects.select_for_update().annotate(clock=Now()).order_by("pk"))
+    rate_limits = list(Lane.objects.select_for_update().annotate(database_now=Now()).order_by("pk"))
     for rate_limit in rate_limits:
         if not rate_limit.names:
             limit = _get_capacity(rate_limit, limit)
-    ids, limited_domains = [], []
+    ids: list[int] = []
+    limited_domains = []
     for rate_limit in rate_limits:
         if rate_limit.names:
             limited_domains += rate_limit.names
@@ -48,7 +49,8 @@ def _get_sendable_filter() -> Q:
     """Return a filter for the deliveries of campaigns that may send now, or only their first batch."""
     now = timezone.now()
     in_office_time = is_office_time(timezone.localtime(now))
-    open_to_all, first_batch_only = [], []
+    open_to_all: list[int] = []
+    first_batch_only: list[int] = []
     rows = Campaign.objects.filter(state="sending").values_list("pk", "rest_at", "issue__letter__hours")
     for campaign, rest_at, hours in rows:
         if in_office_time or hours != "office":
@@ -64,10 +66,10 @@ def _lock_ids(rows: QuerySet[Delivery], limit: int) -> list[int]:
 
 def _get_capacity(rate_limit: Lane, requested: int) -> int:
     """Return how many of the requested e-mails a rate limit allows now."""
-    if rate_limit.paused_until and rate_limit.paused_until > rate_limit.clock:
+    if rate_limit.paused_until and rate_limit.paused_until > rate_limit.database_now:
         return 0
     return (
-        apply_rate_limit(rate_limit.free_at, rate_limit.clock, rate_limit.per_minute, requested)[0]
+        apply_rate_limit(rate_limit.free_at, rate_limit.database_now, rate_limit.per_minute, requested)[0]
         if rate_limit.per_minute
         else requested
     )
@@ -76,7 +78,9 @@ def _get_capacity(rate_limit: Lane, requested: int) -> int:
 def _consume_capacity(rate_limit: Lane, ids: list[int]) -> list[int]:
     """Count deliveries against a rate limit, and return their IDs unchanged."""
     if rate_limit.per_minute and ids:
-        free_at = apply_rate_limit(rate_limit.free_at, rate_limit.clock, rate_limit.per_minute, len(ids))[1]
+        free_at = apply_rate_limit(
+            rate_limit.free_at, rate_limit.database_now, rate_limit.per_minute, len(ids)
+        )[1]
         Lane.objects.filter(pk=rate_limit.pk).update(free_at=free_at)
     return ids
 
