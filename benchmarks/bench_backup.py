@@ -15,7 +15,7 @@ import secrets
 import subprocess
 import sys
 
-from benchmarks import lanes
+from benchmarks import databases
 from benchmarks.measuring import SMOKE, timed
 
 PEOPLE, SAMPLE, FILES = (100, 50, 4) if SMOKE else (50_000, 2_000, 400)
@@ -23,11 +23,11 @@ FILE_BYTES = 100_000
 
 
 def main():
-    lanes.run(lane, SECRET_KEY=secrets.token_urlsafe(60))
+    databases.run(benchmark, SECRET_KEY=secrets.token_urlsafe(60))
 
 
-def lane():
-    with lanes.scratch_database(serving=True) as environment:
+def benchmark():
+    with databases.scratch_database(serving=True) as environment:
         from django.conf import settings
 
         return measure_round_trip(settings.DATA_DIR, environment)

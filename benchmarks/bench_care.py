@@ -12,7 +12,7 @@ Care services are then measured at 100 and 1,500: search near a town, list, map 
 
 from datetime import timedelta
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
 SESSIONS = 40
@@ -44,8 +44,8 @@ SERVICE_PAGES = {
 }
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from django.db import connection
 
         from association.reference.loading import load_vocabularies
@@ -113,4 +113,4 @@ def fill(count):
 
 
 if __name__ == "__main__":
-    lanes.run(lane)
+    databases.run(benchmark)

@@ -8,7 +8,7 @@ medians in milliseconds. `ratio_to_bare` is that of the catalogue at 5,000 sessi
 
 from datetime import time, timedelta
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
 SIZES = (10, 20) if SMOKE else (10, 5_000)
@@ -22,8 +22,8 @@ PAGES = {
 }
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from django.db import connection
 
         create_site()
@@ -93,4 +93,4 @@ def fill(size):
 
 
 if __name__ == "__main__":
-    lanes.run(lane, CACHE_URL="dummycache://")
+    databases.run(benchmark, CACHE_URL="dummycache://")

@@ -13,7 +13,7 @@ from functools import partial
 
 import django
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
 RUNS = 1 if SMOKE else 5
@@ -98,5 +98,5 @@ def measure(read, crafted):
 if __name__ == "__main__":
     django.setup()
     cases = {name: measure(*case) for name, case in get_cases().items()}
-    print(*lanes.format_figures(cases), sep="\n")
+    print(*databases.format_figures(cases), sep="\n")
     print(json.dumps({"cases": cases, "worst_ms": max(case["crafted_ms"] for case in cases.values())}))

@@ -27,7 +27,7 @@ from http.cookies import SimpleCookie
 from pathlib import Path
 from urllib.parse import urlencode
 
-from benchmarks import lanes, measuring, serving, voters
+from benchmarks import databases, measuring, serving, voters
 from benchmarks.measuring import SMOKE
 
 PEOPLE = int(os.environ.get("BENCH_PEOPLE", 12 if SMOKE else 300))
@@ -186,18 +186,18 @@ def create_accounts_and_newsletter() -> list[str]:
     from django.contrib.auth.hashers import make_password
 
     from association.people.models import User
-    from newsletter.letters.models import Letter
+    from newsletter.issues.models import Newsletter
 
     User.objects.update(password=make_password(PASSWORD))
     addresses = EmailAddress.objects.bulk_create(
         EmailAddress(user=user, email=user.email, verified=True, primary=True) for user in User.objects.all()
     )
-    Letter.objects.create(name="Lettre mesurée", slug="mesure", public_form=True)
+    Newsletter.objects.create(name="Lettre mesurée", slug="mesure", has_public_form=True)
     return [address.email for address in addresses]
 
 
-def lane():
-    with lanes.scratch_database() as environment, tempfile.TemporaryDirectory(dir="/tmp") as folder:
+def benchmark():
+    with databases.scratch_database() as environment, tempfile.TemporaryDirectory(dir="/tmp") as folder:
         from django.core.management import call_command
 
         call_command("sync_roles", verbosity=0)
@@ -216,4 +216,4 @@ def lane():
 if __name__ == "__main__":
     if not serving.find_program("nginx"):
         sys.exit("bench-crowd needs nginx: apt-get install nginx")
-    lanes.run(lane, sqlite=False, TRUSTED_PROXY_COUNT="1")
+    databases.run(benchmark, sqlite=False, TRUSTED_PROXY_COUNT="1")

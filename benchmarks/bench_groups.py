@@ -7,7 +7,7 @@ made by a secretary's browser. Times are medians in milliseconds. `growth` is th
 divided by the time at 500.
 """
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.groups import fill
 from benchmarks.measuring import SMOKE
 
@@ -21,8 +21,8 @@ PAGES = {
 }
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from django.db import connection
 
         return {"database": connection.vendor, "times_ms": measuring.growth(measure)}
@@ -37,4 +37,4 @@ def measure(size):
 
 
 if __name__ == "__main__":
-    lanes.run(lane)
+    databases.run(benchmark)

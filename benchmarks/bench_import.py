@@ -12,7 +12,7 @@ import gc
 import resource
 import statistics
 
-from benchmarks import lanes
+from benchmarks import databases
 from benchmarks.measuring import SMOKE
 
 SIZES = (20,) if SMOKE else (2_500, 5_000, 10_000)
@@ -20,8 +20,8 @@ ROWS = SIZES[-1]
 RUNS = 1 if SMOKE else 3
 
 
-def lane():
-    with lanes.scratch_database():
+def benchmark():
+    with databases.scratch_database():
         return measure()
 
 
@@ -72,4 +72,4 @@ def median(contender, *rows):
 
 
 if __name__ == "__main__":
-    lanes.run(lane)
+    databases.run(benchmark)

@@ -2,7 +2,7 @@
 
     make bench-newsletter        (python -m benchmarks.bench_newsletter; PostgreSQL, durable commits)
 
-BENCH_LETTERS (10,000) personalised e-mails of typical size are sent by one process, then by two. Each
+BENCH_EMAILS (10,000) personalised e-mails of typical size are sent by one process, then by two. Each
 delivery attempt is committed before its content is sent. The baseline, measured before and after, is one
 connection that sends the same prebuilt bytes and records nothing. A segment query over many people is then
 compared with hand-written SQL.
@@ -18,37 +18,37 @@ import time
 from contextlib import contextmanager
 from pathlib import Path
 
-from benchmarks import lanes, measuring, segments
+from benchmarks import databases, measuring, segments
 from benchmarks.measuring import SMOKE
 
-EMAIL_COUNT = int(os.environ.get("BENCH_LETTERS", 20 if SMOKE else 10_000))
+EMAIL_COUNT = int(os.environ.get("BENCH_EMAILS", 20 if SMOKE else 10_000))
 
 
-def lane():
-    with lanes.scratch_database() as environment, sink() as port:
+def benchmark():
+    with databases.scratch_database() as environment, sink() as port:
         from django.db import connection
 
-        from newsletter.sending.drill import letters as exercise
+        from newsletter.sending.drill import campaign as exercise
 
         with connection.cursor() as cursor:
             cursor.execute("SHOW fsync")
             fsync = cursor.fetchone()[0]
         environment |= {"EMAIL_URL": f"smtp://127.0.0.1:{port}"}
         exercise.start_drill_campaign(EMAIL_COUNT, paragraphs=12)
-        letters = build_messages(1000)
-        limits = [measure_smtplib(port, letters)]
+        emails = build_messages(1000)
+        limits = [measure_smtplib(port, emails)]
         rate, peak_mb = measure_senders(1, environment)
-        limits.append(measure_smtplib(port, letters))
+        limits.append(measure_smtplib(port, emails))
         exercise.requeue_deliveries()
         two_process_rate, _ = measure_senders(2, environment)
-        limits.append(measure_smtplib(port, letters))
+        limits.append(measure_smtplib(port, emails))
         limit = statistics.median(limits)
         clear()
         times = measuring.growth(segments.measure)
     print(f"bare smtplib loop: {', '.join(f'{rate:.0f}' for rate in limits)} a second")
     return {
-        "letters": EMAIL_COUNT,
-        "kb": round(statistics.mean(map(len, letters)) / 1000),
+        "emails": EMAIL_COUNT,
+        "kb": round(statistics.mean(map(len, emails)) / 1000),
         "fsync": fsync,
         "per_s_1": round(rate),
         "per_s_2": round(two_process_rate),
@@ -120,17 +120,17 @@ def measure_senders(processes, environment):
 def clear():
     """Delete the campaign, its newsletter and its recipients."""
     from newsletter.audiences.models import Contact, Segment
-    from newsletter.letters.models import IssuePage, Letter, LettersPage
+    from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
     from newsletter.sending.models import Campaign, Delivery
 
     Delivery.objects.all().delete()
     Campaign.objects.all().delete()
-    for model in (IssuePage, LettersPage):
+    for model in (IssuePage, NewsletterIndexPage):
         for page in model.objects.all():
             page.delete()
-    for model in (Letter, Contact, Segment):
+    for model in (Newsletter, Contact, Segment):
         model.objects.all().delete()
 
 
 if __name__ == "__main__":
-    lanes.run(lane, sqlite=False)
+    databases.run(benchmark, sqlite=False)

@@ -11,7 +11,7 @@ rates are medians, in lines per second.
 from datetime import timedelta
 from statistics import median
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
 BOARDS, MEETINGS_PER_YEAR, YEARS = (5, 150, 2) if SMOKE else (230, 7000, 10)
@@ -20,8 +20,8 @@ RUNS = 1 if SMOKE else 7
 imports, bare = [], []
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from django.db import connection
 
         from association.reference.loading import load_vocabularies
@@ -112,4 +112,4 @@ def import_a_year(back):
 
 
 if __name__ == "__main__":
-    lanes.run(lane)
+    databases.run(benchmark)

@@ -7,7 +7,7 @@ median of several, in milliseconds, beside a bare query of fifty names in the sa
 growth: time at 50,000 over time at 500. to_bare: time over the bare query, at 50,000.
 """
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 from benchmarks.people import fill
 
@@ -22,8 +22,8 @@ PAGES = {
 }
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from django.db import connection
 
         times, largest = measuring.growth(measure, SIZES), str(SIZES[1])
@@ -46,4 +46,4 @@ def measure(size):
 
 
 if __name__ == "__main__":
-    lanes.run(lane)
+    databases.run(benchmark)

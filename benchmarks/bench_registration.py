@@ -15,7 +15,7 @@ middleware. Medians of BENCH_ROUNDS (3):
 import os
 from collections import Counter
 
-from benchmarks import lanes, measuring, serving, voters
+from benchmarks import databases, measuring, serving, voters
 from benchmarks.measuring import SMOKE
 from benchmarks.posting import map_concurrently
 
@@ -24,8 +24,8 @@ ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 3))
 BARE = "/ecriture-nue/"
 
 
-def lane():
-    with lanes.scratch_database(serving=True) as environment:
+def benchmark():
+    with databases.scratch_database(serving=True) as environment:
         from django.core.management import call_command
         from django.db import connection
 
@@ -90,4 +90,4 @@ def create_course_session(course):
 
 
 if __name__ == "__main__":
-    lanes.run(lane, sqlite=False)
+    databases.run(benchmark, sqlite=False)

@@ -9,7 +9,7 @@ Medians in milliseconds, with the password hasher of production. known_to_unknow
 from functools import partial
 from itertools import count
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 from benchmarks.measuring import SMOKE
 
 RUNS = 1 if SMOKE else 21
@@ -18,8 +18,8 @@ PASSWORD = "un tout autre mot de passe"
 FORMS = {"sign_in": "/compte/login/", "sign_up": "/compte/signup/", "reset": "/compte/password/reset/"}
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from django.test import override_settings
 
         from tests.factories import UserFactory
@@ -47,4 +47,4 @@ def post(url, email):
 
 
 if __name__ == "__main__":
-    lanes.run(lane)
+    databases.run(benchmark)

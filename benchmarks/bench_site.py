@@ -22,7 +22,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from benchmarks import serving
-from benchmarks.lanes import format_figures
+from benchmarks.databases import format_figures
 from benchmarks.measuring import SMOKE
 from benchmarks.posting import send_request
 

@@ -28,7 +28,7 @@ from http.client import HTTPException
 from pathlib import Path
 
 from benchmarks import serving
-from benchmarks.lanes import format_figures
+from benchmarks.databases import format_figures
 from benchmarks.measuring import SMOKE
 
 ROUNDS = int(os.environ.get("BENCH_ROUNDS", 1 if SMOKE else 7))

@@ -21,7 +21,7 @@ import time
 from collections import Counter
 from contextlib import contextmanager
 
-from benchmarks import lanes, measuring, serving, voters
+from benchmarks import databases, measuring, serving, voters
 from benchmarks.measuring import SMOKE
 from benchmarks.posting import map_concurrently, send_request
 
@@ -34,8 +34,8 @@ PAGE, BARE = "/espace/instances/voter/", "/vue-nue/"
 CHOICES = ("for", "against", "for", "blanc")
 
 
-def lane():
-    with lanes.scratch_database() as environment:
+def benchmark():
+    with databases.scratch_database() as environment:
         from django.core.management import call_command
 
         call_command("sync_roles", verbosity=0)
@@ -43,8 +43,8 @@ def lane():
         meeting = voters.assembly(VOTERS)
         people = meeting.participants.select_related("person__user")
         phones = [
-            voters.Browser(one.person.user, choix=CHOICES[rank % len(CHOICES)])
-            for rank, one in enumerate(people)
+            voters.Browser(voter.person.user, choix=CHOICES[rank % len(CHOICES)])
+            for rank, voter in enumerate(people)
         ]
         console = voters.signed_in(voters.secretary())
         measuring.vacuum()
@@ -119,4 +119,4 @@ def polled(port, meeting, console):
 
 
 if __name__ == "__main__":
-    lanes.run(lane, sqlite=False)
+    databases.run(benchmark, sqlite=False)

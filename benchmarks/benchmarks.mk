@@ -35,7 +35,7 @@ bench-import: $(VENV)/.dev ## Import speed, beside import-export's own and a bar
 	$(BENCH).bench_import
 
 .PHONY: bench-newsletter
-bench-newsletter: $(VENV)/.dev ## 10,000 letters to a fast mail server, beside a bare smtplib loop; segments beside SQL
+bench-newsletter: $(VENV)/.dev ## 10,000 e-mails to a fast mail server, beside a bare smtplib loop; segments beside SQL
 	FSYNC=on $(BENCH).bench_newsletter
 
 .PHONY: bench-observatory
@@ -71,8 +71,8 @@ bench-vote: $(VENV)/.dev ## 200 voters on their telephones, then 2,000, beside a
 drill-gate: $(VENV)/.dev ## Send hundreds of files with hidden patients and 100 honest ones, then look for traces
 	$(TEST_ENV) $(BIN)/python -m benchmarks.drill_gate
 
-.PHONY: drill-letters
-drill-letters: $(VENV)/.dev ## Kill senders of letters a hundred times, and count what became of 5,000 letters
+.PHONY: drill-newsletter
+drill-newsletter: $(VENV)/.dev ## Kill newsletter senders a hundred times, and count what became of 5,000 e-mails
 	.ci/with-postgres $(MANAGE) mailing_drill --recipients 5000 --kills 100
 
 .PHONY: drill-outbox

@@ -8,11 +8,11 @@ patient data. A clean file counts as refused unless its total is read correctly.
 
 import sys
 
-from benchmarks import lanes, measuring
+from benchmarks import databases, measuring
 
 
-def lane():
-    with lanes.scratch_database(serving=True):
+def benchmark():
+    with databases.scratch_database(serving=True):
         from association.reference.loading import load_vocabularies
         from tests.observatory import drill
         from tests.public_site import make_territory
@@ -26,5 +26,7 @@ def lane():
 
 
 if __name__ == "__main__":
-    found = lanes.run(lane)
-    sys.exit(bool(found and (found["passed_with_patients"] or found["refused_honest"] or found["traces"])))
+    figures = databases.run(benchmark)
+    sys.exit(
+        bool(figures and (figures["passed_with_patients"] or figures["refused_honest"] or figures["traces"]))
+    )

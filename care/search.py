@@ -98,8 +98,8 @@ registry.register(
         model=TumorBoard,
         kinds=(BOARDS,),
         entries=board_entries,
-        follows=((Organisation, get_board_ids), *BULK_WRITE_TRIGGERS),
-        shown_by=BoardsPage,
+        dependencies=((Organisation, get_board_ids), *BULK_WRITE_TRIGGERS),
+        page_type=BoardsPage,
     )
 )
 registry.register(
@@ -108,7 +108,7 @@ registry.register(
         model=Organisation,
         kinds=(FACILITIES,),
         entries=facility_entries,
-        follows=(
+        dependencies=(
             (Organisation, lambda organisation: get_associated_facilities(organisation.pk)),
             (
                 TreatmentLicence,
@@ -120,7 +120,7 @@ registry.register(
             (AssociatedSite, get_site_organisation_ids),
             *BULK_WRITE_TRIGGERS,
         ),
-        shown_by=FacilitiesPage,
+        page_type=FacilitiesPage,
     )
 )
 registry.register(
@@ -129,7 +129,7 @@ registry.register(
         model=CareService,
         kinds=(SERVICES,),
         entries=service_entries,
-        follows=((Organisation, get_service_ids), *BULK_WRITE_TRIGGERS),
-        shown_by=HelpPage,
+        dependencies=((Organisation, get_service_ids), *BULK_WRITE_TRIGGERS),
+        page_type=HelpPage,
     )
 )

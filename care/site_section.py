@@ -8,8 +8,8 @@ register(
         BoardsPage,
         title="Trouver une RCP",
         slug="rcp",
-        about="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend encore un dossier.",
-        rank=12,
+        description="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend encore un dossier.",
+        order=12,
     )
 )
 register(
@@ -17,8 +17,8 @@ register(
         FacilitiesPage,
         title="Établissements autorisés",
         slug="etablissements",
-        about="Qui est autorisé à traiter quel cancer, d’après les autorisations importées, et les 3C.",
-        rank=14,
+        description="Qui est autorisé à traiter quel cancer, d’après les autorisations importées, et les 3C.",
+        order=14,
     )
 )
 register(
@@ -26,8 +26,8 @@ register(
         HelpPage,
         title="Trouver de l’aide",
         slug="aide",
-        about="Soins de support, domicile, fertilité, essais, associations ; leurs dépliants et "
+        description="Soins de support, domicile, fertilité, essais, associations ; leurs dépliants et "
         "leurs données.",
-        rank=13,
+        order=13,
     )
 )

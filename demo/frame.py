@@ -2,7 +2,7 @@
 
 from decimal import Decimal
 
-from cms.site.pages.models import FormPage, HomePage, NetworkSettings, SiteFrameSettings, StandardPage
+from cms.site.pages.models import FormPage, HomePage, MenuAndFooterSettings, NetworkSettings, StandardPage
 from demo import body
 from demo.existing import update
 from demo.pathway_pages import FORMS
@@ -128,7 +128,7 @@ def _set_navigation():
         header_button_url="https://dcc.demo.invalid/",
     )
     update(
-        SiteFrameSettings.load(),
+        MenuAndFooterSettings.load(),
         menu=[
             ("entry", {"label": label, "page": slug and body.page(slug), "links": _links(*below)})
             for label, slug, below in MENU

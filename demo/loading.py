@@ -35,11 +35,11 @@ from demo import (
     guidelines,
     images,
     joining,
-    letters,
     long_news,
     memberships,
     network,
     news,
+    newsletters,
     organisations,
     other_networks,
     pages,
@@ -196,7 +196,7 @@ def _make(begin):
     sales.make()
     quality.make(teacher)
     begin("Lettres")
-    letters.make(correspondent)
+    newsletters.make(correspondent)
     begin("Observatoire")
     activity.make(observer)
     sentinels.make(observer)

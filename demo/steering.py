@@ -15,7 +15,7 @@ from cms.core.dated import today
 from cms.site.pages.models import HomePage, NewsIndexPage
 from demo.drugs import document, render_demo_pdf
 from demo.writing import add_page, apply_typography
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from steering.models import Agreement, Call, Disclosure, Project, ProjectsPage, Routine, WatchItem
 from steering.readings import services as readings
 
@@ -83,7 +83,7 @@ def make(director, officer):
     _founding_texts(director, content)
     Routine.objects.create(kind="page", page=NewsIndexPage.objects.get(), every="fortnightly", owner=officer)
     Routine.objects.create(
-        kind="lettre", letter=Letter.objects.exclude(cadence="as_needed").first(), owner=officer
+        kind="lettre", letter=Newsletter.objects.exclude(cadence="as_needed").first(), owner=officer
     )
     for title, source, days in WATCH:
         WatchItem.objects.create(

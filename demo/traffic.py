@@ -12,11 +12,11 @@ from wagtail.models import Page
 
 from cms.site.pages.navigation import filter_public_pages
 from cms.site.traffic.downloads import DOCUMENTS
-from cms.site.traffic.models import Downloads, EarlierFigure, MonthlyVisitors, PageVisits
+from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from demo.chance import seeded_random
 
 SOURCE = "Oncomip, présentation de 2016 (données 2015)"
-Measure = EarlierFigure.Measure
+Measure = HistoricalFigure.Measure
 EARLIER = {
     Measure.VISITORS: {2010: 2543, 2011: 3766, 2012: 5144, 2013: 7817, 2014: 10187, 2015: 12438},
     Measure.DOWNLOADS: {2015: 389_622},
@@ -32,7 +32,7 @@ def make():
     """Create the historical figures, and twelve months of counts for the existing pages and documents."""
     this_month = timezone.localdate().replace(day=1)
     months = [this_month - relativedelta(months=back) for back in range(MONTHS - 1, -1, -1)]
-    EarlierFigure.objects.bulk_create(_earlier())
+    HistoricalFigure.objects.bulk_create(_earlier())
     PageVisits.objects.bulk_create(_visits(months))
     Downloads.objects.bulk_create(_downloads(months))
     MonthlyVisitors.objects.bulk_create(_visitors(months[:-1]))
@@ -41,7 +41,7 @@ def make():
 def _earlier():
     for measure, years in EARLIER.items():
         for year, value in years.items():
-            yield EarlierFigure(measure=measure, year=year, value=value, source=SOURCE)
+            yield HistoricalFigure(measure=measure, year=year, value=value, source=SOURCE)
 
 
 def _visits(months):

@@ -1,1 +1,1 @@
-"""Newsletters: their content (letters), their recipients (audiences) and their delivery (sending)."""
+"""Newsletters: their content (issues), their recipients (audiences) and their delivery (sending)."""

@@ -39,7 +39,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     OFFLINE = "La page « Observatoire » n’est pas encore en ligne : voyez « Rubriques du site »."
 
     template = "observatory/bulletin.html"
-    shared_query = ("page",)
+    cacheable_query_params = ("page",)
     max_count = 1
     subpage_types = []
 

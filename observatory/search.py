@@ -40,7 +40,7 @@ registry.register(
         model=Edition,
         kinds=(REPORTS,),
         entries=get_edition_entries,
-        follows=((Edition, get_same_year_edition_ids),),
-        shown_by=ObservatoryPage,
+        dependencies=((Edition, get_same_year_edition_ids),),
+        page_type=ObservatoryPage,
     )
 )

@@ -26,6 +26,6 @@ def get_project_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
 
 registry.register(
     registry.Source(
-        "projects", model=Project, kinds=(PROJECTS,), entries=get_project_entries, shown_by=ProjectsPage
+        "projects", model=Project, kinds=(PROJECTS,), entries=get_project_entries, page_type=ProjectsPage
     )
 )

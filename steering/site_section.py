@@ -8,8 +8,8 @@ register(
         ProjectsPage,
         title="Projets",
         slug="projets",
-        about="Les projets, études et évaluations que le réseau rend publics, ses unités et ses réseaux "
+        description="Les projets, études et évaluations que le réseau rend publics, ses unités et ses réseaux "
         "liés.",
-        rank=16,
+        order=16,
     )
 )

@@ -16,7 +16,7 @@ from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.models import NewsCategory, StandardPage, Theme
 from cms.site.search import index_rebuild
 from knowledge.models import DossierPage, LibraryPage, Resource
-from newsletter.letters.models import IssuePage, Letter, LettersPage
+from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from tests import factories
 from tests.association.governance import making as governing
 from tests.body_blocks import BARE, FULL, LONG, TOO_LONG, every_block
@@ -81,7 +81,7 @@ def whole_site():
         *steering.every_page(site.home, LONG),
         *governance(site),
         *training(site),
-        *letters(site),
+        *newsletters(site),
     ]
     fill_home_and_layout(site)
     index_rebuild.rebuild()
@@ -122,7 +122,7 @@ def fill_home_and_layout(site):
     network.save()
     columns = [("column", {"title": f"{n} {LONG[:38]}", "links": [links[0][1]] * 8}) for n in range(3)]
     accounts = [("account", {"kind": kind, "url": "https://exemple.invalid/"}) for kind, _ in SOCIAL_NETWORKS]
-    frame = pages.SiteFrameSettings.load()
+    frame = pages.MenuAndFooterSettings.load()
     frame.footer, frame.social = columns, accounts
     frame.save()
 
@@ -207,7 +207,9 @@ def listings(site):
         ),
         publish(site.home, pages.FormPage(title="Formulaire vide", slug="formulaire-vide")),
     ]
-    form = pages.FormPage(title="Nous écrire", slug="nous-ecrire", introduction=LONG, thanks=LONG, body=body)
+    form = pages.FormPage(
+        title="Nous écrire", slug="nous-ecrire", introduction=LONG, thank_you_text=LONG, body=body
+    )
     add(site.home, form)
     for field in FIELDS + OTHER_FIELDS:
         pages.FormField.objects.create(page=form, **field)
@@ -365,13 +367,13 @@ def governance(site):
     return [page.url, f"{page.url}{board.slug}/", f"{page.url}{assembly.slug}/"]
 
 
-def letters(site):
+def newsletters(site):
     """Create a newsletter with a long name, an issue with every block type, and an empty issue."""
-    index = add(site.home, LettersPage(title="Lettres d’information", slug="lettres", intro=LONG))
-    newsletter = Letter.objects.create(
+    index = add(site.home, NewsletterIndexPage(title="Lettres d’information", slug="lettres", intro=LONG))
+    newsletter = Newsletter.objects.create(
         name=LONG[:120], slug="lettre", description=LONG[:300], reply_to="lettres@exemple.invalid"
     )
-    issue = IssuePage(title=LONG[:150], slug="numero", letter=newsletter, number=1, preheader=LONG[:150])
+    issue = IssuePage(title=LONG[:150], slug="numero", newsletter=newsletter, number=1, preheader=LONG[:150])
     issue.body = [
         ("editorial", {"title": LONG[:99], "text": f"<p>[[nom]] {LONG}</p>", "signature": "Le bureau"}),
         ("picks", {"title": "À lire", "picks": [
@@ -382,7 +384,7 @@ def letters(site):
         ("button", {"label": "Nous écrire", "page": None, "url": "https://exemple.invalid/"}),
     ]  # fmt: skip
     publish(index, issue)
-    publish(index, IssuePage(title="Sans contenu", slug="sans-contenu", letter=newsletter, number=2))
+    publish(index, IssuePage(title="Sans contenu", slug="sans-contenu", newsletter=newsletter, number=2))
     return [index.url, f"{index.url}archives/lettre/", issue.url, f"{index.url}sans-contenu/"]
 
 

@@ -30,6 +30,6 @@ def get_search_entries(ids: Iterable[int]) -> Iterator[registry.Entry]:
 
 registry.register(
     registry.Source(
-        "bodies", model=Body, kinds=(BODIES,), entries=get_search_entries, shown_by=GovernancePage
+        "bodies", model=Body, kinds=(BODIES,), entries=get_search_entries, page_type=GovernancePage
     )
 )

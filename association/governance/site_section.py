@@ -8,9 +8,9 @@ site_sections.register(
         GovernancePage,
         title="Instances",
         slug="instances",
-        about="L’assemblée, le conseil d’administration, le bureau et qui y siège : elle se tient "
+        description="L’assemblée, le conseil d’administration, le bureau et qui y siège : elle se tient "
         "à jour seule.",
-        rank=12,
+        order=12,
         in_menus=True,
     )
 )

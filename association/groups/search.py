@@ -34,7 +34,7 @@ registry.register(
         model=WorkingGroup,
         kinds=(GROUPS,),
         entries=get_search_entries,
-        follows=((StatusPeriod, lambda period: [period.group_id]),),
-        shown_by=GroupsPage,
+        dependencies=((StatusPeriod, lambda period: [period.group_id]),),
+        page_type=GroupsPage,
     )
 )

@@ -8,8 +8,8 @@ site_sections.register(
         GroupsPage,
         title="Groupes de travail",
         slug="groupes",
-        about="Les groupes, leur mission et ce qu’ils ont produit : elle se tient à jour seule.",
-        rank=15,
+        description="Les groupes, leur mission et ce qu’ils ont produit : elle se tient à jour seule.",
+        order=15,
         in_menus=True,
     )
 )

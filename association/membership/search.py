@@ -69,7 +69,7 @@ registry.register(
         model=Membership,
         kinds=(MEMBERS,),
         entries=get_search_entries,
-        follows=(
+        dependencies=(
             (Organisation, get_ids_for_organisation),
             (CollegePeriod, get_ids_for_related_row),
             (MembershipEvent, get_ids_for_related_row),
@@ -77,6 +77,6 @@ registry.register(
             (ImportBatch, get_ids_for_import),
             (Merge, get_ids_for_merge),
         ),
-        shown_by=MembersPage,
+        page_type=MembersPage,
     )
 )

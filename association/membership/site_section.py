@@ -8,8 +8,8 @@ site_sections.register(
         MembersPage,
         title="Adhérents",
         slug="adherents",
-        about="L’annuaire des adhérents, par collège et sur la carte : il se tient à jour seul.",
-        rank=10,
+        description="L’annuaire des adhérents, par collège et sur la carte : il se tient à jour seul.",
+        order=10,
         in_menus=True,
     )
 )

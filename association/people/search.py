@@ -41,7 +41,7 @@ registry.register(
         model=PublicProfile,
         kinds=(PEOPLE_SEARCH_KIND,),
         entries=get_profile_entries,
-        follows=(
+        dependencies=(
             (Person, lambda person: get_profile_ids(person.pk)),
             (Consent, lambda consent: get_profile_ids(consent.person_id)),
             (Affiliation, lambda post: get_profile_ids(post.person_id)),

@@ -50,9 +50,9 @@ class ErrorForm(HoneypotForm, forms.ModelForm):
 class ErrorView(VisitorFormView):
     template_name = "care/error_report.html"
     form_class = ErrorForm
-    thanks = "care_error_sent"
+    success_url_name = "care_error_sent"
 
-    def find(self, kind, slug):
+    def load_object(self, kind, slug):
         if kind == "fiche":
             self.entry = get_object_or_404(
                 Entry.objects.validated().exclude(careservice__withdrawn_on__isnull=False), slug=slug
@@ -70,7 +70,7 @@ class ErrorView(VisitorFormView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"entry": self.entry, "organisation": self.organisation}
 
-    def take(self, data):
+    def process_data(self, data):
         values = {name: data[name] for name in ErrorForm.Meta.fields}
         report_error(organisation=self.organisation, entry=self.entry, **values)
 

@@ -27,7 +27,7 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
 
     template = "care/facilities.html"
     # « commune » is left out because it is free text, which would fill the page cache.
-    shared_query = ("traitement", "organe", "age", "page", "v")
+    cacheable_query_params = ("traitement", "organe", "age", "page", "v")
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]

@@ -1,8 +1,8 @@
 """Find out which e-mail a bounce is about, and record it in the queue of that e-mail.
 
 Each e-mail has its own return address, which is signed so that nobody can forge a bounce. The mailbox of
-these addresses (LETTERS_MAILBOX) is read over IMAP. A relay that keeps the bounces reports them to a webhook
-instead, with the value of a header that we set.
+these addresses (NEWSLETTER_BOUNCE_MAILBOX) is read over IMAP. A relay that keeps the bounces reports them to
+a webhook instead, with the value of a header that we set.
 """
 
 import email
@@ -34,7 +34,7 @@ MAX_HEADER_LENGTH = 2_000
 #: The limits of one reading, during which other jobs wait. The next reading takes what is left.
 MAX_MESSAGES, MAX_SECONDS = 500, 20
 RETURN_ADDRESS = re.compile(r"\+([a-z]{1,20})\.(\d{1,18})\.([0-9a-f]{12})@")
-#: The header whose value each relay (LETTERS_RELAY) includes in its notifications.
+#: The header whose value each relay (NEWSLETTER_RELAY) includes in its notifications.
 RELAY_HEADERS = {"brevo": "X-Mailin-custom", "mailjet": "X-MJ-EventPayload", "mailgun": "X-Mailgun-Variables"}
 
 #: Sent with `address` when the recipient of a transactional e-mail turns out not to exist.
@@ -43,7 +43,7 @@ dead_address_found = Signal()
 
 def make_return_address(queue_name: str, pk: int) -> str:
     """Return the envelope sender of an e-mail, such as "retours+message.12.0123456789ab@reseau.example"."""
-    local_part, _, domain = to_envelope_address(settings.LETTERS_RETURNS).rpartition("@")
+    local_part, _, domain = to_envelope_address(settings.NEWSLETTER_BOUNCE_ADDRESS).rpartition("@")
     return f"{local_part}+{queue_name}.{pk}.{_get_signatures(queue_name, pk)[0]}@{domain}"
 
 
@@ -63,7 +63,7 @@ def _get_signatures(queue_name: str, pk: int | str) -> list[str]:
 
 def get_relay_header(queue_name: str, pk: int) -> dict[str, str]:
     """Return the header that identifies an e-mail in the notifications of the relay, if there is a relay."""
-    name = RELAY_HEADERS.get(settings.LETTERS_RELAY)
+    name = RELAY_HEADERS.get(settings.NEWSLETTER_RELAY)
     return {name: json.dumps({queue_name: str(pk)})} if name else {}
 
 
@@ -85,7 +85,7 @@ def read_mailbox() -> tuple[int, int]:
     """
     bounce_count = other_count = 0
     deadline = time.monotonic() + MAX_SECONDS
-    with _open_mailbox(settings.LETTERS_MAILBOX) as imap:
+    with _open_mailbox(settings.NEWSLETTER_BOUNCE_MAILBOX) as imap:
         _, [uids] = imap.uid("search", None, "UNSEEN")
         for uid in uids.split()[:MAX_MESSAGES]:
             if time.monotonic() > deadline:

@@ -54,7 +54,7 @@ class MessageQueue(MailQueue):
             raise ValueError("The address of the sender is invalid.")
         is_site_sender = sender == to_envelope_address(parseaddr(settings.DEFAULT_FROM_EMAIL)[1])
         # If the site reads no mailbox, bounces keep going to the sender, where a person reads them.
-        if is_site_sender and settings.LETTERS_MAILBOX:
+        if is_site_sender and settings.NEWSLETTER_BOUNCE_MAILBOX:
             sender = bounces.make_return_address(self.name, row.pk)
         return Envelope(sender, recipient, is_site_sender)
 

@@ -34,7 +34,7 @@ def send_messages() -> None:
 
 @periodic("read_bounces", label="Lecture des e-mails non distribués", cron="*/5 * * * *")
 def read_bounces() -> None:
-    if settings.LETTERS_MAILBOX:
+    if settings.NEWSLETTER_BOUNCE_MAILBOX:
         bounces.read_mailbox()
 
 

@@ -60,7 +60,7 @@ INSTALLED_APPS = [
     "training.registration.apps.RegistrationConfig",
     "training.billing.apps.BillingConfig",
     "training.quality.apps.QualityConfig",
-    "newsletter.letters.apps.LettersConfig",
+    "newsletter.issues.apps.IssuesConfig",
     "newsletter.audiences.apps.AudiencesConfig",
     "newsletter.sending.apps.SendingConfig",
     "observatory.apps.ObservatoryConfig",
@@ -272,25 +272,25 @@ OUTBOX_CLAIM_LEASE = 120
 # The bodies of e-mails that contain a sign-in link or code are erased once sent.
 OUTBOX_KEEP_SECRET_BODIES = False
 # The hourly limit on membership applications from all visitors. Beyond it, the form asks to try again later.
-APPLICATIONS_AN_HOUR = env.int("APPLICATIONS_AN_HOUR", default=30)
+MAX_APPLICATIONS_PER_HOUR = env.int("MAX_APPLICATIONS_PER_HOUR", default=30)
 DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default="reseau@localhost")
 # Newsletters have their own sender address, ideally on a separate domain, so that their reputation with
 # mailbox providers does not affect the network's other e-mails.
-LETTERS_FROM = env.str("LETTERS_FROM", default=DEFAULT_FROM_EMAIL)
+NEWSLETTER_FROM_EMAIL = env.str("NEWSLETTER_FROM_EMAIL", default=DEFAULT_FROM_EMAIL)
 # The address that receives bounces. It must also accept "name+…@domain".
-LETTERS_RETURNS = env.str("LETTERS_RETURNS", default=parseaddr(LETTERS_FROM)[1])
+NEWSLETTER_BOUNCE_ADDRESS = env.str("NEWSLETTER_BOUNCE_ADDRESS", default=parseaddr(NEWSLETTER_FROM_EMAIL)[1])
 # The mailbox of that address, as imaps://name:password@host/INBOX. If it is empty, no bounces are read.
-LETTERS_MAILBOX = env.str("LETTERS_MAILBOX", default="")
+NEWSLETTER_BOUNCE_MAILBOX = env.str("NEWSLETTER_BOUNCE_MAILBOX", default="")
 # The relay that reports bounces, at /lettre/avis/: brevo, mailjet (secret: name:password) or
 # mailgun (secret: the signing key).
-LETTERS_RELAY = env.str("LETTERS_RELAY", default="")
-LETTERS_RELAY_SECRET = env.str("LETTERS_RELAY_SECRET", default="")
+NEWSLETTER_RELAY = env.str("NEWSLETTER_RELAY", default="")
+NEWSLETTER_WEBHOOK_SECRET = env.str("NEWSLETTER_WEBHOOK_SECRET", default="")
 # The DKIM selector of the relay, used by the page that checks the domain.
-LETTERS_DKIM = env.str("LETTERS_DKIM", default="")
+NEWSLETTER_DKIM_SELECTOR = env.str("NEWSLETTER_DKIM_SELECTOR", default="")
 # The number of simultaneous SMTP connections of a newsletter sender, and how many messages may await the
 # server's final reply at once. If the sender is killed, the delivery of that many messages is unknown.
-LETTERS_CONVERSATIONS = env.int("LETTERS_CONVERSATIONS", default=8)
-LETTERS_IN_DOUBT = env.int("LETTERS_IN_DOUBT", default=1)
+NEWSLETTER_SMTP_CONNECTIONS = env.int("NEWSLETTER_SMTP_CONNECTIONS", default=8)
+NEWSLETTER_MAX_IN_FLIGHT = env.int("NEWSLETTER_MAX_IN_FLIGHT", default=1)
 
 X_FRAME_OPTIONS = "SAMEORIGIN"  # The back office previews pages in a same-origin frame.
 SECURE_REFERRER_POLICY = "strict-origin-when-cross-origin"

@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 
 from cms.settings.base import *
-from cms.settings.base import DEMO, LETTERS_RELAY_SECRET, STORAGES, env
+from cms.settings.base import DEMO, NEWSLETTER_WEBHOOK_SECRET, STORAGES, env
 
 
 def _get_required(name: str, reason: str) -> str:
@@ -30,8 +30,8 @@ for _name, _key in (("SECRET_KEY", SECRET_KEY), ("DATA_KEY", DATA_KEY)):
         raise ImproperlyConfigured(f"{_name} is too short: at least 50 random characters.")
 if DATA_KEY == SECRET_KEY:
     raise ImproperlyConfigured("DATA_KEY must be another key than SECRET_KEY.")
-if LETTERS_RELAY_SECRET and len(LETTERS_RELAY_SECRET.rpartition(":")[2]) < 20:
-    raise ImproperlyConfigured("LETTERS_RELAY_SECRET is too short: a password of 20 random characters.")
+if NEWSLETTER_WEBHOOK_SECRET and len(NEWSLETTER_WEBHOOK_SECRET.rpartition(":")[2]) < 20:
+    raise ImproperlyConfigured("NEWSLETTER_WEBHOOK_SECRET is too short: a password of 20 random characters.")
 SITE_URL = _get_required("SITE_URL", "it is the public address, https://…, used in links.").rstrip("/")
 ALLOWED_HOSTS = [
     host for host in _get_required("ALLOWED_HOSTS", "it lists the host names served.").split(",") if host

@@ -48,9 +48,9 @@ class FeedbackForm(HoneypotForm, forms.ModelForm):
 class FeedbackView(VisitorFormView):
     template_name = "knowledge/feedback.html"
     form_class = FeedbackForm
-    thanks = "guideline_feedback_sent"
+    success_url_name = "guideline_feedback_sent"
 
-    def find(self, pk):
+    def load_object(self, pk):
         # The filter uses `id` because `pk` is a relation to Page, on which an out-of-range number raises an
         # error instead of matching nothing.
         self.page = filter_public_pages(GuidelinePage.objects.filter(id=pk)).first()
@@ -62,7 +62,7 @@ class FeedbackView(VisitorFormView):
         context = {"guideline": self.page, "version": self.standing.current}
         return super().get_context_data(**kwargs) | context
 
-    def take(self, data):
+    def process_data(self, data):
         values = {name: data[name] for name in FeedbackForm.Meta.fields}
         feedback.record_feedback(page=self.page, version=self.standing.current.number, **values)
 

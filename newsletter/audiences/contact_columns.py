@@ -16,7 +16,7 @@ from cms.imports.widgets import (
 )
 from newsletter.audiences.models import Contact
 from newsletter.audiences.provider_exports import Status, get_file_status, is_flagged
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 EMAIL_HEADING = "Adresse e-mail"
 
@@ -118,11 +118,11 @@ class ContactResource(resources.ModelResource):
         example="12/03/2026",
         aliases=("inscrit le", "abonné le", "date d’inscription", "optin time", "added time", "subscribedat"),
     )
-    letters = Column(
+    newsletters = Column(
         "Abonné à",
-        "letters",
+        "newsletters",
         widget=MultipleLookupCellWidget(
-            Letter,
+            Newsletter,
             by=("name",),
             missing="Aucune lettre ne s’appelle « {} » : créez-la, ou laissez cette colonne.",
             asks=True,
@@ -131,22 +131,22 @@ class ContactResource(resources.ModelResource):
         help="La lettre que ces personnes recevaient déjà, si elles l’ont acceptée. Vide : aucune.",
         aliases=("lettre", "lettres", "liste", "listes", "liste de diffusion", "newsletter", "lists"),
     )
-    aside = Column(
+    status = Column(
         "Statut",
-        "aside",
+        "status",
         widget=StatusChoice(Statuses, synonyms=Statuses.synonyms, asks=True),
         proposed=suggest_status,
         help="Actif, Désinscrit, NPAI, Plainte ou Non confirmé. Seuls les contacts actifs sont abonnés.",
         example="Actif",
         aliases=("état", "statut abonnement", "status", "actif", "abonné", "abonnement", "inscrit"),
     )
-    left = Column(
+    unsubscribed = Column(
         "Désinscrit",
         widget=FlagWidget(),
         help="oui ou non, ou le jour.",
         aliases=("désabonné", "désinscrit le", "désabonné le", "désinscription", "désabonnement", "stop"),
     )
-    gone = Column(
+    bounced = Column(
         "NPAI",
         widget=FlagWidget(),
         exact=True,  # A soft_bounce column must not suppress an address.
@@ -157,7 +157,7 @@ class ContactResource(resources.ModelResource):
     class Meta:
         model = Contact
         fields = (
-            "address", "name", "organisation", "kind", "source", "known_since", "letters", "aside", "left",
-            "gone",
+            "address", "name", "organisation", "kind", "source", "known_since", "newsletters", "status",
+            "unsubscribed", "bounced",
         )  # fmt: skip
         import_order = export_order = fields

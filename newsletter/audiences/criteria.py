@@ -28,9 +28,9 @@ from association.people.models import (
 )
 from cms.core.dated import active_on_q
 from cms.core.primary_keys import parse_pk
-from newsletter.audiences.models import Wish
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.rules import evaluate_tree
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from training.catalogue.models import Course
 from training.registration.models import Registration
 
@@ -84,22 +84,26 @@ def _get_latest_answers(model: type[Model], subject_field: str) -> QuerySet:
     return model.objects.exclude(Exists(model.objects.filter(**later)))
 
 
-def _get_current_subscriptions() -> QuerySet[Wish]:
+def _get_current_subscriptions() -> QuerySet[SubscriptionPreference]:
     """Return the latest preferences that are subscriptions, granted by staff for a closed newsletter."""
-    granted = Wish.objects.granted().filter(person=OuterRef("person"), letter=OuterRef("letter"))
-    return _get_latest_answers(Wish, "letter").filter(Exists(granted), wants=True)
+    granted = SubscriptionPreference.objects.granted().filter(
+        person=OuterRef("person"), newsletter=OuterRef("newsletter")
+    )
+    return _get_latest_answers(SubscriptionPreference, "newsletter").filter(
+        Exists(granted), is_subscribed=True
+    )
 
 
 def _model_choices(get_queryset: Callable[[], QuerySet]) -> Callable[..., list[tuple[str, str]]]:
     """Build the `choices` of a criterion whose values are primary keys."""
 
     def choices(chosen=()):
-        found = {str(one.pk): str(one) for one in get_queryset()}
-        keys = [parse_pk(value) for value in set(chosen) - found.keys()]
+        labels = {str(record.pk): str(record) for record in get_queryset()}
+        keys = [parse_pk(value) for value in set(chosen) - labels.keys()]
         if keys := [key for key in keys if key]:
             before = get_queryset().model._default_manager.filter(pk__in=keys)
-            found |= {str(one.pk): str(one) for one in before}
-        return list(found.items())
+            labels |= {str(record.pk): str(record) for record in before}
+        return list(labels.items())
 
     return choices
 
@@ -109,8 +113,8 @@ def _fixed_choices(choices: Iterable[tuple[str, str]]) -> Callable[..., list[tup
 
 
 CRITERIA = {
-    one.code: one
-    for one in (
+    criterion.code: criterion
+    for criterion in (
         Criterion(
             "profession",
             "Profession",
@@ -182,8 +186,8 @@ CRITERIA = {
         Criterion(
             "letter",
             "Abonnement à une lettre",
-            lambda: [(_get_current_subscriptions(), "person", "letter")],
-            _model_choices(lambda: Letter.objects.filter(in_use=True)),
+            lambda: [(_get_current_subscriptions(), "person", "newsletter")],
+            _model_choices(lambda: Newsletter.objects.filter(in_use=True)),
         ),
         Criterion(
             "consent",
@@ -203,7 +207,7 @@ NOBODY = Q(pk__isnull=True)
 def build_segment_filter(tree: dict) -> Q:
     """Return the Q object that selects the people matching a segment's condition tree."""
     match_all, match_any = _make_combiner(and_, ~NOBODY), _make_combiner(or_, NOBODY)
-    return evaluate_tree(tree, _build_criterion_filter, match_all, match_any, opposite=lambda q: ~q)
+    return evaluate_tree(tree, _build_criterion_filter, match_all, match_any, negate=lambda q: ~q)
 
 
 def _make_combiner(operator: Callable[[Q, Q], Q], default: Q) -> Callable[[Sequence[Q]], Q]:

@@ -5,22 +5,22 @@ from django.urls import path
 from django.views.generic import TemplateView
 
 from association.people.espace.pages import PersonalAreaMixin
-from newsletter.audiences.models import Wish
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.subscription_preferences import SubscriptionPreferencesMixin
 
 
 class MyNewslettersView(PersonalAreaMixin, SubscriptionPreferencesMixin, TemplateView):
     title = "Mes lettres"
-    template_name = "audiences/espace/letters.html"
+    template_name = "audiences/espace/newsletters.html"
     needs_person = True
-    source = Wish.Source.SPACE
+    source = SubscriptionPreference.Source.SPACE
 
     @property
-    def who(self):
+    def subscriber(self):
         return self.person
 
-    def done(self):
-        return redirect("espace_letters")
+    def get_success_response(self):
+        return redirect("espace_newsletters")
 
 
-urlpatterns = [path("", MyNewslettersView.as_view(), name="espace_letters")]
+urlpatterns = [path("", MyNewslettersView.as_view(), name="espace_newsletters")]

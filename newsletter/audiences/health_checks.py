@@ -7,5 +7,5 @@ from newsletter.audiences.models import Suppression
 @health.register("objections")
 def check_suppression_keys() -> dict[str, bool | int]:
     """Count the suppressions hashed with a key that is no longer in use. The check fails if there are any."""
-    unknowable = Suppression.objects.unknowable().count()
-    return {"ok": unknowable == 0, "unknowable": unknowable}
+    obsolete_count = Suppression.objects.with_obsolete_key().count()
+    return {"ok": obsolete_count == 0, "unknowable": obsolete_count}

@@ -15,7 +15,7 @@ from cms.imports.formats import INFO, Question, register
 from cms.imports.keyed_records import KeyedFormat, KeyedReader
 from cms.imports.models import ImportRow
 from newsletter.audiences.contact_columns import EMAIL_HEADING, ContactResource
-from newsletter.audiences.models import Contact, Suppression, Wish, address_hash
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
 from newsletter.audiences.provider_exports import STATUS_COLUMNS, Status, get_statuses
 from newsletter.audiences.services.imported_subscriptions import (
     delete_imported_subscriptions,
@@ -24,7 +24,7 @@ from newsletter.audiences.services.imported_subscriptions import (
     import_subscriptions,
 )
 from newsletter.audiences.services.suppression_list import suppress_all
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 #: A list of this many subscribers from which nobody ever opted out has probably lost its opt-outs.
 MIN_SUBSCRIBERS_TO_ASK = 50
@@ -49,8 +49,8 @@ class ContactsFormat(KeyedFormat):
     one, many, feminine = "contact", "contacts", False
     keys = {"address": "address"}
     derived = ("search_text",)
-    beside = frozenset({"aside", "letters"})
-    children = (Wish,)
+    beside = frozenset({"status", "newsletters"})
+    children = (SubscriptionPreference,)
     kept = "Les adresses écartées le restent."
 
     def reader(self, headings):
@@ -82,59 +82,69 @@ class ContactsFormat(KeyedFormat):
             # Mailchimp leaves OPTIN_TIME empty for the contacts that did not come through its form.
             with suppress(ValueError):
                 cells["known_since"] = reader.columns["known_since"].widget.clean(confirmed_at)
-        if cells.get("letters") and not cells.get("known_since"):
+        if cells.get("newsletters") and not cells.get("known_since"):
             finding.refuse("Dites depuis quand cette personne reçoit la lettre.", "Connue depuis le")
         return cells
 
     def _apply_status(self, line, cells, finding):
         """Drop a row's subscriptions if any column gives a reason to, and keep the most serious reason."""
-        marks = ("left", Status.OPTED_OUT), ("gone", Status.BOUNCED)
-        statuses = get_statuses(line.cells) | {cells.pop("aside", "")}
-        statuses |= {status for name, status in marks if cells.pop(name, False)}
+        flags = ("unsubscribed", Status.OPTED_OUT), ("bounced", Status.BOUNCED)
+        statuses = get_statuses(line.cells) | {cells.pop("status", "")}
+        statuses |= {status for name, status in flags if cells.pop(name, False)}
         status = next((status for status in Status if status in statuses), None)
         if status:
-            cells.pop("letters", None)
+            cells.pop("newsletters", None)
         if status == Status.UNCONFIRMED:
             finding.included = False
             finding.say(INFO, "Abonnement non confirmé, ou e-mails bloqués : la personne n’est pas abonnée.")
         elif status:
-            cells["aside"] = status.value
+            cells["status"] = status.value
 
     def find_records_by_key(self, values_list):
         hashes = [address_hash(values["address"]) for values in values_list if values.get("address")]
-        self.aside = set(
+        self.suppressed_hashes = set(
             Suppression.objects.filter(address_hash__in=hashes).values_list("address_hash", flat=True)
         )
-        self.answers = get_preferences_by_newsletter(
-            {letter_id for row_values in values_list for letter_id in row_values.get("letters") or ()}
+        self.preferences = get_preferences_by_newsletter(
+            {
+                newsletter_id
+                for row_values in values_list
+                for newsletter_id in row_values.get("newsletters") or ()
+            }
         )
         return super().find_records_by_key(values_list)
 
     def check_record(self, values, record, finding, reader):
-        letters = values.pop("letters", None)
-        if values.get("address") and address_hash(values["address"]) in self.aside:
+        newsletters = values.pop("newsletters", None)
+        if values.get("address") and address_hash(values["address"]) in self.suppressed_hashes:
             finding.say(INFO, "Cette adresse est écartée : aucune lettre n’y partira.", EMAIL_HEADING)
-        elif values.get("address") and letters:
-            self._subscribe(letters, values, record, finding, reader)
+        elif values.get("address") and newsletters:
+            self._subscribe(newsletters, values, record, finding, reader)
 
-    def _subscribe(self, letters, values, record, finding, reader):
+    def _subscribe(self, newsletters, values, record, finding, reader):
         """Keep the newsletters for which the address has no recorded preference, and report its opt-outs."""
         contact = record and record.pk
         preferences = {
-            letter_id: get_recorded_preference(self.answers[letter_id], values["address"], contact)
-            for letter_id in letters
+            newsletter_id: get_recorded_preference(
+                self.preferences[newsletter_id], values["address"], contact
+            )
+            for newsletter_id in newsletters
         }
-        if refused := [letter_id for letter_id, wants in preferences.items() if wants is False]:
-            column = reader.columns["letters"]
+        if refused := [
+            newsletter_id for newsletter_id, is_subscribed in preferences.items() if is_subscribed is False
+        ]:
+            column = reader.columns["newsletters"]
             message = "Cette adresse l’a refusée ici : elle n’y est pas abonnée."
             finding.say(INFO, message, column.column_name, column.display(refused))
-        if new := [letter_id for letter_id, wants in preferences.items() if wants is None]:
-            values["letters"] = new
+        if new := [
+            newsletter_id for newsletter_id, is_subscribed in preferences.items() if is_subscribed is None
+        ]:
+            values["newsletters"] = new
 
     def outlook(self, rows):
         """Return the preview sentences stating how many contacts will be subscribed or suppressed."""
-        subscribed = rows.filter(values__letters__isnull=False).count()
-        suppressed = rows.filter(values__aside__isnull=False).count()
+        subscribed = rows.filter(values__newsletters__isnull=False).count()
+        suppressed = rows.filter(values__status__isnull=False).count()
         sentences = []
         if subscribed:
             count_label = format_count(subscribed, "contact abonné")
@@ -152,8 +162,8 @@ class ContactsFormat(KeyedFormat):
         return sentences
 
     def get_confirmation_question(self, batch):
-        subscribers = get_rows_to_import(batch).filter(values__letters__isnull=False).count()
-        opt_outs = batch.rows.filter(values__aside=Status.OPTED_OUT.value)
+        subscribers = get_rows_to_import(batch).filter(values__newsletters__isnull=False).count()
+        opt_outs = batch.rows.filter(values__status=Status.OPTED_OUT.value)
         if subscribers < MIN_SUBSCRIBERS_TO_ASK or opt_outs.exists():
             return None
         return Question(
@@ -182,34 +192,36 @@ class ContactsFormat(KeyedFormat):
 
         Undoing the import does not lift a suppression, because only the owner of an address can do that.
         """
-        suppress_all({record.address: values["aside"] for record, values in written if values.get("aside")})
+        suppress_all({record.address: values["status"] for record, values in written if values.get("status")})
         import_subscriptions(
-            [(record, values["letters"]) for record, values in written if values.get("letters")], user
+            [(record, values["newsletters"]) for record, values in written if values.get("newsletters")], user
         )
 
     def get_related_changes(self, effects):
         new = [effect.object_id for effect in effects if effect.before is None]
-        answers = Wish.objects.filter(contact__in=new).exclude(source=Wish.Source.IMPORT)
+        answers = SubscriptionPreference.objects.filter(contact__in=new).exclude(
+            source=SubscriptionPreference.Source.IMPORT
+        )
         message = "« {} » a répondu depuis à une lettre."
         return dict.fromkeys(answers.values_list("contact", flat=True), message)
 
     def restore_related(self, back, effects, user):
-        letters = {effect.object_id: effect.row.values.get("letters", ()) for effect in effects}
+        newsletters = {effect.object_id: effect.row.values.get("newsletters", ()) for effect in effects}
         delete_imported_subscriptions(
-            {(contact, letter) for contact, chosen in letters.items() for letter in chosen}
+            {(contact, newsletter) for contact, chosen in newsletters.items() for newsletter in chosen}
         )
 
     def exported(self):
         contacts = list(Contact.objects.exclude(kind=Contact.Kind.READER))
         suppression_reasons = dict(Suppression.objects.values_list("address_hash", "reason"))
-        answers = get_preferences_by_newsletter(Letter.objects.all())
+        answers = get_preferences_by_newsletter(Newsletter.objects.all())
         for contact in contacts:
-            contact.letters = [
-                letter_id
-                for letter_id, preferences in answers.items()
+            contact.newsletters = [
+                newsletter_id
+                for newsletter_id, preferences in answers.items()
                 if preferences.contacts.get(contact.pk)
             ]
-            contact.aside = suppression_reasons.get(address_hash(contact.address), "")
+            contact.status = suppression_reasons.get(address_hash(contact.address), "")
         data = ContactResource().export(contacts)
         return data.headers, list(data)
 
@@ -220,17 +232,17 @@ def get_refused_opt_outs(batch_ids: Iterable[int] | QuerySet) -> dict[str, str]:
     An opt-out counts even if its row has a wrong date, or repeats an address that an earlier row subscribes.
     """
     rows = ImportRow.objects.filter(
-        batch__in=batch_ids, state__in=ImportRow.UNREAD, values__aside__isnull=False
+        batch__in=batch_ids, state__in=ImportRow.UNREAD, values__status__isnull=False
     )
     row_values = rows.values_list("values", flat=True)
-    return {values["address"]: values["aside"] for values in row_values if values.get("address")}
+    return {values["address"]: values["status"] for values in row_values if values.get("address")}
 
 
 class ContactReader(KeyedReader):
     def _changes(self, values, record):
         beside = {name: [None, values[name]] for name in self.format.beside if name in values}
-        if address_hash(record.address) in self.format.aside:
-            beside.pop("aside", None)
+        if address_hash(record.address) in self.format.suppressed_hashes:
+            beside.pop("status", None)
         return super()._changes(values, record) | beside
 
 

@@ -4,4 +4,4 @@ from association.merging import registry
 from association.merging.registry import Relation
 
 words = {"singular": "choix de lettre", "plural": "choix de lettres"}
-registry.register_relations("people.Person", Relation("audiences.Wish", "person", **words))
+registry.register_relations("people.Person", Relation("audiences.SubscriptionPreference", "person", **words))

@@ -16,7 +16,7 @@ from cms.core.dated import today
 from cms.mail.rules import to_envelope_address
 from cms.security.keys import get_hash_key, get_key_fingerprint
 from newsletter.audiences.rules import build_condition_tree
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 EMAIL_LOCKED_MESSAGE = (
     "Ce contact a choisi ses lettres depuis son adresse actuelle : ce choix ne vaut que pour elle. "
@@ -59,7 +59,7 @@ class Contact(models.Model):
         super().clean()
         self.address = canonical_email(self.address)
         is_changed = self.pk and not Contact.objects.filter(pk=self.pk, address=self.address).exists()
-        if is_changed and self.wishes.confirmed_by_email_link().exists():
+        if is_changed and self.subscription_preferences.confirmed_by_email_link().exists():
             raise ValidationError({"address": EMAIL_LOCKED_MESSAGE})
 
     def save(self, *args, **kwargs):
@@ -114,15 +114,15 @@ def address_hash(address: str) -> str:
     return hmac.digest(get_hash_key().encode(), normalized.encode(), "sha256").hex()
 
 
-def made_with() -> str:
+def get_hash_key_fingerprint() -> str:
     """Return the identifier of the current hashing key."""
     return get_key_fingerprint(get_hash_key())
 
 
 class SuppressionQuerySet(models.QuerySet):
-    def unknowable(self) -> Self:
+    def with_obsolete_key(self) -> Self:
         """Return the suppressions that can no longer be matched, because another key hashed them."""
-        return self.exclude(made_with=made_with())
+        return self.exclude(key_fingerprint=get_hash_key_fingerprint())
 
 
 class Suppression(models.Model):
@@ -133,13 +133,13 @@ class Suppression(models.Model):
     """
 
     class Reason(models.TextChoices):
-        GONE = "gone", "L’adresse n’existe plus"
+        HARD_BOUNCE = "gone", "L’adresse n’existe plus"
         COMPLAINT = "complaint", "Signalée comme indésirable"
         OBJECTION = "objection", "Opposition reçue par le réseau"
 
     address_hash = models.CharField(max_length=64, unique=True, editable=False)
     #: The identifier of the key used to compute the hash (see cms/security/keys.py).
-    made_with = models.CharField(max_length=12, default=made_with, editable=False)
+    key_fingerprint = models.CharField(max_length=12, default=get_hash_key_fingerprint, editable=False)
     reason = models.CharField("raison", max_length=10, choices=Reason)
     evidence = models.CharField("d’après", max_length=300, blank=True)
     at = models.DateTimeField("depuis le", auto_now_add=True)
@@ -161,29 +161,41 @@ class Suppression(models.Model):
 ONLY_ACCEPTS = "only_accepts"
 
 
-class WishQuerySet(models.QuerySet):
-    def standing(self) -> Self:
+class SubscriptionPreferenceQuerySet(models.QuerySet):
+    def active_subscriptions(self) -> Self:
         """Return the contacts' subscriptions not followed by an opt-out from that newsletter or from all."""
-        later = Wish.objects.filter(contact=OuterRef("contact"), wants=False, at__gte=OuterRef("at"))
-        opt_outs = later.filter(Q(letter=OuterRef("letter")) | Q(letter=None))
-        return self.filter(wants=True).exclude(Exists(opt_outs))
+        later = SubscriptionPreference.objects.filter(
+            contact=OuterRef("contact"), is_subscribed=False, at__gte=OuterRef("at")
+        )
+        opt_outs = later.filter(Q(newsletter=OuterRef("newsletter")) | Q(newsletter=None))
+        return self.filter(is_subscribed=True).exclude(Exists(opt_outs))
 
     def granted(self) -> Self:
         """Return the subscriptions that count for a closed newsletter and were not ended by staff."""
         same_recipient = Q(person=OuterRef("person")) | Q(contact=OuterRef("contact"))
-        same_newsletter = Q(letter=OuterRef("letter")) | Q(letter=None)
-        ended = Wish.objects.filter(
-            same_recipient, same_newsletter, at__gt=OuterRef("at"), wants=False, source=Wish.Source.STAFF
+        same_newsletter = Q(newsletter=OuterRef("newsletter")) | Q(newsletter=None)
+        ended = SubscriptionPreference.objects.filter(
+            same_recipient,
+            same_newsletter,
+            at__gt=OuterRef("at"),
+            is_subscribed=False,
+            source=SubscriptionPreference.Source.STAFF,
         )
-        return self.filter(wants=True).exclude(proof__has_key=ONLY_ACCEPTS).exclude(Exists(ended))
+        return self.filter(is_subscribed=True).exclude(proof__has_key=ONLY_ACCEPTS).exclude(Exists(ended))
 
     def confirmed_by_email_link(self) -> Self:
         """Return the preferences set through a link sent to the address, not by staff or an import."""
-        return self.filter(source__in=(Wish.Source.FORM, Wish.Source.LINK, Wish.Source.ONE_CLICK))
+        return self.filter(
+            source__in=(
+                SubscriptionPreference.Source.FORM,
+                SubscriptionPreference.Source.LINK,
+                SubscriptionPreference.Source.ONE_CLICK,
+            )
+        )
 
 
-class Wish(models.Model):
-    """A subscription to one newsletter, or an opt-out from one or from all (`letter` is null).
+class SubscriptionPreference(models.Model):
+    """A subscription to one newsletter, or an opt-out from one or from all (`newsletter` is null).
 
     Each change adds a row and rows are never edited. The latest one applies.
     """
@@ -196,18 +208,18 @@ class Wish(models.Model):
         STAFF = "staff", "Demande reçue par le réseau"
         IMPORT = "import", "Fichier importé"
 
-    letter = models.ForeignKey(
-        Letter,
+    newsletter = models.ForeignKey(
+        Newsletter,
         models.CASCADE,
         null=True,
         blank=True,
-        related_name="wishes",
+        related_name="subscription_preferences",
         verbose_name="lettre",
         help_text="Vide : toutes.",
     )
-    person = models.ForeignKey(Person, models.CASCADE, null=True, related_name="letter_wishes")
-    contact = models.ForeignKey(Contact, models.CASCADE, null=True, related_name="wishes")
-    wants = models.BooleanField("souhaite la recevoir")
+    person = models.ForeignKey(Person, models.CASCADE, null=True, related_name="subscription_preferences")
+    contact = models.ForeignKey(Contact, models.CASCADE, null=True, related_name="subscription_preferences")
+    is_subscribed = models.BooleanField("souhaite la recevoir")
     source = models.CharField("dit par", max_length=10, choices=Source)
     at = models.DateTimeField("le")
     #: The consent wording that was displayed, and the date on which the address was verified.
@@ -216,7 +228,7 @@ class Wish(models.Model):
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+"
     )
 
-    objects = WishQuerySet.as_manager()
+    objects = SubscriptionPreferenceQuerySet.as_manager()
 
     class Meta:
         verbose_name = "souhait"
@@ -226,16 +238,17 @@ class Wish(models.Model):
         constraints = [
             models.CheckConstraint(
                 condition=Q(person__isnull=False, contact=None) | Q(person=None, contact__isnull=False),
-                name="wish_of_a_person_or_a_contact",
+                name="preference_of_person_or_contact",
             ),
             models.CheckConstraint(
-                condition=Q(letter__isnull=False) | Q(wants=False), name="wish_for_all_is_a_refusal"
+                condition=Q(newsletter__isnull=False) | Q(is_subscribed=False),
+                name="preference_for_all_is_opt_out",
             ),
         ]
         indexes = [
-            models.Index(fields=["person", "letter", "-at"]),
-            models.Index(fields=["contact", "letter", "-at"]),
+            models.Index(fields=["person", "newsletter", "-at"]),
+            models.Index(fields=["contact", "newsletter", "-at"]),
         ]
 
     def __str__(self):
-        return f"{self.letter or 'Toutes les lettres'} : {'oui' if self.wants else 'non'}"
+        return f"{self.newsletter or 'Toutes les lettres'} : {'oui' if self.is_subscribed else 'non'}"

@@ -7,15 +7,15 @@ from django.dispatch import receiver
 from association.people.models import Consent, ConsentPurpose, Person
 from cms.mail import objections
 from cms.mail.bounces import dead_address_found
-from newsletter.audiences.models import Suppression, Wish
+from newsletter.audiences.models import SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import address_hash, suppress
 
 
 @receiver(dead_address_found)
 def suppress_dead_address(address: str, **kwargs) -> None:
     """Stop sending newsletters to an address at which a transactional e-mail has hard-bounced."""
-    if not Suppression.objects.unknowable().exists():
-        suppress(address=address, reason=Suppression.Reason.GONE, evidence="E-mail non distribué")
+    if not Suppression.objects.with_obsolete_key().exists():
+        suppress(address=address, reason=Suppression.Reason.HARD_BOUNCE, evidence="E-mail non distribué")
 
 
 @objections.register
@@ -27,18 +27,21 @@ def get_opted_out_addresses(people: Mapping[str, Person]) -> set[str]:
     Args:
         people: The person for each e-mail address.
     """
-    if Suppression.objects.unknowable().exists():
+    if Suppression.objects.with_obsolete_key().exists():
         return set(people)
     consents = Consent.objects.filter(person__in=people.values(), purpose=ConsentPurpose.NEWSLETTERS)
-    opt_outs = Wish.objects.filter(person__in=people.values(), letter=None)
+    opt_outs = SubscriptionPreference.objects.filter(person__in=people.values(), newsletter=None)
     history = sorted(
-        [*consents.values_list("at", "person", "given"), *opt_outs.values_list("at", "person", "wants")]
+        [
+            *consents.values_list("at", "person", "given"),
+            *opt_outs.values_list("at", "person", "is_subscribed"),
+        ]
     )
     agrees = {person: given for _, person, given in history}
     hashes = {address_hash(address): address for address in people}
     suppressed_hashes = Suppression.objects.filter(address_hash__in=hashes).values_list(
         "address_hash", flat=True
     )
-    return {hashes[one] for one in suppressed_hashes} | {
-        address for address, one in people.items() if agrees.get(one.pk) is False
+    return {hashes[digest] for digest in suppressed_hashes} | {
+        address for address, person in people.items() if agrees.get(person.pk) is False
     }

@@ -8,6 +8,6 @@ grant(
     *(f"audiences.{verb}_{model}" for model in ("segment", "contact") for verb in ("add", "change", "view")),
     "audiences.add_suppression",
     "audiences.view_suppression",
-    "audiences.add_wish",
-    "audiences.view_wish",
+    "audiences.add_subscriptionpreference",
+    "audiences.view_subscriptionpreference",
 )

@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from association.people.models import Consent, ConsentPurpose, PersonEmail
 from cms.privacy.retention import declare_retention, delete_rows
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
-from newsletter.audiences.models import Contact, Suppression, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import suppress
 
 ERASURE_EVIDENCE = "Refus gardé à l’effacement de la personne"
@@ -20,12 +20,12 @@ def get_inactive_contacts(cutoff: datetime) -> QuerySet[Contact]:
 
     Subscribers are kept, because every issue lets them unsubscribe.
     """
-    subscriptions = Wish.objects.standing().filter(contact=OuterRef("pk"))
+    subscriptions = SubscriptionPreference.objects.active_subscriptions().filter(contact=OuterRef("pk"))
     # Purging a contact who opted out suppresses the address, which would also block a person of the network
     # who uses it.
     people_emails = PersonEmail.objects.trusted().values("address")
     old_contacts = Contact.objects.filter(known_since__lt=cutoff.date()).exclude(address__in=people_emails)
-    return old_contacts.exclude(wishes__at__gte=cutoff).exclude(Exists(subscriptions))
+    return old_contacts.exclude(subscription_preferences__at__gte=cutoff).exclude(Exists(subscriptions))
 
 
 def erase_subscription_preferences(rows, subject):
@@ -36,7 +36,7 @@ def erase_subscription_preferences(rows, subject):
     consent = Consent.objects.filter(
         person=subject.person_id or 0, purpose=ConsentPurpose.NEWSLETTERS
     ).first()
-    if rows.filter(wants=False).exists() or (consent and not consent.given):
+    if rows.filter(is_subscribed=False).exists() or (consent and not consent.given):
         for address in subject.emails:
             suppress(address=address, reason=Suppression.Reason.OBJECTION, evidence=ERASURE_EVIDENCE)
     rows.delete()
@@ -44,7 +44,7 @@ def erase_subscription_preferences(rows, subject):
 
 def erase_contacts(rows, subject=None):
     """Delete contacts, and suppress the addresses of those who had opted out."""
-    for contact in rows.filter(wishes__wants=False).distinct():
+    for contact in rows.filter(subscription_preferences__is_subscribed=False).distinct():
         suppress(address=contact.address, reason=Suppression.Reason.OBJECTION, evidence=ERASURE_EVIDENCE)
     return delete_rows(rows)
 
@@ -60,13 +60,13 @@ declare_table(
     hidden=("search_text",),
 )
 declare_table(
-    "audiences.Wish",
+    "audiences.SubscriptionPreference",
     "Lettres souhaitées ou refusées, avec la preuve de l’accord",
     why="N’écrire qu’à qui le veut bien, et le prouver",
     kept="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
-    tie=lambda cutoff: Q(wants=True, at__gte=cutoff),
+    tie=lambda cutoff: Q(is_subscribed=True, at__gte=cutoff),
     erase=erase_subscription_preferences,
     first=True,
 )

@@ -11,25 +11,25 @@ from association.people.services.consents import get_consent_text
 from cms.links.tokens import PersonalLink
 from cms.links.views import PersonalLinkMixin
 from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
-from newsletter.audiences.models import Wish
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services import links, subscribing
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.subscription_preferences import SubscriptionPreferencesMixin
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 # The footer of a newsletter links to the two views below: manage subscriptions, and unsubscribe.
 
 
 class SubscriptionPreferencesView(PersonalLinkMixin, SubscriptionPreferencesMixin, TemplateView):
-    template_name = "audiences/choose.html"
-    target_name = "sent"
-    invalid_link_template = "audiences/link_over.html"
+    template_name = "audiences/preferences.html"
+    target_name = "linked_newsletter"
+    invalid_link_template = "audiences/invalid_link.html"
 
     def load_link(self, token):
-        self.who, letter = links.load_recipient_token(token) or (None, None)
-        return letter and PersonalLink(letter)
+        self.subscriber, newsletter = links.load_recipient_token(token) or (None, None)
+        return newsletter and PersonalLink(newsletter)
 
-    def done(self):
+    def get_success_response(self):
         return redirect(self.request.path)
 
 
@@ -41,23 +41,27 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
     scanners send GET requests.
     """
 
-    template_name = "audiences/stop.html"
-    target_name = "letter"
-    invalid_link_template = "audiences/link_over.html"
+    template_name = "audiences/unsubscribe.html"
+    target_name = "newsletter"
+    invalid_link_template = "audiences/invalid_link.html"
     stopped = False
 
     def load_link(self, token):
-        self.who, letter = links.load_recipient_token(token, to_stop=True) or (None, None)
-        return letter and PersonalLink(letter)
+        self.subscriber, newsletter = links.load_recipient_token(token, to_unsubscribe=True) or (None, None)
+        return newsletter and PersonalLink(newsletter)
 
     def get_context_data(self, **kwargs):
-        context = {"letter": self.letter, "stopped": self.stopped, "token": self.kwargs["token"]}
+        context = {"newsletter": self.newsletter, "stopped": self.stopped, "token": self.kwargs["token"]}
         return super().get_context_data(**kwargs) | context
 
     def post(self, request, token):
         is_mail_client = request.POST.get("List-Unsubscribe") == "One-Click"
-        source = Wish.Source.ONE_CLICK if is_mail_client else Wish.Source.LINK
-        record_preference(who=self.who, letter=self.letter, wants=False, source=source)
+        source = (
+            SubscriptionPreference.Source.ONE_CLICK if is_mail_client else SubscriptionPreference.Source.LINK
+        )
+        record_preference(
+            subscriber=self.subscriber, newsletter=self.newsletter, is_subscribed=False, source=source
+        )
         if is_mail_client:
             return HttpResponse("C’est noté.", content_type="text/plain; charset=utf-8")
         self.stopped = True
@@ -70,19 +74,19 @@ class UnsubscribeView(PersonalLinkMixin, TemplateView):
 class SubscribeView(VisitorFormView):
     template_name = "audiences/subscribe.html"
     form_class = EmailAddressForm
-    thanks = "letters_asked"
+    success_url_name = "newsletter_subscription_requested"
 
-    def find(self, slug):
-        self.letter = Letter.objects.filter(slug=slug, public_form=True, in_use=True).first()
-        if self.letter is None:
+    def load_object(self, slug):
+        self.newsletter = Newsletter.objects.filter(slug=slug, has_public_form=True, in_use=True).first()
+        if self.newsletter is None:
             raise Http404
 
     def get_context_data(self, **kwargs):
-        context = {"letter": self.letter, "consent": get_consent_text("newsletters").text}
+        context = {"newsletter": self.newsletter, "consent": get_consent_text("newsletters").text}
         return super().get_context_data(**kwargs) | context
 
-    def take(self, data):
-        subscribing.request_subscription(letter=self.letter, address=data["email"])
+    def process_data(self, data):
+        subscribing.request_subscription(newsletter=self.newsletter, address=data["email"])
 
 
 class SubscriptionRequestedView(SubscribeView):
@@ -92,20 +96,24 @@ class SubscriptionRequestedView(SubscribeView):
 
 class ConfirmSubscriptionView(PersonalLinkMixin, TemplateView):
     template_name = "audiences/confirm.html"
-    target_name = "letter"
-    invalid_link_template = "audiences/link_over.html"
+    target_name = "newsletter"
+    invalid_link_template = "audiences/invalid_link.html"
     done = False
 
     def load_link(self, token):
-        self.address, letter = links.load_subscription_token(token) or (None, None)
-        return letter and PersonalLink(letter)
+        self.address, newsletter = links.load_subscription_token(token) or (None, None)
+        return newsletter and PersonalLink(newsletter)
 
     def get_context_data(self, **kwargs):
-        context = {"letter": self.letter, "done": self.done, "consent": get_consent_text("newsletters").text}
+        context = {
+            "newsletter": self.newsletter,
+            "done": self.done,
+            "consent": get_consent_text("newsletters").text,
+        }
         return super().get_context_data(**kwargs) | context
 
     def post(self, request, token):
-        subscribing.confirm_subscription(letter=self.letter, address=self.address)
+        subscribing.confirm_subscription(newsletter=self.newsletter, address=self.address)
         self.done = True
         return self.render_to_response(self.get_context_data())
 
@@ -113,9 +121,13 @@ class ConfirmSubscriptionView(PersonalLinkMixin, TemplateView):
 # These are the newsletter URLs that are not Wagtail pages.
 
 urlpatterns = [
-    path("abonnement/<slug:slug>/", SubscribeView.as_view(), name="letters_subscribe"),
-    path("abonnement/<slug:slug>/merci/", SubscriptionRequestedView.as_view(), name="letters_asked"),
-    path("confirmer/<str:token>/", ConfirmSubscriptionView.as_view(), name="letters_confirm"),
-    path("choix/<str:token>/", SubscriptionPreferencesView.as_view(), name="letters_choose"),
-    path("stop/<str:token>/", UnsubscribeView.as_view(), name="letters_stop"),
+    path("abonnement/<slug:slug>/", SubscribeView.as_view(), name="newsletter_subscribe"),
+    path(
+        "abonnement/<slug:slug>/merci/",
+        SubscriptionRequestedView.as_view(),
+        name="newsletter_subscription_requested",
+    ),
+    path("confirmer/<str:token>/", ConfirmSubscriptionView.as_view(), name="newsletter_confirm"),
+    path("choix/<str:token>/", SubscriptionPreferencesView.as_view(), name="newsletter_preferences"),
+    path("stop/<str:token>/", UnsubscribeView.as_view(), name="newsletter_unsubscribe"),
 ]

@@ -48,24 +48,24 @@ def build_condition_tree(lines: Iterable[dict]) -> dict:
 def evaluate_tree(
     tree: dict,
     condition: Callable[[str, list[str]], Result],
-    every: Callable[[list[Result]], Result],
-    some: Callable[[list[Result]], Result],
-    opposite: Callable[[Result], Result],
+    match_all: Callable[[list[Result]], Result],
+    match_any: Callable[[list[Result]], Result],
+    negate: Callable[[Result], Result],
 ) -> Result:
     """Evaluate a condition tree from its leaves, with the given operators.
 
     Args:
         condition: Evaluates a leaf, from its criterion and its values.
-        every: Combines a list of results with AND.
-        some: Combines a list of results with OR.
-        opposite: Negates a result.
+        match_all: Combines a list of results with AND.
+        match_any: Combines a list of results with OR.
+        negate: Negates a result.
     """
     if "is" in tree:
         return condition(tree["is"], tree["of"])
     if "not" in tree:
-        return opposite(evaluate_tree(tree["not"], condition, every, some, opposite))
-    join, parts = (every, tree["all"]) if "all" in tree else (some, tree["any"])
-    return join([evaluate_tree(part, condition, every, some, opposite) for part in parts])
+        return negate(evaluate_tree(tree["not"], condition, match_all, match_any, negate))
+    join, parts = (match_all, tree["all"]) if "all" in tree else (match_any, tree["any"])
+    return join([evaluate_tree(part, condition, match_all, match_any, negate) for part in parts])
 
 
 def matches_tree(tree: dict, facts: Mapping[str, set[str]]) -> bool:
@@ -73,9 +73,9 @@ def matches_tree(tree: dict, facts: Mapping[str, set[str]]) -> bool:
     return evaluate_tree(
         tree,
         lambda code, values: bool(facts.get(code, set()) & set(values)),
-        every=all,
-        some=any,
-        opposite=lambda held: not held,
+        match_all=all,
+        match_any=any,
+        negate=lambda held: not held,
     )
 
 
@@ -103,7 +103,7 @@ def get_excluding_conditions(
 
 
 def resolve_preference(
-    for_letter: tuple[datetime, bool] | None, for_all: tuple[datetime, bool] | None
+    for_newsletter: tuple[datetime, bool] | None, for_all: tuple[datetime, bool] | None
 ) -> bool | None:
     """Return True if a recipient is subscribed to a newsletter, False if they opted out, or else None.
 
@@ -111,10 +111,10 @@ def resolve_preference(
     itself, and does not cancel an opt-out from one newsletter.
 
     Args:
-        for_letter: The time and value of their latest preference for this newsletter.
+        for_newsletter: The time and value of their latest preference for this newsletter.
         for_all: The same for newsletters in general.
     """
     all_refused_at = for_all[0] if for_all and not for_all[1] else None
-    if for_letter and not (all_refused_at and all_refused_at >= for_letter[0]):
-        return for_letter[1]
+    if for_newsletter and not (all_refused_at and all_refused_at >= for_newsletter[0]):
+        return for_newsletter[1]
     return False if all_refused_at else None

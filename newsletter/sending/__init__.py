@@ -2,6 +2,6 @@
 
 Preparing a campaign freezes its content and its recipients, excluded ones included. A delivery is queued,
 claimed, sending, then accepted, rejected or uncertain (see `rules`). If a sender process is killed, at most
-`LETTERS_IN_DOUBT` deliveries (one by default) become uncertain, and staff decide whether to resend them.
-`services` prepares and controls campaigns, and `mail_queue` sends them.
+`NEWSLETTER_MAX_IN_FLIGHT` deliveries (one by default) become uncertain, and staff decide whether to resend
+them. `services` prepares and controls campaigns, and `mail_queue` sends them.
 """

@@ -13,7 +13,7 @@ class SendingConfig(AppConfig):
         # After a restore, the e-mails of a started or due campaign may have been sent since the backup. They
         # are marked as uncertain, for staff to decide.
         is_started = (
-            "(state IN ('sending', 'paused') OR state = 'scheduled' AND leaves_at <= CURRENT_TIMESTAMP)"
+            "(state IN ('sending', 'paused') OR state = 'scheduled' AND scheduled_at <= CURRENT_TIMESTAMP)"
         )
         in_started = f"campaign_id IN (SELECT id FROM sending_campaign WHERE {is_started})"  # noqa: S608 no user input
         restored_data.register_update(
@@ -24,5 +24,5 @@ class SendingConfig(AppConfig):
             where=is_started,
             state="'settling'",
             ended_at="CURRENT_TIMESTAMP",
-            held_because="''",
+            pause_reason="''",
         )

@@ -10,5 +10,5 @@ audit.register(
         "sending.hold": "Envoi arrêté de lui-même",
         "sending.resolve": "Messages incertains réglés",
     }
-    | {f"sending.{act}": act.label for act in CampaignAction}
+    | {f"sending.{action}": action.label for action in CampaignAction}
 )

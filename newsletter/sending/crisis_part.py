@@ -30,9 +30,9 @@ from newsletter.audiences.services.recipients import (
     get_candidates,
 )
 from newsletter.audiences.services.suppression_list import check_suppression_key
-from newsletter.letters.email import personalize_with_sample, render_issue_email
-from newsletter.letters.models import IssuePage, Letter, LettersPage
-from newsletter.letters.preflight import run_preflight_checks
+from newsletter.issues.email import personalize_with_sample, render_issue_email
+from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
+from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.campaign_actions import apply_campaign_action, send_to_all_now
@@ -53,24 +53,30 @@ STOPPED_STATE_LABELS = {
 class CrisisAlertPart(CrisisPart):
     def get_audiences(self):
         counts = Counter(
-            recipient.kind for recipient in get_candidates(get_crisis_newsletter()) if not recipient.out
+            recipient.kind
+            for recipient in get_candidates(get_crisis_newsletter())
+            if not recipient.exclusion_reason
         )
         return [
             Audience(kind, label, counts[kind], is_default=kind != Contact.Kind.PRESS)
             for kind, label in KIND_LABELS.items()
         ]
 
-    def prepare(self, crisis, said):
-        if not said.audiences:
+    def describe_announcement(self, crisis, announcement):
+        if not announcement.audiences:
             return ["Aucun e-mail ne part."]
-        letter = get_crisis_newsletter()
+        newsletter = get_crisis_newsletter()
         if errors := [
-            item.text for item in run_preflight_checks(build_alert_issue(letter, crisis, said)) if item.stops
+            item.text
+            for item in run_preflight_checks(build_alert_issue(newsletter, crisis, announcement))
+            if item.is_blocking
         ]:
             raise BusinessRuleError(" ".join(errors))
         check_suppression_key()
-        candidates = [recipient for recipient in get_candidates(letter) if recipient.kind in said.audiences]
-        exclusions = Counter(item.out for item in candidates if item.out)
+        candidates = [
+            recipient for recipient in get_candidates(newsletter) if recipient.kind in announcement.audiences
+        ]
+        exclusions = Counter(item.exclusion_reason for item in candidates if item.exclusion_reason)
         number = len(candidates) - exclusions.total()
         if not number:
             raise BusinessRuleError(
@@ -78,7 +84,9 @@ class CrisisAlertPart(CrisisPart):
             )
         sentences = [
             f"Un e-mail part tout de suite à {format_count_with_noun(number, 'personne', 'personnes')}.",
-            describe_kinds(Counter(recipient.kind for recipient in candidates if not recipient.out)),
+            describe_kinds(
+                Counter(recipient.kind for recipient in candidates if not recipient.exclusion_reason)
+            ),
         ]
         if exclusions:
             without = "personne ne le reçoit pas", "personnes ne le reçoivent pas"
@@ -88,35 +96,37 @@ class CrisisAlertPart(CrisisPart):
             sentences.append(f"{format_count_with_noun(exclusions.total(), *without)} ({reasons}).")
         return sentences
 
-    def previews(self, crisis, said):
-        if not said.audiences:
+    def get_previews(self, crisis, announcement):
+        if not announcement.audiences:
             return []
-        content = render_issue_email(build_alert_issue(get_crisis_newsletter(), crisis, said))
+        content = render_issue_email(build_alert_issue(get_crisis_newsletter(), crisis, announcement))
         html = personalize_with_sample(content, {"pourquoi": REASON_CRISIS_ALERT}).html
         # Image URLs are made relative, because the back office may not load images from another host.
         return [("L’e-mail", html.replace(f"{settings.SITE_URL}/", "/"))]
 
-    def announce(self, crisis, said, user):
-        if not said.audiences:
+    def announce(self, crisis, announcement, user):
+        if not announcement.audiences:
             return
-        letter = get_crisis_newsletter()
-        letter.for_crises = letter.in_use = True
-        letter.hours = Letter.Hours.ANY
-        letter.reply_to = letter.reply_to or user.email
-        letter.save()
-        issue = build_alert_issue(letter, crisis, said)
+        newsletter = get_crisis_newsletter()
+        newsletter.is_for_crises = newsletter.in_use = True
+        newsletter.sending_hours = Newsletter.SendingHours.ANY
+        newsletter.reply_to = newsletter.reply_to or user.email
+        newsletter.save()
+        issue = build_alert_issue(newsletter, crisis, announcement)
         issue.owner = user
         issue.clean()
         ensure_live_index_page(user).add_child(instance=issue)
         issue.save_revision(user=user).publish(user=user, skip_permission_checks=True)
-        campaign = prepare_campaign(issue=IssuePage.objects.get(pk=issue.pk), kinds=said.audiences, user=user)
+        campaign = prepare_campaign(
+            issue=IssuePage.objects.get(pk=issue.pk), kinds=announcement.audiences, user=user
+        )
         campaign = apply_campaign_action(
-            campaign=campaign, what=CampaignAction.APPROVE, seen=campaign.fingerprint, user=user
+            campaign=campaign, action=CampaignAction.APPROVE, fingerprint=campaign.fingerprint, user=user
         )
         if campaign.is_in_first_batch:
             send_to_all_now(campaign=campaign, user=user)
 
-    def facts(self, crisis):
+    def get_summary_rows(self, crisis):
         """Return the date and the sending progress of each alert."""
         recipient_count = Count("deliveries", filter=~Q(deliveries__state=Delivery.State.EXCLUDED))
         left = Count("deliveries", filter=Q(deliveries__state__in=SENT_STATES))
@@ -130,36 +140,36 @@ class CrisisAlertPart(CrisisPart):
             for at, left, total, state in rows.values_list("approved_at", "left", "total", "state")
         ]
 
-    def prepare_end(self, crisis):
+    def describe_end(self, crisis):
         return [
-            f"La lettre « {letter} » ne prend plus d’abonnés ; ses numéros restent lisibles."
-            for letter in Letter.objects.filter(for_crises=True, in_use=True)
+            f"La lettre « {newsletter} » ne prend plus d’abonnés ; ses numéros restent lisibles."
+            for newsletter in Newsletter.objects.filter(is_for_crises=True, in_use=True)
         ]
 
     def switch_off(self, crisis):
-        Letter.objects.filter(for_crises=True).update(in_use=False)
+        Newsletter.objects.filter(is_for_crises=True).update(in_use=False)
 
 
-def get_crisis_newsletter() -> Letter:
+def get_crisis_newsletter() -> Newsletter:
     """Return the crisis newsletter, or a new unsaved one if there is none."""
-    existing = Letter.objects.filter(Q(for_crises=True) | Q(name=NAME) | Q(slug=SLUG))
-    return existing.order_by("-for_crises", "pk").first() or Letter(
+    existing = Newsletter.objects.filter(Q(is_for_crises=True) | Q(name=NAME) | Q(slug=SLUG))
+    return existing.order_by("-is_for_crises", "pk").first() or Newsletter(
         name=NAME,
         slug=SLUG,
         description="Ce que chacun doit savoir sans attendre.",
-        cadence=Letter.Cadence.AS_NEEDED,
-        basis=Letter.Basis.MISSION,
+        cadence=Newsletter.Cadence.AS_NEEDED,
+        legal_basis=Newsletter.LegalBasis.MISSION,
         reply_to=NetworkSettings.current().email,
-        for_crises=True,
+        is_for_crises=True,
     )
 
 
-def build_alert_issue(letter, crisis, announcement):
+def build_alert_issue(newsletter, crisis, announcement):
     """Return the unsaved issue of an alert, with a button to the crisis page if it is live, or else home."""
     page = CrisisPage.objects.live().filter(pk=crisis.page_id).first()
     text = format_html("<p>[[salutation]]</p><p><b>{}</b></p>", announcement.message) + announcement.text
     issue = IssuePage(
-        title=announcement.title, letter=letter, preheader=announcement.message[:150], live=False
+        title=announcement.title, newsletter=newsletter, preheader=announcement.message[:150], live=False
     )
     issue.body = [
         ("editorial", {"title": "", "text": text, "signature": ""}),
@@ -175,15 +185,15 @@ def build_alert_issue(letter, crisis, announcement):
     return issue
 
 
-def ensure_live_index_page(user: User) -> LettersPage:
+def ensure_live_index_page(user: User) -> NewsletterIndexPage:
     """Return the newsletter index page, creating and publishing it if needed.
 
     The revision published is the last published one, or else the first. A draft that nobody approved stays a
     draft.
     """
-    if not LettersPage.objects.exists():
-        create_missing_sections(names=[LettersPage._meta.label_lower], user=user)
-    page = LettersPage.objects.get()
+    if not NewsletterIndexPage.objects.exists():
+        create_missing_sections(names=[NewsletterIndexPage._meta.label_lower], user=user)
+    page = NewsletterIndexPage.objects.get()
     if not page.live:
         published = PageLogEntry.objects.filter(page=page, action="wagtail.publish").values("revision")
         versions = page.revisions.order_by("pk")
@@ -197,7 +207,7 @@ def get_crisis_campaigns(crisis: Crisis) -> QuerySet[Campaign]:
     """Return the alert campaigns of a crisis, newest first. Dates identify them, as crises never overlap."""
     if crisis.begun_at is None:
         return Campaign.objects.none()
-    sent = Campaign.objects.filter(issue__letter__for_crises=True, approved_at__gte=crisis.begun_at)
+    sent = Campaign.objects.filter(issue__newsletter__is_for_crises=True, approved_at__gte=crisis.begun_at)
     if crisis.ended_at:
         sent = sent.filter(approved_at__lte=crisis.ended_at)
     return sent.defer("html", "text").order_by("-approved_at")

@@ -12,14 +12,15 @@ HAS_OPTED_OUT = """(
         WHERE audiences_suppression.address_hash = sending_delivery.address_hash
     )
     OR EXISTS (
-        SELECT 1 FROM audiences_wish
+        SELECT 1 FROM audiences_subscriptionpreference AS preference
         JOIN sending_campaign ON sending_campaign.id = sending_delivery.campaign_id
         JOIN letters_issuepage ON letters_issuepage.page_ptr_id = sending_campaign.issue_id
-        WHERE (audiences_wish.person_id = sending_delivery.person_id
-               OR audiences_wish.contact_id = sending_delivery.contact_id)
-            AND NOT audiences_wish.wants
-            AND (audiences_wish.letter_id IS NULL OR audiences_wish.letter_id = letters_issuepage.letter_id)
-            AND audiences_wish.at > sending_campaign.prepared_at
+        WHERE (preference.person_id = sending_delivery.person_id
+               OR preference.contact_id = sending_delivery.contact_id)
+            AND NOT preference.is_subscribed
+            AND (preference.newsletter_id IS NULL
+                 OR preference.newsletter_id = letters_issuepage.newsletter_id)
+            AND preference.at > sending_campaign.prepared_at
     )
     OR EXISTS (
         SELECT 1 FROM people_consent
@@ -30,7 +31,7 @@ HAS_OPTED_OUT = """(
 )"""
 #: `state || ''` keeps the query planner from using the index on state, which would scan far more rows.
 WHERE_CLAIMED = "WHERE id IN ({keys}) AND state || '' = 'claimed' AND lease_owner = %s"
-EXCLUDE_OPTED_OUT = f"""UPDATE sending_delivery SET state = 'excluded', why = %s, lease_owner = '',
+EXCLUDE_OPTED_OUT = f"""UPDATE sending_delivery SET state = 'excluded', reason = %s, lease_owner = '',
     lease_until = NULL
 {WHERE_CLAIMED} AND {HAS_OPTED_OUT}"""
 MARK_SENDING = f"""UPDATE sending_delivery SET state = 'sending', attempts = attempts + 1,

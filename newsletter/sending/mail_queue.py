@@ -17,7 +17,7 @@ from newsletter.audiences.services.suppression_list import suppress
 from newsletter.sending import delivery_sql
 from newsletter.sending.mime import NEWSLETTER_QUEUE_NAME, get_composer
 from newsletter.sending.models import Campaign, Delivery
-from newsletter.sending.services import newsletter_bounces, safeguards, throttling
+from newsletter.sending.services import bounce_suppression, safeguards, throttling
 
 State = Delivery.State
 OPTED_OUT_REASON = "N’en veut plus depuis la préparation."
@@ -50,10 +50,12 @@ class NewsletterQueue(MailQueue):
 
     @property
     def max_in_doubt(self):
-        return settings.LETTERS_IN_DOUBT
+        return settings.NEWSLETTER_MAX_IN_FLIGHT
 
     def open_connections(self):
-        return [transports.make_transport(local=LocalMailbox) for _ in range(settings.LETTERS_CONVERSATIONS)]
+        return [
+            transports.make_transport(local=LocalMailbox) for _ in range(settings.NEWSLETTER_SMTP_CONNECTIONS)
+        ]
 
     def has_work(self):
         return Campaign.objects.filter(state=Campaign.State.SENDING).exists()
@@ -112,11 +114,11 @@ class NewsletterQueue(MailQueue):
             safeguards.pause_automatically(row.campaign, reason)
 
     def record_bounce(self, pk, kind, status=""):
-        newsletter_bounces.record_delivery_bounce(delivery=pk, kind=kind, status=status)
+        bounce_suppression.record_delivery_bounce(delivery=pk, kind=kind, status=status)
 
     def report_dead_address(self, row):
         evidence = "Refusée par son serveur à l’envoi d’une lettre"
-        suppress(address=row.address, reason=Suppression.Reason.GONE, evidence=evidence)
+        suppress(address=row.address, reason=Suppression.Reason.HARD_BOUNCE, evidence=evidence)
 
     def after_batch(self, rows):
         safeguards.pause_failing_campaigns({row.campaign_id for row in rows})
@@ -127,7 +129,7 @@ class NewsletterQueue(MailQueue):
         # Each statement both checks and closes, so a row that is queued again meanwhile is never missed.
         deliveries = Delivery.objects.filter(campaign=OuterRef("pk"))
         uncertain = Exists(deliveries.filter(state=State.UNCERTAIN))
-        idle = Campaign.objects.exclude(Exists(deliveries.filter(state__in=State.at_work())))
+        idle = Campaign.objects.exclude(Exists(deliveries.filter(state__in=State.in_progress())))
         settling = idle.filter(uncertain, state=Campaign.State.SENDING)
         settling.update(state=Campaign.State.SETTLING, ended_at=Now())
         sent = idle.filter(~uncertain, state__in=(Campaign.State.SENDING, Campaign.State.SETTLING))

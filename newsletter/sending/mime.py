@@ -18,10 +18,10 @@ from django.utils import timezone
 from cms.mail import bounces, identity, mime
 from cms.mail.rules import clean_header_text, to_envelope_address
 from newsletter.audiences.services import links
-from newsletter.letters.merge_tags import PERSONAL_TAGS, fill_merge_tags, split_on_tags
+from newsletter.issues.merge_tags import PERSONAL_TAGS, fill_merge_tags, split_on_tags
 from newsletter.sending.models import Campaign, Delivery
 
-#: The name of the queue of newsletters.
+#: The name of the queue of newsletters. It is signed into bounce addresses, and must not change.
 NEWSLETTER_QUEUE_NAME = "letter"
 #: This token makes the links of a test copy invalid, so that trying them unsubscribes nobody.
 TEST_COPY_TOKEN = "essai"  # noqa: S105
@@ -62,11 +62,11 @@ class Composer:
         self.campaign = campaign
         self.text = EncodedTemplate.from_text(campaign.text)
         self.html = EncodedTemplate.from_text(campaign.html, html=True)
-        self.sender = to_envelope_address(parseaddr(settings.LETTERS_FROM)[1])
+        self.sender = to_envelope_address(parseaddr(settings.NEWSLETTER_FROM_EMAIL)[1])
         self.host = self.sender.rpartition("@")[2]
         self.subject_is_personal = len(split_on_tags(campaign.subject)) > 1
-        self.same_subject = self.subject({})
-        self.same_for_all = self.headers()
+        self.shared_subject = self.subject({})
+        self.shared_headers = self.headers()
 
     def message(self, delivery: Delivery, address: str, *, copy: bool = False) -> bytes:
         """Return the raw e-mail of a delivery, which is identical at every attempt.
@@ -79,18 +79,18 @@ class Composer:
         token = (
             TEST_COPY_TOKEN
             if copy
-            else links.sign_recipient_token(*reader, self.campaign.issue.letter_id, delivery.address)
+            else links.sign_recipient_token(*reader, self.campaign.issue.newsletter_id, delivery.address)
         )
         values = delivery.values | links.get_footer_links(token)
         personal_headers = {
-            "Subject": self.subject(values) if self.subject_is_personal else self.same_subject,
+            "Subject": self.subject(values) if self.subject_is_personal else self.shared_subject,
             "To": address,
             "Message-ID": f"<c{self.campaign.pk}.d{delivery.pk}@{self.host}>",
             "List-Unsubscribe": f"<{values['desabonnement']}>",
             **({} if copy else bounces.get_relay_header(NEWSLETTER_QUEUE_NAME, delivery.pk)),
         }
         return mime.build_message(
-            self.same_for_all | personal_headers,
+            self.shared_headers | personal_headers,
             text=self.text.render_for(values),
             html=self.html.render_for(values),
             boundary=f"{self.campaign.pk}-{delivery.pk}",
@@ -101,13 +101,13 @@ class Composer:
 
     def headers(self):
         """Return the shared headers, including the mailing list headers (RFC 2919, 2369, 8058)."""
-        letter = self.campaign.issue.letter
-        name = letter.sender_name or identity.current().name
+        newsletter = self.campaign.issue.newsletter
+        name = newsletter.sender_name or identity.current().name
         return {
             "From": formataddr((clean_header_text(name), self.sender)),
-            "Reply-To": to_envelope_address(letter.reply_to),
+            "Reply-To": to_envelope_address(newsletter.reply_to),
             "Date": format_datetime(timezone.localtime(self.campaign.began_at)),
-            "List-Id": f"{_encode_list_name(letter.name)} <{letter.list_id}>",
+            "List-Id": f"{_encode_list_name(newsletter.name)} <{newsletter.list_id}>",
             "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
             "List-Post": "NO",
             "X-Auto-Response-Suppress": "OOF, AutoReply",
@@ -118,7 +118,7 @@ class Composer:
 @lru_cache(maxsize=4)
 def get_composer(campaign_id: int) -> Composer:
     """Return the cached Composer of a campaign."""
-    return Composer(Campaign.objects.select_related("issue__letter").get(pk=campaign_id))
+    return Composer(Campaign.objects.select_related("issue__newsletter").get(pk=campaign_id))
 
 
 def _encode_list_name(name: str) -> str:

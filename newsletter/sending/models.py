@@ -13,14 +13,14 @@ from django.utils import timezone
 
 from cms.mail.bounce_reports import BounceKind
 from newsletter.audiences.models import Segment
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from newsletter.sending.rules import CampaignState, DeliveryState
 
 
 class CampaignQuerySet(models.QuerySet):
-    def begun(self) -> Self:
+    def started(self) -> Self:
         """Return the campaigns that have started sending, or may have."""
-        before_its_hour = models.Q(state="cancelled", leaves_at__gt=models.F("ended_at"))
+        before_its_hour = models.Q(state="cancelled", scheduled_at__gt=models.F("ended_at"))
         return self.exclude(approved_at=None).exclude(state="scheduled").exclude(before_its_hour)
 
 
@@ -42,18 +42,18 @@ class Campaign(models.Model):
     text = models.TextField("texte seul")
     #: The SHA-256 hash of what is approved: the content and the recipients.
     fingerprint = models.CharField(max_length=64, editable=False)
-    candidates = models.PositiveIntegerField("personnes considérées", default=0)
+    candidate_count = models.PositiveIntegerField("personnes considérées", default=0)
     prepared_at = models.DateTimeField("préparé le", null=True)
     approved_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="approuvé par"
     )
     approved_at = models.DateTimeField("approuvé le", null=True)
-    leaves_at = models.DateTimeField("part le", null=True, blank=True)
+    scheduled_at = models.DateTimeField("part le", null=True, blank=True)
     #: When sending to the remaining recipients starts. Empty until the first batch has been sent.
-    rest_at = models.DateTimeField(null=True, editable=False)
+    remaining_start_at = models.DateTimeField(null=True, editable=False)
     #: Staff have reviewed the failures before this time, so they do not count towards an automatic pause.
-    watched_from = models.DateTimeField(null=True, editable=False)
-    held_because = models.CharField("arrêté parce que", max_length=300, blank=True, editable=False)
+    failures_reviewed_at = models.DateTimeField(null=True, editable=False)
+    pause_reason = models.CharField("arrêté parce que", max_length=300, blank=True, editable=False)
     ended_at = models.DateTimeField("terminé le", null=True)
     created_at = models.DateTimeField("créé le", auto_now_add=True)
 
@@ -85,7 +85,7 @@ class Campaign(models.Model):
     @property
     def began_at(self) -> datetime | None:
         """When sending started or will start, or None before approval."""
-        return self.leaves_at or self.approved_at
+        return self.scheduled_at or self.approved_at
 
     @property
     def is_outdated(self) -> bool:
@@ -98,7 +98,7 @@ class Campaign(models.Model):
     def is_in_first_batch(self) -> bool:
         """Whether sending is still limited to the first batch, or in the delay that follows it."""
         is_sending = self.state == self.State.SENDING
-        return is_sending and (self.rest_at is None or self.rest_at > timezone.now())
+        return is_sending and (self.remaining_start_at is None or self.remaining_start_at > timezone.now())
 
     def get_backoffice_url(self):
         return reverse("campaign:inspect", args=[self.pk])
@@ -121,7 +121,11 @@ class Delivery(models.Model):
         db_index=False,  # The delivery_by_state index starts with this column.
     )
     person = models.ForeignKey(
-        "people.Person", models.SET_NULL, null=True, related_name="letters_received", verbose_name="personne"
+        "people.Person",
+        models.SET_NULL,
+        null=True,
+        related_name="newsletter_deliveries",
+        verbose_name="personne",
     )
     contact = models.ForeignKey(
         "audiences.Contact", models.SET_NULL, null=True, related_name="deliveries", verbose_name="contact"
@@ -129,13 +133,12 @@ class Delivery(models.Model):
     address = models.EmailField("adresse", max_length=254, blank=True)
     #: The domain of the address, used to apply the rate limit of each mailbox provider.
     domain = models.CharField(max_length=253, blank=True, editable=False)
-    #: Whether the recipient is in the first batch.
-    first = models.BooleanField(default=False, editable=False)
+    is_in_first_batch = models.BooleanField(default=False, editable=False)
     #: The hash under which the address would appear in the suppression list.
     address_hash = models.CharField(max_length=64, editable=False)
     #: The recipient's values, by merge tag.
     values = models.JSONField(default=dict)
-    why = models.CharField("raison", max_length=500, blank=True)
+    reason = models.CharField("raison", max_length=500, blank=True)
     state = models.CharField("état", max_length=10, choices=State, default=State.QUEUED)
     attempts = models.PositiveSmallIntegerField("essais", default=0)
     not_before = models.DateTimeField("pas avant", null=True)
@@ -173,7 +176,7 @@ class Delivery(models.Model):
         return f"{self.campaign}, {self.address or 'sans adresse'}"
 
 
-class Lane(models.Model):
+class RateLimit(models.Model):
     """A sending rate limit, for one mailbox provider or for all e-mails, shared by all sender processes."""
 
     domains = models.CharField(
@@ -192,9 +195,9 @@ class Lane(models.Model):
     )
     paused_until = models.DateTimeField("en pause jusqu’au", null=True, blank=True)
     #: The SMTP reply with which the provider last asked to slow down.
-    said = models.CharField("dernière réponse", max_length=300, blank=True, editable=False)
+    last_reply = models.CharField("dernière réponse", max_length=300, blank=True, editable=False)
     #: When the next e-mail may be sent (see rules.py).
-    free_at = models.DateTimeField(null=True, editable=False)
+    next_send_at = models.DateTimeField(null=True, editable=False)
     #: The time on the database server, which services/throttling.py annotates.
     database_now: datetime
 
@@ -209,10 +212,13 @@ class Lane(models.Model):
 
     @property
     def is_paused(self) -> bool:
-        return self.paused_until is not None and self.paused_until > timezone.now()
+        return self.is_paused_at(timezone.now())
+
+    def is_paused_at(self, moment: datetime) -> bool:
+        return self.paused_until is not None and self.paused_until > moment
 
     @property
-    def names(self) -> list[str]:
+    def domain_list(self) -> list[str]:
         """The provider's domains. The list is empty for the global limit."""
         return self.domains.split()
 
@@ -221,20 +227,20 @@ class Lane(models.Model):
         super().clean()
         self.domains = " ".join(dict.fromkeys(self.domains.lower().replace(",", " ").split()))
         others = type(self).objects.exclude(pk=self.pk)
-        if taken := set(self.names) & {name for lane in others for name in lane.names}:
+        if taken := set(self.domain_list) & {name for other in others for name in other.domain_list}:
             message = f"Déjà dans une autre cadence : {', '.join(sorted(taken))}."
             raise ValidationError({"domains": message})
 
     def get_backoffice_url(self):
-        return reverse("lane:inspect", args=[self.pk])
+        return reverse("ratelimit:inspect", args=[self.pk])
 
 
-class Return(models.Model):
+class Bounce(models.Model):
     """A bounce or a complaint received after the server accepted the e-mail. Rows are never edited."""
 
     Kind = BounceKind
 
-    delivery = models.ForeignKey(Delivery, models.CASCADE, related_name="returns", verbose_name="lettre")
+    delivery = models.ForeignKey(Delivery, models.CASCADE, related_name="bounces", verbose_name="lettre")
     kind = models.CharField("nature", max_length=10, choices=Kind)
     status = models.CharField("code", max_length=20, blank=True)
     at = models.DateTimeField("le")
@@ -245,7 +251,7 @@ class Return(models.Model):
         ordering = ["-at", "-id"]
         default_permissions = ("view",)
         constraints = [
-            models.UniqueConstraint(fields=["delivery", "kind", "status"], name="return_told_once"),
+            models.UniqueConstraint(fields=["delivery", "kind", "status"], name="bounce_recorded_once"),
         ]
 
     def __str__(self):

@@ -7,5 +7,5 @@ grant(
     Role.NEWSLETTER_MANAGER,
     *(f"sending.{verb}_campaign" for verb in ("add", "change", "view", "approve")),
     "sending.view_delivery",
-    *(f"sending.{verb}_lane" for verb in ("add", "change", "delete", "view")),
+    *(f"sending.{verb}_ratelimit" for verb in ("add", "change", "delete", "view")),
 )

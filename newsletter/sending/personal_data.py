@@ -18,7 +18,7 @@ def anonymize_deliveries(rows: QuerySet[Delivery]) -> int:
     """Anonymize deliveries and exclude the unsent ones, keeping the campaign's totals."""
     rows.exclude(state__in=FINAL_STATES).update(state="excluded", lease_owner="", lease_until=None)
     return rows.update(
-        address="", address_hash="", values={}, person=None, contact=None, why="", reply="", domain=""
+        address="", address_hash="", values={}, person=None, contact=None, reason="", reply="", domain=""
     )
 
 
@@ -61,7 +61,7 @@ declare_table(
     history=True,
     hidden=("address_hash", "values", "lease_owner", "lease_until"),
 )
-declare_no_personal_data("sending", Campaign="a letter and how many received it")
+declare_no_personal_data("sending", Campaign="a newsletter and how many received it")
 declare_retention(
     "sending.deliveries",
     "Destinataires des lettres",

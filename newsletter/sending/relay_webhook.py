@@ -1,4 +1,4 @@
-"""Webhook at /lettre/avis/, where the mail relay (LETTERS_RELAY) reports bounces and complaints.
+"""Webhook at /lettre/avis/, where the mail relay (NEWSLETTER_RELAY) reports bounces and complaints.
 
 django-anymail authenticates the request and normalizes the events of each relay.
 """
@@ -54,11 +54,11 @@ PARSING_ERRORS = (
 
 def get_anymail_view() -> AnymailBaseWebhookView:
     """Return Anymail's webhook view for the configured relay, or raise Http404 if there is none."""
-    if settings.LETTERS_RELAY not in RELAYS or not settings.LETTERS_RELAY_SECRET:
+    if settings.NEWSLETTER_RELAY not in RELAYS or not settings.NEWSLETTER_WEBHOOK_SECRET:
         raise Http404
-    module, name, secret_argument = RELAYS[settings.LETTERS_RELAY]
+    module, name, secret_argument = RELAYS[settings.NEWSLETTER_RELAY]
     return getattr(import_module(f"anymail.webhooks.{module}"), name)(
-        **{secret_argument: settings.LETTERS_RELAY_SECRET}
+        **{secret_argument: settings.NEWSLETTER_WEBHOOK_SECRET}
     )
 
 
@@ -73,7 +73,7 @@ class RelayWebhookView(View):
         try:
             relay.run_validators(request)
             events = relay.parse_events(request)
-            if settings.LETTERS_RELAY == "mailgun":
+            if settings.NEWSLETTER_RELAY == "mailgun":
                 check_mailgun_replay(request)
         except PARSING_ERRORS:
             if not is_rate_limited(request, "log_refused_webhook", key=get_ip_key(request)):
@@ -130,4 +130,4 @@ def record_event(event: AnymailTrackingEvent) -> None:
             queue.record_bounce(pk, kind)
 
 
-urlpatterns = [path("", RelayWebhookView.as_view(), name="letters_notices")]
+urlpatterns = [path("", RelayWebhookView.as_view(), name="newsletter_relay_webhook")]

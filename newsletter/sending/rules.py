@@ -19,15 +19,15 @@ class DomainCheck:
     """The result of one check of the sending configuration.
 
     Attributes:
-        what: The title of the check.
+        title: The title of the check.
         state: "good", "warning" or "bad".
-        said: What was found, and what to do about it.
+        message: What was found, and what to do about it.
         record: The name and the value of a DNS record to publish.
     """
 
-    what: str
+    title: str
     state: str
-    said: str
+    message: str
     record: tuple[str, str] | None = None
 
 
@@ -56,7 +56,9 @@ def check_dkim(domain: str, selector: str, txt_records: list[str] | None) -> Dom
     """Check the published DKIM key. The selector comes from the relay, and is empty if not configured."""
     title = "DKIM : la signature des lettres"
     if not selector:
-        message = "Demandez à votre relais le nom de sa clé, et donnez-le dans le réglage LETTERS_DKIM."
+        message = (
+            "Demandez à votre relais le nom de sa clé, et donnez-le dans le réglage NEWSLETTER_DKIM_SELECTOR."
+        )
         return DomainCheck(title, "warning", message)
     if txt_records is None:
         return _report_dns_failure(title)
@@ -112,19 +114,19 @@ def _parse_tags(text: str) -> dict[str, str]:
 
 # Office hours, to which a newsletter may restrict its sending.
 
-OPENS, CLOSES = time(8), time(19)
+OFFICE_OPENING, OFFICE_CLOSING = time(8), time(19)
 
 
 def is_office_time(moment: datetime) -> bool:
     """Return whether a local (Paris) time is between 8:00 and 19:00, Monday to Friday."""
-    return moment.weekday() < 5 and OPENS <= moment.time() < CLOSES
+    return moment.weekday() < 5 and OFFICE_OPENING <= moment.time() < OFFICE_CLOSING
 
 
 def get_next_office_time(moment: datetime) -> datetime:
     """Return the first time within office hours at or after a local (Paris) time."""
     while not is_office_time(moment):
-        if moment.weekday() < 5 and moment.time() < OPENS:
-            return moment.replace(hour=OPENS.hour, minute=0, second=0, microsecond=0)
+        if moment.weekday() < 5 and moment.time() < OFFICE_OPENING:
+            return moment.replace(hour=OFFICE_OPENING.hour, minute=0, second=0, microsecond=0)
         moment = (moment + timedelta(days=1)).replace(hour=0, minute=0, second=0, microsecond=0)
     return moment
 
@@ -147,7 +149,7 @@ class CampaignState(TextChoices):
     CANCELLED = "cancelled", "Annulé"
 
     @classmethod
-    def over(cls) -> frozenset[Self]:
+    def final(cls) -> frozenset[Self]:
         """Return the final states."""
         return frozenset({cls.SENT, cls.CANCELLED})
 
@@ -188,7 +190,7 @@ class DeliveryState(TextChoices):
     CANCELLED = "cancelled", "Annulé"
 
     @classmethod
-    def at_work(cls) -> frozenset[Self]:
+    def in_progress(cls) -> frozenset[Self]:
         return frozenset({cls.QUEUED, cls.CLAIMED, cls.SENDING})
 
 
@@ -204,14 +206,14 @@ BURST_WINDOW = timedelta(seconds=6)
 
 
 def apply_rate_limit(
-    free_at: datetime | None, now: datetime, per_minute: int, requested: int
+    next_send_at: datetime | None, now: datetime, per_minute: int, requested: int
 ) -> tuple[int, datetime]:
     """Return how many of the requested e-mails may be sent now, and when the next one may.
 
     Over any period, the total never exceeds the rate for that period plus six seconds.
 
     Args:
-        free_at: The time returned by the previous call, or None for the first call.
+        next_send_at: The time returned by the previous call, or None for the first call.
 
     Raises:
         ValueError: `per_minute` is less than 1.
@@ -219,7 +221,7 @@ def apply_rate_limit(
     if per_minute < 1:
         raise ValueError("a rate is at least one a minute: to stop, pause")
     interval = timedelta(minutes=1) / per_minute
-    start = max(free_at or now, now - max(BURST_WINDOW, interval))
+    start = max(next_send_at or now, now - max(BURST_WINDOW, interval))
     number = max(0, min(requested, int((now - start) / interval) + (start <= now)))
     return number, start + interval * number
 
@@ -232,8 +234,8 @@ MAX_FAILURE_RATE = 0.05
 #: A crisis alert pauses only if the fault is clearly the sender's: a few fake accounts must not stop it.
 MAX_FAILURE_RATE_IN_CRISIS = 0.5
 
-#: A campaign with at least LARGE recipients first goes to one in ONE_IN, so that few people see a mistake.
-LARGE, ONE_IN = 500, 100
+#: A large campaign first goes to one recipient in FIRST_BATCH_STEP, so that few people see a mistake.
+MIN_SIZE_FOR_FIRST_BATCH, FIRST_BATCH_STEP = 500, 100
 
 
 #: An enhanced status code of 4.7.x is a temporary rejection for policy reasons (RFC 3463).
@@ -259,7 +261,7 @@ def select_first_batch(domains: Sequence[str]) -> frozenset[int]:
     The batch is spread over the domains, so that it covers every sizeable mailbox provider. A small campaign
     has no first batch.
     """
-    if len(domains) < LARGE:
+    if len(domains) < MIN_SIZE_FOR_FIRST_BATCH:
         return frozenset()
     ranked = sorted(range(len(domains)), key=lambda index: (domains[index], index))
-    return frozenset(ranked[ONE_IN // 2 :: ONE_IN])
+    return frozenset(ranked[FIRST_BATCH_STEP // 2 :: FIRST_BATCH_STEP])

@@ -10,7 +10,7 @@ from wagtail.admin.viewsets.model import ModelViewSetGroup
 from newsletter.audiences.backoffice import subscription_requests as subscription_requests
 from newsletter.audiences.backoffice.contacts import contacts, suppressions
 from newsletter.audiences.backoffice.segments import segments
-from newsletter.letters.backoffice import letters
+from newsletter.issues.backoffice import newsletters
 from newsletter.sending.backoffice import dashboard as dashboard
 from newsletter.sending.backoffice import history as history
 from newsletter.sending.backoffice import preparing as preparing
@@ -23,12 +23,12 @@ from newsletter.sending.backoffice.results import ResultsReport
 REPORTS = {"resultats-lettres": ResultsReport, "domaine-lettres": DomainReport}
 
 
-class LettersGroup(ModelViewSetGroup):
+class NewsletterMenuGroup(ModelViewSetGroup):
     menu_label = "Lettres"
-    menu_name = "letters"
+    menu_name = "newsletters"
     menu_icon = "mail"
     menu_order = 290
-    items = (letters, campaigns, segments, contacts, suppressions, rate_limit_viewset)
+    items = (newsletters, campaigns, segments, contacts, suppressions, rate_limit_viewset)
 
 
 class ReportMenuItem(MenuItem):
@@ -53,4 +53,4 @@ for rank, view in enumerate(REPORTS.values()):
 
 @hooks.register("register_admin_viewset")
 def register_viewsets():
-    return [LettersGroup()]
+    return [NewsletterMenuGroup()]

@@ -23,9 +23,9 @@ class ReportRequestView(VisitorFormView):
 
     template_name = "observatory/request.html"
     form_class = ReportRequestForm
-    thanks = "report_request_sent"
+    success_url_name = "report_request_sent"
 
-    def find(self, pk):
+    def load_object(self, pk):
         self.edition = get_object_or_404(Edition.objects.published().defer("content"), pk=pk)
         if not ObservatoryPage.address():
             raise Http404
@@ -34,7 +34,7 @@ class ReportRequestView(VisitorFormView):
         address = f"{ObservatoryPage.address()}rapports/{self.edition.pk}/"
         return super().get_context_data(**kwargs) | {"edition": self.edition, "address": address}
 
-    def take(self, data):
+    def process_data(self, data):
         services.request_edition(edition=self.edition, address=data["email"], name=data["name"])
 
 

@@ -23,7 +23,7 @@ class SentinelsPart(crisis_kit.CrisisPart):
         )
         return not (is_already_surveyed or services.get_opening_error())
 
-    def prepare(self, crisis, said):
+    def describe_announcement(self, crisis, announcement):
         if not self.should_open_cycle(crisis):
             return []
         asked = Sentinel.objects.serving().values("organisation").distinct().count()
@@ -33,13 +33,13 @@ class SentinelsPart(crisis_kit.CrisisPart):
             "jours."
         ]
 
-    def announce(self, crisis, said, user):
+    def announce(self, crisis, announcement, user):
         if Sentinel.objects.exists():
             ObservatorySettings.locked()
             if self.should_open_cycle(crisis):
                 services.open_cycle(user=user)
 
-    def prepare_end(self, crisis):
+    def describe_end(self, crisis):
         if not Sentinel.objects.serving().exists():
             return []
         cadence = ObservatorySettings.current().get_cadence_display().lower()

@@ -17,7 +17,7 @@ from cms.backoffice.link_permissions import get_current_user
 from cms.backoffice.transitions import TransitionView
 from cms.backoffice.views.inspection import RecordInspectView
 from cms.backoffice.viewsets import RecordViewSet
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from steering.backoffice.kinds import KindCreateView, KindForm
 from steering.models import Routine, WatchItem
 from steering.regularity import services

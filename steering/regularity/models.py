@@ -16,7 +16,7 @@ from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
 from cms.site.pages.models import Theme
-from newsletter.letters.models import IssuePage, Letter
+from newsletter.issues.models import IssuePage, Newsletter
 from observatory.indicators.sources import SOURCES
 from observatory.models import Indicator, IndicatorValue
 from steering.fields import optional_foreign_key
@@ -52,7 +52,7 @@ class RoutineQuerySet(models.QuerySet):
                     Page.objects.live().filter(path__startswith=OuterRef("page__path")), "last_published_at"
                 ),
                 latest_value_subquery(
-                    IssuePage.objects.filter(letter=OuterRef("letter")), "first_published_at"
+                    IssuePage.objects.filter(newsletter=OuterRef("letter")), "first_published_at"
                 ),
                 latest_value_subquery(
                     IndicatorValue.objects.filter(indicator=OuterRef("indicator")), "recorded_at"
@@ -88,7 +88,7 @@ class Routine(models.Model):
 
     kind = models.CharField("nature", max_length=8, choices=Kind, editable=False)
     page = optional_foreign_key(Page, "page", models.CASCADE)
-    letter = optional_foreign_key(Letter, "lettre", models.CASCADE)
+    letter = optional_foreign_key(Newsletter, "lettre", models.CASCADE)
     indicator = optional_foreign_key(Indicator, "indicateur", models.CASCADE, limit_choices_to=typed_by_hand)
     #: Empty for a newsletter, which has its own frequency.
     every = models.CharField("rythme", max_length=12, choices=Every, blank=True)

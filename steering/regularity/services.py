@@ -15,7 +15,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import french_date
 from cms.reminders import get_reminder_number
 from cms.site.pages.models import NewsIndexPage, NewsPage
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from steering.models import Routine, WatchItem
 from steering.reminders import remind_owner
 from steering.services import lock_record

@@ -9,7 +9,7 @@ from cms.backoffice import reports
 from cms.backoffice.views.inspection import TableSection
 from cms.site.pages.models import EventPage, NewsPage
 from knowledge.models import DrugSheetPage, GuidelinePage, GuidelineVersion, Resource
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from steering.models import Routine
 
 

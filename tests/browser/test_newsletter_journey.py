@@ -11,9 +11,9 @@ from association.organisations.models import Department
 from association.people.models import Specialty
 from cms.backoffice.roles import Role, sync_roles
 from cms.mail.sender import drain
-from newsletter.audiences.models import Wish
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
-from newsletter.letters.models import Letter, LettersPage
+from newsletter.issues.models import Newsletter, NewsletterIndexPage
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Campaign
 from tests import factories
@@ -27,23 +27,23 @@ TITLE = "Ce qui change en mars"
 
 
 @pytest.fixture
-def letter(live_server, settings):
+def newsletter(live_server, settings):
     settings.SITE_URL = live_server.url
     site = make_site()
-    publish(site.home, LettersPage(title="Lettres", slug="lettres"))
+    publish(site.home, NewsletterIndexPage(title="Lettres", slug="lettres"))
     sync_roles()
     add_news(site, "Le service déménage", "Au deuxième étage, dès mars.")
-    return Letter.objects.create(
+    return Newsletter.objects.create(
         name="La lettre du réseau",
         slug="lettre-du-reseau",
         description="Ce qui change.",
         reply_to="lettres@exemple.invalid",
-        basis=Letter.Basis.MISSION,
+        legal_basis=Newsletter.LegalBasis.MISSION,
     )
 
 
 @pytest.fixture
-def readers(letter):
+def readers(newsletter):
     """Two oncologists and a radiotherapist in the Gard (one unsubscribed), and one person in the Hérault."""
     people = []
     for name, specialty, department in (
@@ -54,7 +54,12 @@ def readers(letter):
         hospital = factories.OrganisationFactory(department=Department.objects.get(code=department))
         factories.affiliation(person, hospital)
         people.append(person)
-    record_preference(who=people[2], letter=letter, wants=False, source=Wish.Source.LINK)
+    record_preference(
+        subscriber=people[2],
+        newsletter=newsletter,
+        is_subscribed=False,
+        source=SubscriptionPreference.Source.LINK,
+    )
     return people
 
 
@@ -114,10 +119,10 @@ def prepare(page, issue_url):
 
 
 def test_newsletter_is_built_from_site_news_and_delivered(
-    letter, readers, enter, open_page, sound, sink, tmp_path
+    newsletter, readers, enter, open_page, sound, sink, tmp_path
 ):
     page = enter(Role.NEWSLETTER_MANAGER)
-    write_issue(page, letter)
+    write_issue(page, newsletter)
     issue_url = page.url
     page.get_by_role("link", name="Quoi de neuf").click()
     expect(page.get_by_label("Le service déménage")).to_be_checked()
@@ -156,12 +161,12 @@ def test_newsletter_is_built_from_site_news_and_delivered(
     expect(unsubscribe_page.get_by_role("heading", name="Ne plus recevoir cette lettre")).to_be_visible()
     assert unsubscribe_page.request.post(unsubscribe_page.url, form={"List-Unsubscribe": "One-Click"}).ok
 
-    write_issue(page, letter, "Ce qui change en avril")
+    write_issue(page, newsletter, "Ce qui change en avril")
     page.get_by_role("link", name="Quoi de neuf").click()
     expect(page.get_by_text("Rien de nouveau n’a paru")).to_be_visible()
     campaign = Campaign.objects.get()
     page.goto(
-        reverse("segment:reasons") + f"?lettre={letter.pk}&qui=anne&segment={campaign.segments.get().pk}"
+        reverse("segment:reasons") + f"?lettre={newsletter.pk}&qui=anne&segment={campaign.segments.get().pk}"
     )
     expect(page.get_by_text("Ne veut pas de cette lettre")).to_be_visible()
     sound(page, fits=True)

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from cms.backoffice.roles import Role, sync_roles
 from cms.mail.sender import drain
 from newsletter.audiences.models import Contact, Segment
-from newsletter.letters.models import IssuePage, Letter, LettersPage
+from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.mail_queue import newsletter_queue
 from tests.newsletter.conftest import journalists
 from tests.newsletter.conftest import sink as sink
@@ -19,18 +19,18 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 def march(live_server, settings):
     """The published March issue, with five journalists and one partner as contacts."""
     settings.SITE_URL = live_server.url
-    index_page = publish(make_site().home, LettersPage(title="Lettres", slug="lettres"))
+    index_page = publish(make_site().home, NewsletterIndexPage(title="Lettres", slug="lettres"))
     sync_roles()
-    newsletter = Letter.objects.create(
+    newsletter = Newsletter.objects.create(
         name="La lettre", slug="la-lettre", description="Ce qui change.", reply_to="a@exemple.invalid",
-        basis=Letter.Basis.MISSION,
+        legal_basis=Newsletter.LegalBasis.MISSION,
     )  # fmt: skip
     for name, kind in (("Presse", "press"), ("Partenaires", "partner")):
         Segment.objects.create(name=name, contacts=[kind])
     journalists(*(f"p{number}@presse.invalid" for number in range(5)))
     Contact.objects.create(address="ars@exemple.invalid", kind="partner", source="Convention")
     text = {"title": "", "text": "<p>[[salutation]] voici le mois.</p>", "signature": ""}
-    issue = IssuePage(title="Mars", letter=newsletter, preheader="À lire", body=[("editorial", text)])
+    issue = IssuePage(title="Mars", newsletter=newsletter, preheader="À lire", body=[("editorial", text)])
     return publish(index_page, issue)
 
 

@@ -7,7 +7,7 @@ from wagtail.documents.models import Document
 
 from cms.backoffice.roles import Role
 from cms.site.traffic import buffer
-from cms.site.traffic.models import EarlierFigure
+from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.tasks import load_traffic_counts
 from tests.browser.conftest import NARROW, sign_in
 from tests.public_site import make_site
@@ -26,7 +26,7 @@ def site(settings, tmp_path):
     ]
     site.missions.save_revision().publish()
     for year, value in ((2010, 2543), (2015, 12438)):
-        EarlierFigure.objects.create(measure="visitors", year=year, value=value, source="Oncomip")
+        HistoricalFigure.objects.create(measure="visitors", year=year, value=value, source="Oncomip")
     return site
 
 

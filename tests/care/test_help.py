@@ -14,7 +14,7 @@ from care.sharing.services import compare_prints
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
 from cms.site.search.synonyms import get_synonyms
-from newsletter.letters.issue_content import SECTION_BUILDERS
+from newsletter.issues.issue_content import SECTION_BUILDERS
 from tests import factories
 from tests.care import making
 from tests.care.making import MENDE
@@ -237,7 +237,7 @@ def test_changes_appear_in_page_feed_and_newsletter(client, clock):
     changes.propose(entry=making.service("Attend"), values={"hours": "Lundi"}, checked=False)
     making.validate()
     section = SECTION_BUILDERS["directories"]({"title": "Annuaires", "weeks": 5}, making.at(2027, 5, 1))
-    assert sorted((item.title.split(" – ")[0], item.about) for item in section.items) == [
+    assert sorted((item.title.split(" – ")[0], item.overline) for item in section.items) == [
         ("Neuf", "Nouveau"),
         ("RCP digestive", "Modifié : lieu"),
     ]

@@ -89,7 +89,7 @@ def test_dispatch_reaches_general_practitioners_and_partners_once(site, editor):
         doctor.specialties.add(general_practice)
     factories.representative(doctors[0])
     record_consent(person=doctors[2], purpose="newsletters", given=False, source="spoken")
-    record_preference(who=doctors[3], letter=None, wants=False, source="link")
+    record_preference(subscriber=doctors[3], newsletter=None, is_subscribed=False, source="link")
     partner = factories.OrganisationFactory(email="ligue@partenaire.invalid")
     Partnership.objects.create(organisation=partner, kind="association", start_on=factories.today())
     for circles in (["membres"], ["ville", "partenaires"], ["ville"]):

@@ -5,9 +5,9 @@ from django.utils.text import slugify
 
 from cms.backoffice.roles import Role, sync_roles
 from cms.site.pages.models import NewsPage
-from newsletter.audiences.models import Contact, Segment, Wish
+from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
-from newsletter.letters.models import IssuePage, Letter, LettersPage
+from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.mime import get_composer
 from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services.campaign_actions import apply_campaign_action
@@ -24,13 +24,13 @@ def nothing_composed():
 
 
 @pytest.fixture
-def letter(db):
-    return Letter.objects.create(
+def newsletter(db):
+    return Newsletter.objects.create(
         name="Covid et cancer",
         slug="covid-et-cancer",
         description="Ce qui change pour les soins.",
         reply_to="lettres@exemple.invalid",
-        basis=Letter.Basis.MISSION,
+        legal_basis=Newsletter.LegalBasis.MISSION,
     )
 
 
@@ -42,7 +42,7 @@ def site(db):
 @built_once
 def make_newsletter_site():
     new_site = make_site()
-    new_site.letters = publish(new_site.home, LettersPage(title="Lettres", slug="lettres"))
+    new_site.newsletter_index = publish(new_site.home, NewsletterIndexPage(title="Lettres", slug="lettres"))
     sync_roles()  # In production this runs when the page is committed.
     return new_site
 
@@ -53,14 +53,16 @@ def news(site):
 
 
 @pytest.fixture
-def issue(site, letter, news):
+def issue(site, newsletter, news):
     """Publish an issue with an editorial and one news item."""
-    page = IssuePage(title="Tout change en mars", slug="mars", letter=letter, preheader="Et rien d’autre.")
+    page = IssuePage(
+        title="Tout change en mars", slug="mars", newsletter=newsletter, preheader="Et rien d’autre."
+    )
     page.body = [
         ("editorial", {"title": "", "text": "<p>[[salutation]] tout change.</p>", "signature": "Le bureau"}),
         ("picks", {"title": "À lire", "picks": [pick(news)]}),
     ]
-    return publish(site.letters, page)
+    return publish(site.newsletter_index, page)
 
 
 @pytest.fixture
@@ -75,12 +77,17 @@ def journalists(*addresses):
 
 
 @pytest.fixture
-def reader(letter):
+def reader(newsletter):
     """Create a subscriber who has an account."""
     address = "anne@exemple.invalid"
     user = factories.UserFactory(email=address)
     person = factories.person(first_name="Anne", last_name="Noël", email=address, user=user)
-    record_preference(who=person, letter=letter, wants=True, source=Wish.Source.SPACE)
+    record_preference(
+        subscriber=person,
+        newsletter=newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.SPACE,
+    )
     return person
 
 
@@ -92,7 +99,7 @@ def manager(staff_client):
 def approved(campaign, user=None):
     """Approve a mailing so that sending starts."""
     return apply_campaign_action(
-        campaign=campaign, what=CampaignAction.APPROVE, seen=campaign.fingerprint, user=user
+        campaign=campaign, action=CampaignAction.APPROVE, fingerprint=campaign.fingerprint, user=user
     )
 
 

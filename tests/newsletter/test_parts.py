@@ -12,9 +12,9 @@ from tests.newsletter.conftest import approved, journalists
 pytestmark = pytest.mark.django_db
 
 
-def read(letter):
+def read(newsletter):
     return message_from_bytes(
-        Composer(letter.campaign).message(letter, letter.address), policy=policy.default
+        Composer(newsletter.campaign).message(newsletter, newsletter.address), policy=policy.default
     )
 
 

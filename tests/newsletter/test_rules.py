@@ -28,10 +28,10 @@ NOON = datetime(2026, 3, 2, 12, tzinfo=UTC)
     st.lists(st.tuples(st.floats(0, 90), st.integers(0, 500)), min_size=1, max_size=40),
 )
 def test_rate_limit_holds_over_any_period(per_minute, visits):
-    now, free_at, batches = NOON, None, []
+    now, next_send_at, batches = NOON, None, []
     for wait, requested in visits:
         now += timedelta(seconds=wait)
-        number, free_at = apply_rate_limit(free_at, now, per_minute, requested)
+        number, next_send_at = apply_rate_limit(next_send_at, now, per_minute, requested)
         assert 0 <= number <= requested
         batches.append((now, number))
     interval = timedelta(minutes=1) / per_minute
@@ -44,9 +44,9 @@ def test_rate_limit_holds_over_any_period(per_minute, visits):
 
 @given(st.integers(1, 600), st.integers(1, 300))
 def test_all_queued_messages_are_eventually_sent(per_minute, asked):
-    now, free_at, minutes = NOON, None, 0
+    now, next_send_at, minutes = NOON, None, 0
     while asked > 0:
-        number, free_at = apply_rate_limit(free_at, now, per_minute, asked)
+        number, next_send_at = apply_rate_limit(next_send_at, now, per_minute, asked)
         asked, now, minutes = asked - number, now + timedelta(seconds=2), minutes + 1 / 30
         assert minutes < 400
 
@@ -133,14 +133,14 @@ def test_failure_counts_against_the_recipient_only_if_their_mailbox_is_at_fault(
     st.none() | st.tuples(st.integers(0, 9), st.booleans()),
     st.none() | st.tuples(st.integers(0, 9), st.booleans()),
 )
-def test_global_opt_out_is_lifted_only_by_later_opt_in(for_letter, for_all):
-    preference = resolve_preference(for_letter, for_all)
-    if for_all and not for_all[1] and not (for_letter and for_letter[0] > for_all[0]):
+def test_global_opt_out_is_lifted_only_by_later_opt_in(for_newsletter, for_all):
+    preference = resolve_preference(for_newsletter, for_all)
+    if for_all and not for_all[1] and not (for_newsletter and for_newsletter[0] > for_all[0]):
         assert preference is False
-    elif for_letter is None:
+    elif for_newsletter is None:
         assert preference is None
     else:
-        assert preference is for_letter[1]
+        assert preference is for_newsletter[1]
 
 
 def test_unconfigured_domain_lists_dns_records_to_publish():
@@ -151,11 +151,11 @@ def test_unconfigured_domain_lists_dns_records_to_publish():
 
 
 def test_subtly_invalid_dns_records_are_reported():
-    assert "plusieurs" in rules.check_spf("a.fr", ["v=spf1 -all", "v=spf1 mx -all"]).said
+    assert "plusieurs" in rules.check_spf("a.fr", ["v=spf1 -all", "v=spf1 mx -all"]).message
     assert rules.check_spf("a.fr", ["v=spf1 mx +all"]).state == "bad"
-    assert "révoquée" in rules.check_dkim("a.fr", "k1", ["v=DKIM1; p="]).said
+    assert "révoquée" in rules.check_dkim("a.fr", "k1", ["v=DKIM1; p="]).message
     assert rules.check_dmarc("a.fr", ["v=DMARC1; p=none"]).state == "warning"
-    assert rules.check_spf("a.fr", None).said.startswith("Le DNS ne répond pas")
+    assert rules.check_spf("a.fr", None).message.startswith("Le DNS ne répond pas")
 
 
 @pytest.mark.parametrize(

@@ -9,13 +9,13 @@ from association.privacy.services.erasure import erase_person
 from cms.backoffice.roles import Role
 from cms.mail.sender import drain
 from cms.site.traffic.models import PageVisits
-from newsletter.audiences.models import Contact, Segment, Suppression, Wish
+from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import NO_ADDRESS, get_recipients
-from newsletter.letters.models import IssuePage, Letter
+from newsletter.issues.models import IssuePage, Newsletter
 from newsletter.sending.mail_queue import newsletter_queue
-from newsletter.sending.models import Campaign, Delivery, Lane
-from newsletter.sending.services.newsletter_bounces import record_delivery_bounce
+from newsletter.sending.models import Campaign, Delivery, RateLimit
+from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.results import get_campaign_results
 from tests import factories
@@ -34,51 +34,62 @@ def sent(issue, reader, sink):
     return campaign
 
 
-def test_view_explains_why_person_is_included_or_excluded(manager, letter, reader):
+def test_view_explains_why_person_is_included_or_excluded(manager, newsletter, reader):
     factories.person(first_name="Paul", last_name="Noël", email="paul@exemple.invalid")
-    page = manager.get(reverse("segment:reasons"), {"lettre": letter.pk, "qui": "noel"}).text
+    page = manager.get(reverse("segment:reasons"), {"lettre": newsletter.pk, "qui": "noel"}).text
     assert "2 personnes" in page.replace("\u00a0", " ")
     assert "Vous y êtes abonné" in page
     assert "N’est nommé ni par le segment, ni par un abonnement" in page
     assert (
         "Personne de ce nom"
-        in manager.get(reverse("segment:reasons"), {"lettre": letter.pk, "qui": "inconnu"}).text
+        in manager.get(reverse("segment:reasons"), {"lettre": newsletter.pk, "qui": "inconnu"}).text
     )
 
 
-def test_newsletter_detail_page_counts_subscribers(manager, letter, reader):
-    facts = dict(manager.get(letter.get_backoffice_url()).context["sections"][0].rows)
+def test_newsletter_detail_page_counts_subscribers(manager, newsletter, reader):
+    facts = dict(manager.get(newsletter.get_backoffice_url()).context["sections"][0].rows)
     assert facts["Abonnés"] == "1"
 
 
-def test_staff_record_preference_given_by_phone(staff_client, letter, reader):
+def test_staff_record_preference_given_by_phone(staff_client, newsletter, reader):
     secretary = staff_client(Role.NETWORK_ADMINISTRATOR)
-    url = reverse("letter_ask", args=["personne", reader.pk])
+    url = reverse("newsletter_record_request", args=["personne", reader.pk])
     assert url in secretary.get(reader.get_backoffice_url()).text
-    data = {"letter": letter.pk, "wants": "non", "evidence": "Appel du 12 mars"}
+    data = {"newsletter": newsletter.pk, "is_subscribed": "non", "evidence": "Appel du 12 mars"}
     assert "la demande est notée" in secretary.post(url, data, follow=True).text
-    assert [recipient.out for recipient in get_recipients(letter)] == ["ne veut pas de cette lettre"]
-    preference = Wish.objects.first()
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [
+        "ne veut pas de cette lettre"
+    ]
+    preference = SubscriptionPreference.objects.first()
     assert (preference.source, preference.proof) == ("staff", {"evidence": "Appel du 12 mars"})
-    refused = secretary.post(url, data | {"letter": "toutes", "wants": "oui"})
+    refused = secretary.post(url, data | {"newsletter": "toutes", "is_subscribed": "oui"})
     assert "On s’abonne à une lettre à la fois" in refused.text
-    assert secretary.get(reverse("letter_ask", args=["organisation", 1])).status_code == 404
+    assert secretary.get(reverse("newsletter_record_request", args=["organisation", 1])).status_code == 404
 
 
-def test_withdrawn_consent_excludes_until_resubscription(letter, reader):
+def test_withdrawn_consent_excludes_until_resubscription(newsletter, reader):
     user = UserFactory()
     record_consent(person=reader, purpose="newsletters", given=False, source="paper", user=user)
-    assert [recipient.out for recipient in get_recipients(letter)] == ["ne veut pas de cette lettre"]
-    record_preference(who=reader, letter=letter, wants=True, source=Wish.Source.SPACE)
-    assert [recipient.out for recipient in get_recipients(letter)] == [""]
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [
+        "ne veut pas de cette lettre"
+    ]
+    record_preference(
+        subscriber=reader,
+        newsletter=newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.SPACE,
+    )
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
-def test_global_opt_out_survives_erasure_and_reimport(letter, reader):
-    Wish.objects.all().delete()
+def test_global_opt_out_survives_erasure_and_reimport(newsletter, reader):
+    SubscriptionPreference.objects.all().delete()
     record_consent(person=reader, purpose="newsletters", given=False, source="space")
     erase_person(person=reader)
     Contact.objects.create(address="anne@exemple.invalid", kind="press", source="Exercice")
-    assert [recipient.out for recipient in get_recipients(letter, Segment(contacts=["press"]))] != [""]
+    assert [
+        recipient.exclusion_reason for recipient in get_recipients(newsletter, Segment(contacts=["press"]))
+    ] != [""]
     assert Suppression.objects.get().reason == "objection"
 
 
@@ -88,46 +99,59 @@ def test_opt_out_after_preparation_prevents_delivery(issue, reader, sink):
     approved(campaign)
     drain(newsletter_queue)
     assert sink.taken == []
-    assert Delivery.objects.get().why == "N’en veut plus depuis la préparation."
+    assert Delivery.objects.get().reason == "N’en veut plus depuis la préparation."
 
 
-def test_global_opt_in_suffices_for_consent_based_newsletter(letter, reader):
-    Letter.objects.update(basis="consent")
-    letter.refresh_from_db()
+def test_global_opt_in_suffices_for_consent_based_newsletter(newsletter, reader):
+    Newsletter.objects.update(legal_basis="consent")
+    newsletter.refresh_from_db()
     willing = factories.person(email="paul@exemple.invalid")
     other = factories.person(email="lou@exemple.invalid")
     record_consent(person=willing, purpose="newsletters", given=True, source="space")
     record_consent(person=other, purpose="surveys", given=True, source="space")
     lines = [{"join": "and", "is": "consent", "of": ["newsletters", "surveys"]}]
     exclusions = {
-        recipient.address: recipient.out for recipient in get_recipients(letter, Segment(lines=lines))
+        recipient.address: recipient.exclusion_reason
+        for recipient in get_recipients(newsletter, Segment(lines=lines))
     }
     assert exclusions["paul@exemple.invalid"] == ""
     assert "n’est pas abonné" in exclusions["lou@exemple.invalid"]
 
 
-def test_mailing_results_are_displayed_and_exported(manager, sent, reader, letter):
+def test_mailing_results_are_displayed_and_exported(manager, sent, reader, newsletter):
     record_delivery_bounce(delivery=Delivery.objects.get().pk, kind="full", status="5.2.2")
-    record_preference(who=reader, letter=letter, wants=False, source=Wish.Source.ONE_CLICK)
+    record_preference(
+        subscriber=reader,
+        newsletter=newsletter,
+        is_subscribed=False,
+        source=SubscriptionPreference.Source.ONE_CLICK,
+    )
     PageVisits.objects.create(page=sent.issue, day=timezone.localdate(), count=42)
-    page = manager.get(reverse("letters_results")).text
+    page = manager.get(reverse("newsletter_results")).text
     assert "Tout change en mars" in page
     for figure in ("42", "1"):
         assert f'<td class="bo-number">{figure}</td>' in page
-    response = manager.get(reverse("letters_results"), {"export": "csv", "lettre": letter.pk})
+    response = manager.get(reverse("newsletter_results"), {"export": "csv", "lettre": newsletter.pk})
     line = b"".join(response.streaming_content).decode("utf-8-sig").splitlines()[1]
     assert line.split(";")[4:] == ["1", "0", "1", "0", "0", "1", "42", "0"]
-    assert manager.get(reverse("letters_results"), {"export": "doc"}).status_code == 400
+    assert manager.get(reverse("newsletter_results"), {"export": "doc"}).status_code == 400
 
 
-def test_global_opt_out_is_attributed_to_last_mailing_received(sent, reader, issue, letter):
-    record_preference(who=reader, letter=None, wants=False, source=Wish.Source.LINK)
-    assert get_campaign_results([sent])[sent.pk].left == 1
-    april = publish(issue.get_parent(), IssuePage(title="Avril", slug="avril", letter=letter))
+def test_global_opt_out_is_attributed_to_last_mailing_received(sent, reader, issue, newsletter):
+    record_preference(
+        subscriber=reader, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.LINK
+    )
+    assert get_campaign_results([sent])[sent.pk].opt_outs == 1
+    april = publish(issue.get_parent(), IssuePage(title="Avril", slug="avril", newsletter=newsletter))
     now = timezone.now()
     later = Campaign.objects.create(issue=april, state="sent", approved_at=now, prepared_at=now)
-    record_preference(who=factories.person(), letter=letter, wants=False, source=Wish.Source.STAFF)
-    assert [get_campaign_results([campaign])[campaign.pk].left for campaign in (sent, later)] == [1, 1]
+    record_preference(
+        subscriber=factories.person(),
+        newsletter=newsletter,
+        is_subscribed=False,
+        source=SubscriptionPreference.Source.STAFF,
+    )
+    assert [get_campaign_results([campaign])[campaign.pk].opt_outs for campaign in (sent, later)] == [1, 1]
 
 
 def test_mailing_recipients_can_be_exported(manager, sent):
@@ -136,12 +160,12 @@ def test_mailing_recipients_can_be_exported(manager, sent):
 
 
 def test_rate_limit_form_rejects_duplicate_domain_and_zero_rate(manager):
-    add = reverse("lane:add")
+    add = reverse("ratelimit:add")
     manager.post(add, {"domains": "Orange.fr, wanadoo.fr", "per_minute": 60})
-    assert Lane.objects.get().names == ["orange.fr", "wanadoo.fr"]
+    assert RateLimit.objects.get().domain_list == ["orange.fr", "wanadoo.fr"]
     assert "Déjà dans une autre cadence" in manager.post(add, {"domains": "wanadoo.fr", "per_minute": 5}).text
     assert manager.post(add, {"domains": "free.fr", "per_minute": 0}).status_code == 200
-    assert Lane.objects.count() == 1
+    assert RateLimit.objects.count() == 1
 
 
 def test_address_can_be_suppressed_from_list_view(manager):
@@ -151,19 +175,19 @@ def test_address_can_be_suppressed_from_list_view(manager):
     assert Suppression.objects.get().evidence == "Courrier du 3 mars"
 
 
-def test_contact_can_be_subscribed_from_detail_page(manager, letter):
+def test_contact_can_be_subscribed_from_detail_page(manager, newsletter):
     contact = Contact.objects.create(address="p@presse.invalid", kind="press", source="Congrès")
     detail_page = manager.get(contact.get_backoffice_url()).text
-    url = reverse("letter_ask", args=["contact", contact.pk])
+    url = reverse("newsletter_record_request", args=["contact", contact.pk])
     assert url in detail_page
-    manager.post(url, {"letter": letter.pk, "wants": "oui", "evidence": "Courriel"})
-    assert [recipient.out for recipient in get_recipients(letter)] == [""]
+    manager.post(url, {"newsletter": newsletter.pk, "is_subscribed": "oui", "evidence": "Courriel"})
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
 def test_excluded_people_are_counted_once_and_listed_by_reason(manager, issue, press):
     journalists("jean@presse.invalid")
     campaign = prepare_campaign(issue=issue, segments=[press])
-    excluded = {"campaign": campaign, "state": Delivery.State.EXCLUDED, "why": NO_ADDRESS}
+    excluded = {"campaign": campaign, "state": Delivery.State.EXCLUDED, "reason": NO_ADDRESS}
     Delivery.objects.bulk_create(
         Delivery(**excluded, values={"nom": name}) for name in ("Anne Noël", "Luc Petit")
     )

@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from cms.site.traffic.models import EarlierFigure
+from cms.site.traffic.models import HistoricalFigure
 from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.indicators import rules as indicators_rules
@@ -140,8 +140,8 @@ def test_three_quarters_are_compared_with_the_same_quarters():
 
 
 def test_visits_of_a_few_months_are_not_compared_with_a_whole_year():
-    EarlierFigure.objects.create(measure="visits", year=2025, month=12, value=100, source="Outil")
-    EarlierFigure.objects.create(measure="visits", year=2026, month=0, value=1200, source="Outil")
+    HistoricalFigure.objects.create(measure="visits", year=2025, month=12, value=100, source="Outil")
+    HistoricalFigure.objects.create(measure="visits", year=2026, month=0, value=1200, source="Outil")
     visits = printed("site.visites")
     assert (visits["change"], visits["limit_before"]) == ("non comparable", "1 mois sur 12")
 

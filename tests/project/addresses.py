@@ -35,7 +35,7 @@ from cms.site.editorial.models import Crisis
 from cms.site.pages.models import NewsPage, StandardPage
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelinePage, GuidelineReview
-from newsletter.letters.models import Letter, LettersPage
+from newsletter.issues.models import Newsletter, NewsletterIndexPage
 from observatory.models import ObservatoryPage
 from steering.models import ProjectsPage
 from tests.project import (
@@ -297,7 +297,7 @@ def fill_page_subpath(path, page):
         return steering_world.inside(path)
     if isinstance(page, HelpPage):
         return path.replace("<slug:slug>", care_world.service().slug)
-    if isinstance(page, LettersPage):
-        return path.replace("<slug:slug>", Letter.objects.get().slug)
+    if isinstance(page, NewsletterIndexPage):
+        return path.replace("<slug:slug>", Newsletter.objects.get().slug)
     organisation = Organisation.objects.members().first()
     return re.sub(r"<(?:\w+:)?slug>", organisation.slug, path)

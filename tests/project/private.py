@@ -8,7 +8,7 @@ from care import models as care
 from cms.backoffice.roles import Role
 from cms.imports.models import ImportBatch, ImportRow
 from newsletter.audiences import models as audiences
-from newsletter.letters import models as letters
+from newsletter.issues import models as issues
 from newsletter.sending import models as sending
 from observatory import models as observatory
 from steering import models as steering
@@ -105,12 +105,12 @@ TRAINING_MODELS = [
 ]
 
 NEWSLETTER_MODELS = [
-    letters.Letter,
+    issues.Newsletter,
     audiences.Segment,
     audiences.Suppression,
     sending.Campaign,
     sending.Delivery,
-    sending.Lane,
+    sending.RateLimit,
 ]
 
 DIRECTORY_MODELS = [

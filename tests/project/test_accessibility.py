@@ -21,7 +21,7 @@ def parse_table_rows(text):
 
 def test_doc_and_statement_list_same_checked_items():
     assert parse_table_rows(get_section("Checked at each run of the browser tests")) == [
-        [check.written, check.how] for check in AUTOMATED_CHECKS
+        [check.text_en, check.tool] for check in AUTOMATED_CHECKS
     ]
 
 
@@ -30,13 +30,13 @@ def test_doc_and_statement_list_same_unchecked_items():
         r"^- (.*?)(?=\n- |\n\n|\Z)", get_section("Not checked"), re.DOTALL | re.MULTILINE
     )
     assert [" ".join(line.split()) for line in documented_items] == [
-        line.written for line in UNTESTED_ASPECTS
+        line.text_en for line in UNTESTED_ASPECTS
     ]
 
 
 def test_tests_named_in_accessibility_doc_exist():
     for name in re.findall(
-        r"`(?:tests/\w+/)?(test_\w+\.py)`", " ".join(check.how for check in AUTOMATED_CHECKS)
+        r"`(?:tests/\w+/)?(test_\w+\.py)`", " ".join(check.tool for check in AUTOMATED_CHECKS)
     ):
         assert (settings.BASE_DIR / "tests" / "browser" / name).exists(), name
 

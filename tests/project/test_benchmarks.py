@@ -25,7 +25,7 @@ EXPECTED = {
     "crowd": {"refused": 0, "signed_in": 12, "voted": 12, "subscribed": 12, "guesses_allowed": 5 + 8 + 8},
     "groups": {},
     "import": {"rows": 20},
-    "newsletter": {"letters": 20},
+    "newsletter": {"emails": 20},
     "observatory": {},
     "people": {},
     "registration": {"asked": 10, "confirmed": 4, "waiting": 6, "errors": 0, "oversold": 0},

@@ -27,9 +27,9 @@ from cms.privacy import mentions
 from cms.privacy.subjects import Subject
 from cms.security.models import SecurityEvent
 from cms.settings.databases import get_database_config
-from newsletter.audiences.models import Wish
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services import links
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.association.groups.doing import held
 
@@ -93,10 +93,10 @@ def test_oversized_workbook_part_is_not_fully_parsed(xml):
 
 
 def test_repeated_subscription_confirmations_store_at_most_five_rows(client, site):
-    newsletter = Letter.objects.create(name="La lettre", slug="la-lettre")
+    newsletter = Newsletter.objects.create(name="La lettre", slug="la-lettre")
     for _ in range(8):
         client.post(f"/lettre/confirmer/{links.make_subscription_token('a@exemple.invalid', newsletter)}/")
-    assert Wish.objects.standing().count() == 5
+    assert SubscriptionPreference.objects.active_subscriptions().count() == 5
 
 
 def test_oversized_towns_list_is_rejected_by_max_length():

@@ -24,8 +24,8 @@ from association.privacy.services.erasure import erase_person
 from cms.mail.models import Message, State
 from knowledge.guidelines.services.review_links import ReviewLink
 from knowledge.models import GuidelineReview
-from newsletter.audiences.services import links as letters
-from newsletter.letters.models import Letter
+from newsletter.audiences.services import links as newsletter_links
+from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.cms.backoffice.forms import shown
 from tests.project import (
@@ -56,7 +56,7 @@ def get_sent_links():
     """Return {URL name: (token, recipient Person or None)}."""
     representative = members.Representative.objects.active().first()
     representative_person, organisation = representative.person, representative.organisation
-    newsletter = Letter.objects.get()
+    newsletter = Newsletter.objects.get()
     convened = governance_world.convened()
     invitee = GroupMeeting.objects.filter(state="convened").order_by("pk").first().invitees.get()
     members.SigningLink.objects.update(
@@ -87,12 +87,12 @@ def get_sent_links():
         "declaration_asked": (DeclarationLink(representative_person).token, representative_person),
         "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
         "reading": (steering_world.token(), instance_of("steering.Reading").person),
-        "letters_choose": (
-            letters.make_recipient_token(representative_person, newsletter),
+        "newsletter_preferences": (
+            newsletter_links.make_recipient_token(representative_person, newsletter),
             representative_person,
         ),
-        "letters_stop": (
-            letters.make_recipient_token(representative_person, newsletter),
+        "newsletter_unsubscribe": (
+            newsletter_links.make_recipient_token(representative_person, newsletter),
             representative_person,
         ),
         # These links are tied to an e-mail address, not to a person record.
@@ -104,7 +104,10 @@ def get_sent_links():
         "correct_application": application,
         "training_sheet": registration_world.get_attendance_sheet_token(),
         "course_alert_confirm": (AlertLink(SessionAlert.objects.get()).token, None),
-        "letters_confirm": (letters.make_subscription_token("a@exemple.invalid", newsletter), None),
+        "newsletter_confirm": (
+            newsletter_links.make_subscription_token("a@exemple.invalid", newsletter),
+            None,
+        ),
     }
 
 
@@ -187,11 +190,13 @@ class LinksSurvive(TestCase):
         assert self.closed(duplicate_links) == set()
 
     def test_only_unsubscribe_link_works_after_merge_and_email_removal(self):
-        _, reader = self.known["letters_stop"]
+        _, reader = self.known["newsletter_unsubscribe"]
         addresses, duplicate = list(reader.emails.values_list("address", flat=True)), create_duplicate(reader)
         merged(reader, duplicate)
         duplicate.emails.filter(address__in=addresses).delete()
-        assert self.closed() & {"letters_choose", "letters_stop"} == {"letters_choose"}
+        assert self.closed() & {"newsletter_preferences", "newsletter_unsubscribe"} == {
+            "newsletter_preferences"
+        }
 
     def test_revoked_link_stays_invalid_after_merge(self):
         token, reviewer = self.known["guideline_review"]
@@ -207,7 +212,7 @@ class LinksSurvive(TestCase):
         with time_machine.travel(timezone.now() + timedelta(minutes=1)):
             for person in get_recipients(self.known):
                 secure_reclaimed_person(person)
-            assert self.closed() == personal_links - {"letters_choose", "letters_stop"}
+            assert self.closed() == personal_links - {"newsletter_preferences", "newsletter_unsubscribe"}
 
     def test_links_are_invalid_after_recipient_is_erased(self):
         Message.objects.update(state=State.ACCEPTED)  # The warnings about signed charters have been sent.
@@ -238,7 +243,7 @@ class LinksSurvive(TestCase):
         for person in people:
             PersonEmail.objects.create(person=person, address=f"sure.{person.pk}@exemple.invalid")
         still_open = {"training_opinion", "training_partner_opinion", "reading"}
-        still_open |= {"letters_choose", "letters_stop"}
+        still_open |= {"newsletter_preferences", "newsletter_unsubscribe"}
         assert unverified_links.keys() - self.closed(unverified_links) == still_open
         PersonEmail.objects.filter(address__startswith="dite.").delete()
         assert unverified_links.keys() - self.closed(unverified_links) == still_open

@@ -47,7 +47,7 @@ def start(folder, **environment):
         ({"SECRET_KEY": "court"}, "SECRET_KEY is too short"),
         ({"DATA_KEY": ""}, "DATA_KEY is not set"),
         ({"DATA_KEY": GOOD["SECRET_KEY"]}, "DATA_KEY must be another key"),
-        ({"LETTERS_RELAY_SECRET": "reseau:secret"}, "LETTERS_RELAY_SECRET is too short"),
+        ({"NEWSLETTER_WEBHOOK_SECRET": "reseau:secret"}, "NEWSLETTER_WEBHOOK_SECRET is too short"),
         ({"SITE_URL": ""}, "SITE_URL is not set"),
         ({"ALLOWED_HOSTS": ""}, "ALLOWED_HOSTS is not set"),
         ({"ALLOWED_HOSTS": "*"}, "ALLOWED_HOSTS must name"),

@@ -45,10 +45,10 @@ from cms.backoffice.trash.services import copy_to_trash
 from cms.imports.models import ImportBatch, ImportRow
 from cms.mail.models import Message, State
 from cms.mail.services import AttachmentFile, queue_raw_email
-from cms.site.editorial.models import Crisis, CrisisPage, OutsideAddress, PageLink
+from cms.site.editorial.models import Crisis, CrisisPage, ExternalURL, PageLink
 from cms.site.pages import models as pages
 from cms.site.pages.models import HomePage, NewsIndexPage, NewsPage, StandardPage
-from cms.site.traffic.models import EarlierFigure
+from cms.site.traffic.models import HistoricalFigure
 from tests import factories
 from tests.images import png
 from tests.project import (
@@ -101,7 +101,7 @@ def site_pages():
     home = HomePage(title="Accueil", slug="accueil-essai")
     Page.objects.get(depth=1).add_child(instance=home)
     pages.NetworkSettings.load()
-    pages.SiteFrameSettings.load()
+    pages.MenuAndFooterSettings.load()
     pages.AlertBanner.load()
     organisations.TerritorySettings.load()
     Site.objects.update(root_page=home)
@@ -381,7 +381,7 @@ def membership_year():
 
 def traffic():
     """Create an editable traffic figure for an earlier year."""
-    EarlierFigure.objects.create(measure="visitors", year=2015, value=12438, source="Rapport d’essai")
+    HistoricalFigure.objects.create(measure="visitors", year=2015, value=12438, source="Rapport d’essai")
 
 
 def editorial_desk():
@@ -390,10 +390,10 @@ def editorial_desk():
     page = home.add_child(instance=CrisisPage(title="Crise", slug="crise"))
     Crisis.objects.create(title="Crise à venir", page=page)
     Crisis.objects.create(title="Crise en cours", page=page, state="on", begun_at=factories.now())
-    external_url = OutsideAddress.objects.create(
+    external_url = ExternalURL.objects.create(
         url="https://exemple.invalid/", digest="0" * 64, host="exemple.invalid", due_at=factories.now()
     )
-    PageLink.objects.create(page=page, kind="outside", target=external_url.url, outside=external_url)
+    PageLink.objects.create(page=page, kind="outside", target=external_url.url, external_url=external_url)
     deleted_page = home.add_child(instance=StandardPage(title="Supprimée", slug="supprimee"))
     copy_to_trash(record=deleted_page, user=None)
     deleted_page.delete()

@@ -1,7 +1,7 @@
 import pytest
 
 from cms.backoffice.roles import Role
-from tests.newsletter.conftest import letter as letter
+from tests.newsletter.conftest import newsletter as newsletter
 from tests.newsletter.conftest import site as site
 
 

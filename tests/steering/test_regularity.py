@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NewsPage, StandardPage
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from observatory.indicators.services import install_default_indicators
 from observatory.models import Indicator
 from steering.models import Routine, WatchItem
@@ -19,10 +19,10 @@ from tests.steering import making
 from tests.steering.test_agreements import later
 
 
-def test_owner_is_reminded_weekly_until_publication(site, claire, letter):
+def test_owner_is_reminded_weekly_until_publication(site, claire, newsletter):
     install_default_indicators()
     Routine.objects.create(kind="page", page=site.news, every="fortnightly", owner=claire)
-    Routine.objects.create(kind="lettre", letter=letter, owner=claire)
+    Routine.objects.create(kind="lettre", letter=newsletter, owner=claire)
     Routine.objects.create(
         kind="chiffre", indicator=Indicator.objects.get(code="equipe.effectif"), every="monthly", owner=claire
     )
@@ -33,7 +33,7 @@ def test_owner_is_reminded_weekly_until_publication(site, claire, letter):
     with later(32):
         assert len(Routine.objects.due()) == 3
         add_news(site, "Du neuf")
-        publish(site.letters, IssuePage(title="Janvier", slug="janvier", letter=letter))
+        publish(site.newsletter_index, IssuePage(title="Janvier", slug="janvier", newsletter=newsletter))
         observing.value("equipe.effectif", 2025, 20)
         assert Routine.objects.due() == []
 
@@ -53,8 +53,10 @@ def test_monitoring_note_becomes_news_draft_once(director):
     assert '<a href="https://exemple.invalid/1">Décret &lt;1&gt;</a>' in news.body[0].value.source
 
 
-def test_notes_are_added_to_one_draft_section_by_permitted_user(director, site, letter, staff):
-    issue = site.letters.add_child(instance=IssuePage(title="Mars", slug="mars", letter=letter, live=False))
+def test_notes_are_added_to_one_draft_section_by_permitted_user(director, site, newsletter, staff):
+    issue = site.newsletter_index.add_child(
+        instance=IssuePage(title="Mars", slug="mars", newsletter=newsletter, live=False)
+    )
     for item in (first := watched(1), first, watched(2)):
         director.post(f"/admin/watchitem/reprendre/{item.pk}/", {"issue": issue.pk})
     (section,) = IssuePage.objects.get().get_latest_revision_as_object().body

@@ -27,9 +27,9 @@ class AlertRequestView(VisitorFormView):
 
     template_name = "catalogue/alert.html"
     form_class = EmailAddressForm
-    thanks = "course_alert_sent"
+    success_url_name = "course_alert_sent"
 
-    def find(self, slug):
+    def load_object(self, slug):
         require_section_access(self.request, CataloguePage)
         self.shown = offer.get_offered_course(slug, timezone.now())
         if self.shown is None:
@@ -38,7 +38,7 @@ class AlertRequestView(VisitorFormView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"shown": self.shown}
 
-    def take(self, data):
+    def process_data(self, data):
         services.request_alert(course=self.shown.course, address=data["email"])
 
 

@@ -47,7 +47,7 @@ registry.register(
         model=Course,
         kinds=(COURSES,),
         entries=get_course_entries,
-        follows=((ImportBatch, get_ids_for_import), (FundingCharter, get_charter_course_ids)),
-        shown_by=CataloguePage,
+        dependencies=((ImportBatch, get_ids_for_import), (FundingCharter, get_charter_course_ids)),
+        page_type=CataloguePage,
     )
 )

@@ -8,8 +8,8 @@ site_sections.register(
         CataloguePage,
         title="Formations",
         slug="formations",
-        about="Les formations du réseau et de ses partenaires, avec leurs dates : elle se tient "
+        description="Les formations du réseau et de ses partenaires, avec leurs dates : elle se tient "
         "à jour seule.",
-        rank=20,
+        order=20,
     )
 )

@@ -50,7 +50,7 @@ registry.register(
         model=Funder,
         kinds=(PAYERS,),
         entries=get_funder_entries,
-        follows=((FundingCharter, get_charter_funder_ids),),
-        shown_by=FundingRegisterPage,
+        dependencies=((FundingCharter, get_charter_funder_ids),),
+        page_type=FundingRegisterPage,
     )
 )

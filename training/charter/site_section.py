@@ -8,9 +8,9 @@ site_sections.register(
         FundingRegisterPage,
         title="Financement des formations",
         slug="financement-formations",
-        about="Qui paie les formations, ligne par ligne, et la charte qui l’encadre : elle se "
+        description="Qui paie les formations, ligne par ligne, et la charte qui l’encadre : elle se "
         "tient à jour seule.",
-        rank=21,
+        order=21,
         in_menus=True,
     )
 )

@@ -26,7 +26,7 @@ class MembersPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "membership/members_page.html"
-    shared_query = ("v",)
+    cacheable_query_params = ("v",)
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]

@@ -32,7 +32,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "care/boards.html"
-    shared_query = ("localisation", "type", "departement", "visio", "page", "v")
+    cacheable_query_params = ("localisation", "type", "departement", "visio", "page", "v")
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]

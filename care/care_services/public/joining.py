@@ -12,13 +12,13 @@ from cms.site.pages.visitor_forms import EmailAddressForm, VisitorFormView
 class JoinView(VisitorFormView):
     template_name = "care/join.html"
     form_class = PractitionerApplicationForm
-    thanks = "care_join_sent"
+    success_url_name = "care_join_sent"
 
-    def find(self):
+    def load_object(self):
         if get_section_page(self.request, HelpPage) is None:
             raise Http404
 
-    def take(self, data):
+    def process_data(self, data):
         service_contacts.ask_to_join(values=PractitionerApplicationForm.values_from(data))
 
 
@@ -30,12 +30,12 @@ class JoinSentView(JoinView):
 class LinkView(VisitorFormView):
     template_name = "care/ask_link.html"
     form_class = EmailAddressForm
-    thanks = "care_link_sent"
+    success_url_name = "care_link_sent"
 
-    def find(self):
+    def load_object(self):
         """Skip the check that the directory page exists: a listed professional can always withdraw."""
 
-    def take(self, data):
+    def process_data(self, data):
         service_contacts.send_link(address=data["email"])
 
 

@@ -60,7 +60,16 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         "Dépliants et affiches à imprimer pour une salle d’attente, liste à intégrer, données ouvertes."
     )
     # « besoin » and « commune » are left out because they are free text, which would fill the page cache.
-    shared_query = ("pour", "type", "departement", "localisation", "gratuit", "domicile", "page", "v")
+    cacheable_query_params = (
+        "pour",
+        "type",
+        "departement",
+        "localisation",
+        "gratuit",
+        "domicile",
+        "page",
+        "v",
+    )
     max_count = 1
     subpage_types = []
     content_panels = [

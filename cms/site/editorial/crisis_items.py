@@ -30,14 +30,14 @@ class CrisisItemFilter:
 
     Attributes:
         name: The query string parameter.
-        every: The label of the option that filters nothing.
+        all_label: The label of the option that filters nothing.
         options: (value, label) pairs.
         chosen: The selected value, or an empty string.
     """
 
     name: str
     label: str
-    every: str
+    all_label: str
     options: list
     chosen: str
 
@@ -46,14 +46,14 @@ class CrisisItemListing:
     """The items of a crisis page, filtered and paginated by GET parameters. Invalid values are ignored."""
 
     def __init__(self, items: Iterable, params: Mapping[str, str]) -> None:
-        self.every = sorted(items, key=lambda item: (item.day, item.pk or 0), reverse=True)
+        self.all_items = sorted(items, key=lambda item: (item.day, item.pk or 0), reverse=True)
         self.params = params
         self.by_theme = params.get("par") == "theme"
 
     @cached_property
     def choices(self) -> list[CrisisItemFilter]:
-        sources = sorted({item.source for item in self.every}, key=str.casefold)
-        themes = {item.theme.slug: item.theme.name for item in self.every if item.theme}
+        sources = sorted({item.source for item in self.all_items}, key=str.casefold)
+        themes = {item.theme.slug: item.theme.name for item in self.all_items if item.theme}
         audiences = [
             (audience.value, audience.label) for audience in Audience if audience != Audience.EVERYONE
         ]
@@ -72,17 +72,17 @@ class CrisisItemListing:
         )
 
     @cached_property
-    def narrowed(self) -> bool:
+    def is_filtered(self) -> bool:
         return any(choice.chosen for choice in self.choices)
 
     @property
-    def chosen(self) -> bool:
+    def is_customised(self) -> bool:
         """Return whether the visitor applied a filter or grouped the items by theme."""
-        return self.narrowed or self.by_theme
+        return self.is_filtered or self.by_theme
 
     @property
     def shows_filters(self) -> bool:
-        return self.chosen or len(self.every) > MAX_ITEMS_WITHOUT_FILTERS
+        return self.is_customised or len(self.all_items) > MAX_ITEMS_WITHOUT_FILTERS
 
     @cached_property
     def items(self):
@@ -91,7 +91,7 @@ class CrisisItemListing:
         audiences = Audience(audience).includes if audience else list(Audience)
         return [
             item
-            for item in self.every
+            for item in self.all_items
             if (not source or item.source == source)
             and (not theme or (item.theme and item.theme.slug == theme))
             and item.audience in audiences

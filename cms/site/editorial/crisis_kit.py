@@ -3,7 +3,7 @@
 An app registers a CrisisPart in its crisis_part.py, which is imported when Django starts:
 
     class EmailPart(CrisisPart):
-        def prepare(self, crisis, announcement):
+        def describe_announcement(self, crisis, announcement):
             return ["412 personnes reçoivent un e-mail."]
 
         def announce(self, crisis, announcement, user): ...
@@ -57,7 +57,7 @@ class CrisisPart:
         """Return the audiences that this part can write to."""
         return []
 
-    def prepare(self, crisis: Crisis, announcement: Announcement) -> list[str]:
+    def describe_announcement(self, crisis: Crisis, announcement: Announcement) -> list[str]:
         """Return French sentences that describe what announce() will do, without writing anything.
 
         Raises:
@@ -65,7 +65,7 @@ class CrisisPart:
         """
         return []
 
-    def previews(self, crisis: Crisis, announcement: Announcement) -> list[tuple[str, str]]:
+    def get_previews(self, crisis: Crisis, announcement: Announcement) -> list[tuple[str, str]]:
         """Return (heading, HTML document) previews of what readers will see, without writing anything."""
         return []
 
@@ -75,11 +75,11 @@ class CrisisPart:
         The crisis is on and its row is locked. It still has its previous title and message.
         """
 
-    def facts(self, crisis: Crisis) -> list[tuple[str, object]]:
+    def get_summary_rows(self, crisis: Crisis) -> list[tuple[str, object]]:
         """Return (label, value) pairs that report this part's results on the crisis detail page."""
         return []
 
-    def prepare_end(self, crisis: Crisis) -> list[str]:
+    def describe_end(self, crisis: Crisis) -> list[str]:
         """Return French sentences that describe what switch_off() will do, without writing anything."""
         return []
 

@@ -28,7 +28,7 @@ class CrisisPagePart(CrisisPart):
     The page stays live after the crisis.
     """
 
-    def prepare(self, crisis: Crisis, announcement: Announcement) -> list[str]:
+    def describe_announcement(self, crisis: Crisis, announcement: Announcement) -> list[str]:
         page = crisis.page
         if page is None:
             return [f"Une page « {announcement.title} » est créée et publiée."]
@@ -37,13 +37,13 @@ class CrisisPagePart(CrisisPart):
         if not page.live:
             return [
                 f"La page « {current_version} », encore en brouillon, est publiée.",
-                *current_version.unfinished(),
+                *current_version.get_publication_blockers(),
             ]
         draft_warning = " ; ses modifications en brouillon ne le sont pas"
         suffix = draft_warning if page.has_unpublished_changes else ""
         return [f"La page « {current_version} » est {'mise à jour' if changed else 'déjà publiée'}{suffix}."]
 
-    def previews(self, crisis: Crisis, announcement: Announcement) -> list[tuple[str, str]]:
+    def get_previews(self, crisis: Crisis, announcement: Announcement) -> list[tuple[str, str]]:
         """Return a preview of the banner and the top of the page."""
         page = crisis.page.get_live_or_draft() if crisis.page else build_crisis_page(announcement)
         apply_announcement(page, crisis, announcement)
@@ -57,7 +57,7 @@ class CrisisPagePart(CrisisPart):
         }
         return [("Sur le site", render_to_string("editorial/crisis_preview.html", context))]
 
-    def prepare_end(self, crisis: Crisis) -> list[str]:
+    def describe_end(self, crisis: Crisis) -> list[str]:
         if crisis.page is None:
             return []
         return [
@@ -125,7 +125,7 @@ def apply_announcement(page: CrisisPage, crisis: Crisis, announcement: Announcem
 class BannerPart(CrisisPart):
     """The part that describes the banner to the user. cms.site.editorial.banner displays it."""
 
-    def prepare(self, crisis: Crisis, announcement: Announcement) -> list[str]:
+    def describe_announcement(self, crisis: Crisis, announcement: Announcement) -> list[str]:
         text = f" : {announcement.message}" if announcement.message else ""
         sentences = [f"Un bandeau paraît en haut de toutes les pages : « {announcement.title}{text} »."]
         if crisis.state == crisis.State.PREPARED:
@@ -135,7 +135,7 @@ class BannerPart(CrisisPart):
             )
         return sentences
 
-    def prepare_end(self, crisis: Crisis) -> list[str]:
+    def describe_end(self, crisis: Crisis) -> list[str]:
         return ["Le bandeau disparaît de toutes les pages.", "Les rappels de mise à jour s’arrêtent."]
 
 

@@ -15,4 +15,4 @@ from cms.site.editorial.models import PublishingRules
     about="Une personne peut-elle publier seule ce qu’elle écrit, ou quelqu’un relit-il d’abord ?",
 )
 def has_publishing_rules() -> bool:
-    return settings.DEMO or PublishingRules.objects.exclude(read_by="").exists()
+    return settings.DEMO or PublishingRules.objects.exclude(reviewed_by="").exists()

@@ -217,7 +217,7 @@ class Crisis(models.Model):
         return self.title
 
     @property
-    def mark(self) -> str:
+    def version(self) -> str:
         """Return a token that changes with every announcement. It is empty until the crisis starts."""
         return self.updated_at.isoformat() if self.updated_at else ""
 
@@ -225,7 +225,7 @@ class Crisis(models.Model):
 # The links found in pages, and the results of checking them.
 
 
-class OutsideAddress(models.Model):
+class ExternalURL(models.Model):
     """An external URL, checked periodically. All the pages that link to it share one row."""
 
     url = models.CharField("adresse", max_length=2000)
@@ -236,7 +236,7 @@ class OutsideAddress(models.Model):
     due_at = models.DateTimeField("à vérifier le", db_index=True)
     failures = models.PositiveSmallIntegerField("échecs de suite", default=0)
     reason = models.CharField("constat", max_length=200, blank=True)
-    dead = models.BooleanField("morte", default=False)
+    is_dead = models.BooleanField("morte", default=False)
 
     class Meta:
         verbose_name = "adresse d’un autre site"
@@ -250,15 +250,15 @@ class PageLink(models.Model):
     """An external link, or a broken internal link, found in a live page."""
 
     class Kind(models.TextChoices):
-        OUTSIDE = "outside", "Autre site"
+        EXTERNAL = "outside", "Autre site"
         PAGE = "page", "Page du site"
         DOCUMENT = "document", "Document"
 
     page = models.ForeignKey("wagtailcore.Page", models.CASCADE, related_name="+", verbose_name="page")
     kind = models.CharField("nature", max_length=10, choices=Kind.choices)
     target = models.CharField("vers", max_length=2000)
-    outside = models.ForeignKey(
-        OutsideAddress, models.CASCADE, null=True, related_name="links", verbose_name="adresse"
+    external_url = models.ForeignKey(
+        ExternalURL, models.CASCADE, null=True, related_name="links", verbose_name="adresse"
     )
     problem = models.CharField("constat", max_length=200, blank=True)
     found_at = models.DateTimeField("relevé le", auto_now_add=True)
@@ -268,11 +268,13 @@ class PageLink(models.Model):
         verbose_name_plural = "liens"
         constraints = [
             models.UniqueConstraint(
-                fields=["page", "outside"], condition=models.Q(outside__isnull=False), name="link_once_a_page"
+                fields=["page", "external_url"],
+                condition=models.Q(external_url__isnull=False),
+                name="link_once_a_page",
             ),
             models.CheckConstraint(
-                condition=models.Q(kind="outside", outside__isnull=False)
-                | (~models.Q(kind="outside") & models.Q(outside=None)),
+                condition=models.Q(kind="outside", external_url__isnull=False)
+                | (~models.Q(kind="outside") & models.Q(external_url=None)),
                 name="link_outside_has_its_address",
             ),
         ]
@@ -281,9 +283,9 @@ class PageLink(models.Model):
         return self.target[:200]
 
     @property
-    def finding(self) -> str:
+    def problem_display(self) -> str:
         """Return a short French description of what is wrong with the link."""
-        return self.outside.reason if self.outside else self.problem
+        return self.external_url.reason if self.external_url else self.problem
 
 
 # Publishing rules.
@@ -294,14 +296,14 @@ class PublishingRules(BaseGenericSetting):
     It has a custom edit view, which lists the users concerned (backoffice/publishing.py).
     """
 
-    class Reading(models.TextChoices):
+    class Reviewer(models.TextChoices):
         NOBODY = "nobody", "Oui : qui écrit publie"
         ANOTHER = "another", "Non : quelqu’un d’autre relit et publie"
 
     #: Who reviews a page before publication. It is empty until the network decides, and a review is then
     #: required.
-    read_by = models.CharField(
-        "une personne peut publier seule", max_length=10, choices=Reading, blank=True, default=""
+    reviewed_by = models.CharField(
+        "une personne peut publier seule", max_length=10, choices=Reviewer, blank=True, default=""
     )
 
     class Meta:
@@ -309,4 +311,4 @@ class PublishingRules(BaseGenericSetting):
 
     @classmethod
     def can_publish_without_review(cls) -> bool:
-        return cls.objects.filter(read_by=cls.Reading.NOBODY).exists()
+        return cls.objects.filter(reviewed_by=cls.Reviewer.NOBODY).exists()

@@ -27,7 +27,7 @@ from cms.site.editorial.crisis_kit import Announcement
 from cms.site.editorial.links import external_links
 from cms.site.editorial.links.extraction import extract_page_links
 from cms.site.editorial.links.internal_links import InternalLinkChecker
-from cms.site.editorial.models import Crisis, OutsideAddress, PageLink, PublishingRules
+from cms.site.editorial.models import Crisis, ExternalURL, PageLink, PublishingRules
 from cms.site.editorial.rules import describe_http_failure, plan_next_check
 
 if TYPE_CHECKING:
@@ -49,18 +49,18 @@ def get_current_announcement(crisis: Crisis) -> Announcement:
 
 
 @transaction.atomic
-def create_and_start_crisis(*, said: Announcement, user: AbstractUser) -> Crisis:
+def create_and_start_crisis(*, announcement: Announcement, user: AbstractUser) -> Crisis:
     """Create and announce a crisis that was not prepared in advance.
 
     Raises:
         BusinessRuleError: See start_crisis().
     """
-    crisis = Crisis.objects.create(title=said.title, message=said.message)
-    return start_crisis(crisis=crisis, said=said, user=user)
+    crisis = Crisis.objects.create(title=announcement.title, message=announcement.message)
+    return start_crisis(crisis=crisis, announcement=announcement, user=user)
 
 
 @transaction.atomic
-def start_crisis(*, crisis: Crisis, user: AbstractUser, said: Announcement | None = None) -> Crisis:
+def start_crisis(*, crisis: Crisis, user: AbstractUser, announcement: Announcement | None = None) -> Crisis:
     """Start a prepared crisis and run every part of the crisis kit, in one transaction.
 
     Args:
@@ -79,28 +79,30 @@ def start_crisis(*, crisis: Crisis, user: AbstractUser, said: Announcement | Non
             crisis.save(update_fields=["state", "begun_at", "begun_by"])
     except IntegrityError as error:  # Another user started another crisis at the same time.
         raise BusinessRuleError(OTHER_CRISIS_MESSAGE) from error
-    _announce(crisis, said or get_current_announcement(crisis), user)
+    _announce(crisis, announcement or get_current_announcement(crisis), user)
     audit.record(crisis, "editorial.switch_on", user=user)
     return crisis
 
 
 @transaction.atomic
-def update_crisis(*, crisis: Crisis, said: Announcement, seen: str, user: AbstractUser) -> Crisis:
+def update_crisis(
+    *, crisis: Crisis, announcement: Announcement, seen_version: str, user: AbstractUser
+) -> Crisis:
     """Publish a new announcement for the crisis in progress.
 
     Args:
-        seen: The version token of the crisis that the user had on screen. It keeps a double click from
-            e-mailing everybody twice.
+        seen_version: The version token of the crisis that the user had on screen. It keeps a double click
+            from e-mailing everybody twice.
 
     Raises:
         BusinessRuleError: The crisis is not on, it was updated meanwhile, or a part rejects the update.
     """
     crisis = _lock_crisis(crisis)
     _require_state(crisis, Crisis.State.ON)
-    if seen != crisis.mark:
+    if seen_version != crisis.version:
         raise BusinessRuleError("Cette crise vient d’être mise à jour : regardez ce qu’elle dit maintenant.")
-    changes = {"title": [crisis.title, said.title], "message": [crisis.message, said.message]}
-    _announce(crisis, said, user)
+    changes = {"title": [crisis.title, announcement.title], "message": [crisis.message, announcement.message]}
+    _announce(crisis, announcement, user)
     changes = {name: pair for name, pair in changes.items() if pair[0] != pair[1]}
     audit.record(crisis, "editorial.update", user=user, changes=changes)
     return crisis
@@ -205,7 +207,7 @@ def collect_page_links() -> tuple[int, int]:
                 if _is_checkable_url(url):
                     external.add((page.pk, url))
                 continue
-            target_label, problem = checker.problem(link.kind, link.target)
+            target_label, problem = checker.check_link(link.kind, link.target)
             if problem:
                 kind = PageLink.Kind.DOCUMENT if link.kind == "document" else PageLink.Kind.PAGE
                 broken.add((page.pk, kind, target_label[:MAX_URL_LENGTH], problem))
@@ -243,14 +245,14 @@ def _sync_link_tables(external: set[tuple[int, str]], broken: set[tuple[int, str
     """
     now = timezone.now()
     urls = {hash_url(url): url for _, url in external}
-    OutsideAddress.objects.bulk_create(
+    ExternalURL.objects.bulk_create(
         [
-            OutsideAddress(url=url, digest=key, host=(urlsplit(url).hostname or "")[:255], due_at=now)
+            ExternalURL(url=url, digest=key, host=(urlsplit(url).hostname or "")[:255], due_at=now)
             for key, url in urls.items()
         ],
         ignore_conflicts=True,
     )
-    addresses = {address.digest: address for address in OutsideAddress.objects.all()}
+    addresses = {address.digest: address for address in ExternalURL.objects.all()}
     wanted = {(page, "outside", url, "") for page, url in external} | broken
     existing = {
         (link.page_id, link.kind, link.target, link.problem): link.pk for link in PageLink.objects.all()
@@ -262,11 +264,11 @@ def _sync_link_tables(external: set[tuple[int, str]], broken: set[tuple[int, str
             kind=kind,
             target=target,
             problem=problem,
-            outside=addresses[hash_url(target)] if kind == "outside" else None,
+            external_url=addresses[hash_url(target)] if kind == "outside" else None,
         )
         for page, kind, target, problem in sorted(wanted - existing.keys())
     )
-    OutsideAddress.objects.filter(links=None).delete()
+    ExternalURL.objects.filter(links=None).delete()
 
 
 def check_external_urls(pause: float = HOST_PAUSE_SECONDS, max_seconds: float = MAX_RUN_SECONDS) -> int:
@@ -281,7 +283,7 @@ def check_external_urls(pause: float = HOST_PAUSE_SECONDS, max_seconds: float = 
         return 0
     deadline, checked_count = time.monotonic() + max_seconds, 0
     last_request_at: dict[str, float] = {}
-    for address in OutsideAddress.objects.filter(due_at__lte=timezone.now()).order_by("due_at", "digest"):
+    for address in ExternalURL.objects.filter(due_at__lte=timezone.now()).order_by("due_at", "digest"):
         if time.monotonic() > deadline:
             break
         wait = last_request_at.get(address.host, -pause) + pause - time.monotonic()
@@ -293,38 +295,38 @@ def check_external_urls(pause: float = HOST_PAUSE_SECONDS, max_seconds: float = 
     return checked_count
 
 
-def _check_url(address: OutsideAddress) -> None:
+def _check_url(address: ExternalURL) -> None:
     """Request one URL and save the result, unless its row was deleted meanwhile."""
-    OutsideAddress.objects.filter(pk=address.pk).update(due_at=timezone.now() + CRASH_RETRY_DELAY)
+    ExternalURL.objects.filter(pk=address.pk).update(due_at=timezone.now() + CRASH_RETRY_DELAY)
     try:
         reason = describe_http_failure(external_links.fetch_status(address.url))
     except external_links.UnreachableURLError as failure:
         reason = str(failure)
     failures, dead, delay = plan_next_check(address.failures, bool(reason))
     now = timezone.now()
-    OutsideAddress.objects.filter(pk=address.pk).update(
+    ExternalURL.objects.filter(pk=address.pk).update(
         checked_at=now,
         due_at=now + delay - timedelta(minutes=1),  # One minute less keeps the time of day from drifting.
         failures=failures,
-        dead=dead,
+        is_dead=dead,
         reason=reason,
     )
 
 
 # Publishing rules.
 @transaction.atomic
-def set_publishing_rules(*, read_by: str, user: AbstractUser | None = None) -> PublishingRules:
+def set_publishing_rules(*, reviewed_by: str, user: AbstractUser | None = None) -> PublishingRules:
     """Save whether pages need a review, and update the permissions of the roles.
 
     When no review is needed, the « Communication » role may publish too.
 
     Args:
-        read_by: A value of PublishingRules.Reading.
+        reviewed_by: A value of PublishingRules.Reviewer.
     """
     rules = PublishingRules.objects.select_for_update().get(pk=PublishingRules.load().pk)
-    before, rules.read_by = rules.get_read_by_display(), read_by
+    before, rules.reviewed_by = rules.get_reviewed_by_display(), reviewed_by
     rules.save()
-    changes = {"read_by": [before, rules.get_read_by_display()]}
+    changes = {"reviewed_by": [before, rules.get_reviewed_by_display()]}
     audit.record(rules, "editorial.say_who_publishes", user=user, changes=changes)
     sync_roles()
     return rules

@@ -74,7 +74,7 @@ class CachedPage:
 
 def is_cacheable(request: HttpRequest, response: HttpResponseBase) -> bool:
     """Return whether a response may be cached: it is marked as cacheable and contains nothing personal."""
-    allowed_parameters = getattr(response, "shared_query", None)
+    allowed_parameters = getattr(response, "cacheable_query_params", None)
     return (
         allowed_parameters is not None
         and response.status_code == 200

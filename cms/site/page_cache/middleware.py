@@ -24,7 +24,7 @@ class PageCacheMiddleware:
         self.get_response = get_response
         self.memory = MemoryPageCache()
         self.allowed_cookies = {settings.CSRF_COOKIE_NAME}
-        versions.get_store().arrive(settings.PAGE_CACHE_START)
+        versions.get_store().register_start(settings.PAGE_CACHE_START)
 
     def __call__(self, request):
         key = self.get_cache_key(request)

@@ -72,7 +72,7 @@ class FolderStore:
     def abandon(self, marker: TextIO) -> None:
         marker.close()
 
-    def arrive(self, start: str) -> None:
+    def register_start(self, start: str) -> None:
         """Register a new web process, and invalidate the cache if it is the first since the site restarted.
 
         The code, the settings or the whole database may have been replaced between two starts.
@@ -178,7 +178,7 @@ class SharedStore:
     def abandon(self, marker: str) -> None:
         """Do nothing, because the marker expires by itself."""
 
-    def arrive(self, start: str) -> None:
+    def register_start(self, start: str) -> None:
         """Do nothing, because no cached page outlives its process with this store."""
 
     def last_start(self) -> None:

@@ -17,8 +17,8 @@ def mark_page_cacheable(serve: Callable) -> Callable:
 
     def serve_and_mark(page, request, args, kwargs):
         response = serve(page, request, args, kwargs)
-        if isinstance(page, BasePage) and page.shared_query is not None:
-            mark_cacheable(response, page.shared_query)
+        if isinstance(page, BasePage) and page.cacheable_query_params is not None:
+            mark_cacheable(response, page.cacheable_query_params)
         return response
 
     return serve_and_mark

@@ -19,14 +19,14 @@ class AutomatedCheck:
     """An accessibility check that the test suite runs.
 
     Attributes:
-        told: The French description, for the statement.
-        written: The English description, for the documentation.
-        how: The tool or test that performs the check.
+        text_fr: The French description, for the statement.
+        text_en: The English description, for the documentation.
+        tool: The tool or test that performs the check.
     """
 
-    told: str
-    written: str
-    how: str
+    text_fr: str
+    text_en: str
+    tool: str
 
 
 @dataclass(frozen=True)
@@ -34,12 +34,12 @@ class UntestedAspect:
     """An aspect of accessibility that nobody has tested, or that cannot be tested automatically.
 
     Attributes:
-        told: The French description, for the statement.
-        written: The English description, for the documentation.
+        text_fr: The French description, for the statement.
+        text_en: The English description, for the documentation.
     """
 
-    told: str
-    written: str
+    text_fr: str
+    text_en: str
 
 
 @dataclass(frozen=True)

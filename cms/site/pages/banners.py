@@ -59,7 +59,7 @@ def get_banner(
     *,
     alert: AlertBanner | None = None,
     request: HttpRequest | None = None,
-    opened: Callable[[Iterable[Page]], set[int]] = get_public_page_ids,
+    get_public_ids: Callable[[Iterable[Page]], set[int]] = get_public_page_ids,
 ) -> Banner | None:
     """Return the banner to show, or None. Registered sources take precedence over the settings.
 
@@ -67,12 +67,12 @@ def get_banner(
         on: The time at which the banner is shown. Defaults to now.
         alert: The AlertBanner settings, if the caller has already loaded them.
         request: Lets Wagtail reuse the site root paths that it caches on the request.
-        opened: Returns the ids of the public pages among those given. See AlertBanner.get_link_url.
+        get_public_ids: Returns the ids of the public pages among those given. See AlertBanner.get_link_url.
     """
     on = on or timezone.now()
     candidates = (source(on) for source in sorted(_sources, key=_sources.get))
     shown = next((candidate for candidate in candidates if candidate), None)
-    return shown or _get_settings_banner(on, alert or get_alert_settings(), request, opened)
+    return shown or _get_settings_banner(on, alert or get_alert_settings(), request, get_public_ids)
 
 
 def get_next_change(on: datetime | None = None) -> datetime | None:
@@ -81,7 +81,7 @@ def get_next_change(on: datetime | None = None) -> datetime | None:
 
 
 def get_alert_settings() -> AlertBanner:
-    return AlertBanner.of(NetworkSettings.current())
+    return AlertBanner.for_network(NetworkSettings.current())
 
 
 def _get_settings_banner(
@@ -91,6 +91,6 @@ def _get_settings_banner(
     get_public_ids: Callable[[Iterable[Page]], set[int]],
 ) -> Banner | None:
     """Return the banner entered in the settings, or None if it is not active at that time."""
-    if not alert.runs(on):
+    if not alert.is_visible_at(on):
         return None
     return Banner(alert.text, alert.tone, alert.link_label, alert.get_link_url(request, get_public_ids))

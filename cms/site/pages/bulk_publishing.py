@@ -30,7 +30,7 @@ def validate_bulk_publish(
     pages = [page.get_latest_revision_as_object() for page in pages]
     if locked := [page for page in pages if page.locked and page.get_lock().for_user(request.user)]:
         return _redirect_with_error(request, action, "Il reste à déverrouiller", locked)
-    if unfinished := [page for page in pages if page.unfinished()]:
+    if unfinished := [page for page in pages if page.get_publication_blockers()]:
         return _redirect_with_error(request, action, "Il reste à compléter", unfinished)
     return None
 

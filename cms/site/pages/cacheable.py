@@ -16,7 +16,7 @@ def mark_cacheable(response: HttpResponseBase, query: Iterable[str] = ()) -> Htt
     Args:
         query: The allowed query parameter names. A URL with any other parameter is never cached.
     """
-    response.shared_query = frozenset(query)
+    response.cacheable_query_params = frozenset(query)
     return response
 
 

@@ -18,7 +18,9 @@ def site_chrome(request: HttpRequest) -> dict[str, object]:
         "network": network,
         "site_frame": frame,
         "alert_banner": SimpleLazyObject(
-            lambda: get_banner(alert=AlertBanner.of(network), request=request, opened=frame.opened)
+            lambda: get_banner(
+                alert=AlertBanner.for_network(network), request=request, get_public_ids=frame.get_public_ids
+            )
         ),
         "demo": settings.DEMO,
     }

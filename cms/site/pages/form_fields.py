@@ -72,9 +72,9 @@ TIMESTAMP_FIELD = "passage"
 class SpamVerdict(Enum):
     PASSED = "passed"
     #: The honeypot field was filled in.
-    TRAPPED = "trapped"
+    BOT = "bot"
     #: The form came back too early, too late or with an invalid timestamp. The visitor must resubmit it.
-    AGAIN = "again"
+    RESUBMIT = "resubmit"
 
 
 class HoneypotForm(forms.Form):
@@ -105,24 +105,24 @@ class SpamGuardForm(HoneypotForm):
     def make_timestamp(self) -> str:
         return self.signer.sign(secrets.token_urlsafe(12))
 
-    def renewed(self) -> Self:
+    def with_new_timestamp(self) -> Self:
         """Return an unbound form with a new timestamp, for displaying the page again."""
         return type(self)(page_key=self.signer.salt.rpartition(".")[2])
 
     def verdict(self) -> SpamVerdict:
         """Decide whether the submission is accepted, comes from a bot, or must be sent again."""
         if self.is_honeypot_filled:
-            return SpamVerdict.TRAPPED
+            return SpamVerdict.BOT
         timestamp = self.data.get(TIMESTAMP_FIELD, "")
         try:
             self.signer.unsign(timestamp, max_age=DAY_SECONDS)
         except signing.BadSignature:
-            return SpamVerdict.AGAIN
+            return SpamVerdict.RESUBMIT
         try:
             self.signer.unsign(timestamp, max_age=MIN_FILL_SECONDS)
         except signing.SignatureExpired:
             return SpamVerdict.PASSED
-        return SpamVerdict.AGAIN
+        return SpamVerdict.RESUBMIT
 
     @property
     def key(self) -> str:
@@ -135,7 +135,7 @@ class SpamGuardForm(HoneypotForm):
         )
         return "form:" + signing.Signer(salt="cms.pages.copy").signature(repr(submitted))
 
-    def take(self) -> bool:
+    def mark_processed(self) -> bool:
         """Mark this submission as processed. Return False if it already was, as after a double click."""
         return cache.add(self.key, True, timeout=2 * DAY_SECONDS)
 

@@ -12,7 +12,7 @@ from wagtail.models import Page, Site
 
 from cms.site.pages.blocks.menu_and_footer import SOCIAL_NETWORKS
 from cms.site.pages.models import AlertBanner, NetworkSettings
-from cms.site.pages.models.menu_and_footer import SiteFrameSettings
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.navigation import MenuItem, filter_public_pages, get_aria_current
 from cms.site.pages.shared_cache import cached
 
@@ -57,7 +57,7 @@ class SiteFrame:
     """
 
     def __init__(self, request: HttpRequest, network: NetworkSettings) -> None:
-        settings = SiteFrameSettings.of(network)
+        settings = MenuAndFooterSettings.for_network(network)
         menu, footer, social = (
             [block["value"] for block in getattr(settings, name).raw_data]
             for name in ("menu", "footer", "social")
@@ -66,7 +66,7 @@ class SiteFrame:
         page_ids = {
             *iter_page_ids([menu, footer]),
             *network.get_footer_page_ids(),
-            AlertBanner.of(network).link_page_id,
+            AlertBanner.for_network(network).link_page_id,
         }
         self._pages = _fetch_public_pages(page_ids - {None}, root)
         self._items = {
@@ -90,7 +90,7 @@ class SiteFrame:
             if account["kind"] in names
         ]
 
-    def opened(self, pages: Iterable[Page]) -> set[int]:
+    def get_public_ids(self, pages: Iterable[Page]) -> set[int]:
         """Return the ids of the public pages among these, without a query.
 
         Unlike get_public_page_ids(), this knows only the pages that the menu, footer or banner link to.

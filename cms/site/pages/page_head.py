@@ -22,16 +22,20 @@ class PageHeadPanel(Panel):
             return ""
 
         @cached_property
-        def marks(self) -> list[str]:
+        def placeholders(self) -> list[str]:
             """The identity placeholders in the page's text, which are filled in automatically."""
             return find_identity_placeholders(
                 get_searchable_text(self.instance, self.instance.searched_fields)
             )
 
         @cached_property
-        def unfinished(self) -> list[str]:
+        def publication_blockers(self) -> list[str]:
             """The French messages that explain why the draft cannot be published yet."""
-            return self.instance.unfinished() if self.instance.pk and not self.instance.live else []
+            return (
+                self.instance.get_publication_blockers()
+                if self.instance.pk and not self.instance.live
+                else []
+            )
 
         def is_shown(self):
-            return bool(self.add_url or self.marks or self.unfinished)
+            return bool(self.add_url or self.placeholders or self.publication_blockers)

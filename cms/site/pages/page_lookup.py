@@ -26,9 +26,9 @@ def find_child(request: HttpRequest | None, page: Page, slugs: Sequence[str]) ->
     if not slugs or len(slugs) > MAX_PREFETCHED_LEVELS:
         return None
     url_path = f"{page.url_path}{slugs[0]}/"
-    if url_path not in getattr(request, "pages_on_the_way", {}):
-        request.pages_on_the_way = _fetch_pages_along_path(page, slugs)
-    child = request.pages_on_the_way.get(url_path)
+    if url_path not in getattr(request, "prefetched_pages", {}):
+        request.prefetched_pages = _fetch_pages_along_path(page, slugs)
+    child = request.prefetched_pages.get(url_path)
     if child is None:
         return None
     child._cached_parent_obj = page  # As in Wagtail, this saves a query for the parent.

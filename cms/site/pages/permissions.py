@@ -31,7 +31,7 @@ PUBLISHING_PERMISSIONS = (
     "wagtailcore.change_collection",
 )
 # The menu, footer and banner are editorial content. Only the administrator edits the network's identity.
-MENU_AND_BANNER_PERMISSIONS = ("pages.change_siteframesettings", "pages.change_alertbanner")
+MENU_AND_BANNER_PERMISSIONS = ("pages.change_menuandfootersettings", "pages.change_alertbanner")
 
 audit.register_app("pages")
 grant(Role.COMMUNICATION_OFFICER, *WRITING_PERMISSIONS, *MENU_AND_BANNER_PERMISSIONS)

@@ -22,7 +22,7 @@ IDENTITY_PLACEHOLDERS = {
     "adresse e-mail du réseau": "address",
 }
 IDENTITY_PLACEHOLDER_PATTERN = re.compile(rf"\[({'|'.join(IDENTITY_PLACEHOLDERS)})\]")
-TODO_PLACEHOLDER_PATTERN = re.compile(r"\[à (?:compléter|vérifier)[^\[\]]*\]", re.IGNORECASE)
+UNFILLED_PLACEHOLDER_PATTERN = re.compile(r"\[à (?:compléter|vérifier)[^\[\]]*\]", re.IGNORECASE)
 
 
 def fill_identity_placeholders(text: str) -> str:
@@ -53,8 +53,8 @@ def get_placeholder_errors(text: str) -> list[str]:
     These are the ones that editors must replace, and identity placeholders whose setting is empty.
     """
     errors = []
-    if todo_placeholders := TODO_PLACEHOLDER_PATTERN.findall(text):
-        errors.append(f"Avant de publier, complétez : {', '.join(todo_placeholders)}.")
+    if unfilled_placeholders := UNFILLED_PLACEHOLDER_PATTERN.findall(text):
+        errors.append(f"Avant de publier, complétez : {', '.join(unfilled_placeholders)}.")
     if identity_placeholders := dict.fromkeys(IDENTITY_PLACEHOLDER_PATTERN.findall(text)):
         network = identity.current()
         if missing := [

@@ -30,19 +30,19 @@ def get_public_documents() -> QuerySet[AbstractDocument]:
 
 
 def mark_restricted_documents(documents: Collection[AbstractDocument]) -> None:
-    """Set `reserved` on each document to whether it is restricted, in at most one query."""
+    """Set `is_restricted` on each document to whether it is restricted, in at most one query."""
     if not documents:
         return
     document_ids = {document.pk for document in documents}
     public_ids = set(get_public_documents().filter(pk__in=document_ids).values_list("pk", flat=True))
     for document in documents:
-        document.reserved = document.pk not in public_ids
+        document.is_restricted = document.pk not in public_ids
 
 
 def get_document_if_public(document: AbstractDocument | None) -> AbstractDocument | None:
     """Return the document if it is public, or None. No query is run if it is already marked."""
     if document is None:
         return None
-    if not hasattr(document, "reserved"):  # In a preview, a newly chosen document is not marked.
+    if not hasattr(document, "is_restricted"):  # In a preview, a newly chosen document is not marked.
         mark_restricted_documents([document])
-    return None if document.reserved else document
+    return None if document.is_restricted else document

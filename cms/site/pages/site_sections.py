@@ -2,7 +2,7 @@
 
 An app registers its own in its site_section.py:
 
-    site_sections.register(SiteSection(FaqPage, title="Questions fréquentes", slug="questions", about="…"))
+    site_sections.register(SiteSection(FaqPage, title="Questions fréquentes", slug="questions", description="…"))
 
 The back-office screen « Rubriques du site » shows which ones exist and creates the others.
 """
@@ -31,8 +31,8 @@ class SiteSection:
         page: The page model, which must be allowed directly under the home page.
         title: The initial title, which editors may change.
         slug: The initial slug, which editors may change.
-        about: A one-sentence description of its content.
-        rank: Its position in the list of sections.
+        description: A one-sentence description of its content.
+        order: Its position in the list of sections.
         in_menus: The initial value of `show_in_menus`.
         values: The initial values of other page fields.
     """
@@ -40,8 +40,8 @@ class SiteSection:
     page: type
     title: str
     slug: str
-    about: str
-    rank: int = DEFAULT_RANK
+    description: str
+    order: int = DEFAULT_RANK
     in_menus: bool = False
     values: dict = field(default_factory=dict)
 
@@ -63,7 +63,7 @@ def register(section: SiteSection) -> None:
 
 def get_all_sections() -> list[SiteSection]:
     """Return all the sections, sorted by rank and then by title."""
-    return sorted(_sections.values(), key=lambda section: (section.rank, section.title))
+    return sorted(_sections.values(), key=lambda section: (section.order, section.title))
 
 
 def get_sections_with_pages() -> list[tuple[SiteSection, Page | None]]:

@@ -25,21 +25,21 @@ class EmailAddressForm(HoneypotForm):
 class VisitorFormView(TemplateView):
     """The base view for a rate-limited public form with a honeypot.
 
-    A subclass defines two methods. `find(**kwargs)` loads the object that the form is about and stores it on
-    the view, or raises Http404. `take(data)` processes the cleaned data.
+    A subclass defines two methods. `load_object(**kwargs)` loads the object that the form is about and stores
+    it on the view, or raises Http404. `process_data(data)` processes the cleaned data.
 
     Attributes:
         form_class: A subclass of HoneypotForm.
-        thanks: The URL name of the thank-you page, which takes the same parameters as this view.
+        success_url_name: The URL name of the thank-you page, which takes the same parameters as this view.
         sent: True in the subclass that serves the thank-you page.
     """
 
     form_class = None
-    thanks = ""
+    success_url_name = ""
     sent = False
 
     def dispatch(self, request, *args, **kwargs):
-        self.find(**kwargs)
+        self.load_object(**kwargs)
         response = super().dispatch(request, *args, **kwargs)
         add_never_cache_headers(response)
         response["X-Robots-Tag"] = "noindex"
@@ -51,10 +51,10 @@ class VisitorFormView(TemplateView):
     def post(self, request, **kwargs):
         form = self.form_class(request.POST)
         if form.is_honeypot_filled:
-            return redirect(self.thanks, **kwargs)
+            return redirect(self.success_url_name, **kwargs)
         if is_rate_limited(request, "public_form", key=get_ip_key(request)):
             return too_many_requests(request)
         if not form.is_valid():
             return self.render_to_response(self.get_context_data(form=form))
-        self.take(form.cleaned_data)
-        return redirect(self.thanks, **kwargs)
+        self.process_data(form.cleaned_data)
+        return redirect(self.success_url_name, **kwargs)

@@ -89,7 +89,7 @@ registry.register(
         model=get_document_model(),
         kinds=(DOCUMENTS,),
         entries=get_document_entries,
-        follows=(
+        dependencies=(
             (CollectionViewRestriction, reindex_all),
             (Collection, reindex_all),
             (Theme, reindex_all),

@@ -26,10 +26,10 @@ _pending = local()
 def connect(source: Source) -> None:
     """Connect the save and delete signals of a source's model and of the models that it depends on."""
     _connect_model(source, source.model, lambda row: [row.pk])
-    for model, ids in source.follows:
+    for model, ids in source.dependencies:
         _connect_model(source, model, ids)
-    if source.shown_by:
-        _connect_model(source, source.shown_by, lambda row: None)
+    if source.page_type:
+        _connect_model(source, source.page_type, lambda row: None)
 
 
 def _connect_model(

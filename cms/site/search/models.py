@@ -56,8 +56,8 @@ class SearchWord(models.Model):
     """An indexed word and the number of entries that contain it, used to correct typos."""
 
     word = models.CharField("mot sans accents", max_length=40, unique=True)
-    shown = models.CharField("mot", max_length=60)
-    entries = models.PositiveIntegerField("nombre d’entrées")
+    display = models.CharField("mot", max_length=60)
+    entry_count = models.PositiveIntegerField("nombre d’entrées")
 
     class Meta:
         verbose_name = "mot de la recherche"
@@ -65,4 +65,4 @@ class SearchWord(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        return self.shown
+        return self.display

@@ -60,7 +60,7 @@ SOURCE = registry.Source(
     model=Page,
     kinds=get_page_kinds,
     entries=get_page_entries,
-    follows=((Site, lambda site: None), (Theme, lambda theme: None)),
+    dependencies=((Site, lambda site: None), (Theme, lambda theme: None)),
 )
 
 
@@ -83,7 +83,7 @@ def _refresh_branch(page: Page) -> None:
     """Reindex a page, its descendants, their aliases, and every source that is served under a page."""
     refresh_on_commit(SOURCE, get_subtree_and_alias_ids(page))
     for source in registry.get_sources():
-        if source.shown_by:
+        if source.page_type:
             refresh_on_commit(source, None)
 
 

@@ -18,7 +18,7 @@ from cms.site.search.persons import exclude_persons
 from cms.site.search.words import STOP_WORDS, WORD, normalize_word, tokenize_text
 
 if TYPE_CHECKING:
-    from cms.site.search.views import Question
+    from cms.site.search.views import SearchParameters
 
 
 #: The number of entries loaded for ranking and counting. A query that matches more is too broad to finish.
@@ -43,24 +43,24 @@ class SearchResults:
     """The outcome of a search.
 
     Attributes:
-        question: The text and filters of the search (views.Question).
-        reading: How the search terms were matched with the vocabulary.
+        parameters: The text and filters of the search (views.SearchParameters).
+        interpretation: How the search terms were matched with the vocabulary.
         ids: The primary keys of the matching entries, best first.
-        every_word: Whether every result contains all the terms.
-        rewritten: The corrected query text, if it had typos.
-        doubt: A "did you mean" alternative, offered when there are few results.
+        matches_all_terms: Whether every result contains all the terms.
+        corrected_text: The corrected query text, if it had typos.
+        suggestion: A "did you mean" alternative, offered when there are few results.
         unfiltered: The number of matches before the filters are applied, at most MAX_MATCHES.
     """
 
-    question: object
-    reading: spelling.Interpretation = field(default_factory=spelling.Interpretation)
+    parameters: object
+    interpretation: spelling.Interpretation = field(default_factory=spelling.Interpretation)
     ids: tuple = ()
     kinds: tuple[FacetChoice, ...] = ()
     audiences: tuple[FacetChoice, ...] = ()
     themes: tuple[FacetChoice, ...] = ()
-    every_word: bool = True
-    rewritten: str = ""
-    doubt: str = ""
+    matches_all_terms: bool = True
+    corrected_text: str = ""
+    suggestion: str = ""
     unfiltered: int = 0
 
     @property
@@ -70,15 +70,15 @@ class SearchResults:
     @property
     def unknown(self) -> list[str]:
         """The terms that no entry contains, as they were typed."""
-        typed = {normalize_word(word): word for word in WORD.findall(self.question.text)}
-        return [typed.get(term, term) for term in self.reading.unknown]
+        typed = {normalize_word(word): word for word in WORD.findall(self.parameters.text)}
+        return [typed.get(term, term) for term in self.interpretation.unknown]
 
     @property
     def is_capped(self) -> bool:
         return self.unfiltered >= MAX_MATCHES
 
 
-def run_search(question: Question, *, persons: bool = True) -> SearchResults:
+def run_search(parameters: SearchParameters, *, persons: bool = True) -> SearchResults:
     """Run a search. If no entry contains all the terms, entries with any of them are returned.
 
     A search with filters but no terms returns every entry that matches the filters, except people.
@@ -86,32 +86,32 @@ def run_search(question: Question, *, persons: bool = True) -> SearchResults:
     Args:
         persons: Whether people may be among the results.
     """
-    if question.is_empty:
-        return SearchResults(question)
-    if not question.terms:
-        return _apply_facets(SearchResults(question), _fetch_rows(None, include_persons=False))
-    interpretation = spelling.interpret(question.terms)
+    if parameters.is_empty:
+        return SearchResults(parameters)
+    if not parameters.terms:
+        return _apply_facets(SearchResults(parameters), _fetch_rows(None, include_persons=False))
+    interpretation = spelling.interpret(parameters.terms)
     rows = _fetch_rows(interpretation.query(), include_persons=persons) if interpretation.groups else []
-    every_word = not interpretation.unknown
+    matches_all_terms = not interpretation.unknown
     if not rows and len(interpretation.groups) > 1:
-        rows, every_word = _fetch_rows(interpretation.query(Or), include_persons=persons), False
+        rows, matches_all_terms = _fetch_rows(interpretation.query(Or), include_persons=persons), False
     results = SearchResults(
-        question,
+        parameters,
         interpretation,
-        every_word=every_word,
-        rewritten=interpretation.rewritten(question.text) if interpretation.is_corrected else "",
-        doubt=_get_spelling_suggestion(question, interpretation, rows),
+        matches_all_terms=matches_all_terms,
+        corrected_text=interpretation.correct_text(parameters.text) if interpretation.is_corrected else "",
+        suggestion=_get_spelling_suggestion(parameters, interpretation, rows),
     )
     return _apply_facets(results, rows)
 
 
 def _get_spelling_suggestion(
-    question: Question, interpretation: spelling.Interpretation, rows: list[tuple]
+    parameters: SearchParameters, interpretation: spelling.Interpretation, rows: list[tuple]
 ) -> str:
     if not 0 < len(rows) <= MAX_MATCHES_FOR_SUGGESTION or interpretation.is_corrected:
         return ""
     corrections = spelling.find_likely_typos(interpretation)
-    return spelling.apply_corrections(question.text, corrections) if corrections else ""
+    return spelling.apply_corrections(parameters.text, corrections) if corrections else ""
 
 
 def _fetch_rows(query: SearchQuery | None, *, include_persons: bool) -> list[tuple]:
@@ -124,14 +124,14 @@ def _fetch_rows(query: SearchQuery | None, *, include_persons: bool) -> list[tup
 
 def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
     """Rank the rows that pass all the filters, and count each facet over those that pass the other ones."""
-    question = results.question
+    parameters = results.parameters
     theme_names = {slug: name for row in rows for slug, name in row[3].items()}
-    audiences = Audience(question.audience).includes if question.audience else None
+    audiences = Audience(parameters.audience).includes if parameters.audience else None
     matches, kind_counts, audience_counts, theme_counts = [], Counter(), Counter(), Counter()
     for row in rows:
-        matches_kind = not question.kinds or row[1] in question.kinds
+        matches_kind = not parameters.kinds or row[1] in parameters.kinds
         matches_audience = audiences is None or row[2] in audiences
-        matches_theme = not question.themes or not row[3].keys().isdisjoint(question.themes)
+        matches_theme = not parameters.themes or not row[3].keys().isdisjoint(parameters.themes)
         if matches_audience and matches_theme:
             kind_counts[row[1]] += 1
         if matches_kind and matches_theme:
@@ -142,10 +142,10 @@ def _apply_facets(results: SearchResults, rows: list[tuple]) -> SearchResults:
             matches.append(row)
     return replace(
         results,
-        ids=tuple(row[0] for row in sorted(matches, key=_make_sort_key(results.reading))),
-        kinds=_kind_choices(question, kind_counts),
-        audiences=_audience_choices(question, audience_counts),
-        themes=_theme_choices(question, theme_counts, theme_names),
+        ids=tuple(row[0] for row in sorted(matches, key=_make_sort_key(results.interpretation))),
+        kinds=_kind_choices(parameters, kind_counts),
+        audiences=_audience_choices(parameters, audience_counts),
+        themes=_theme_choices(parameters, theme_counts, theme_names),
         unfiltered=len(rows),
     )
 
@@ -173,36 +173,40 @@ def _make_sort_key(interpretation: spelling.Interpretation) -> Callable[[tuple],
 def _get_title_score(title_words: set[str], group: spelling.TermExpansion) -> int:
     """Return 2 if the title contains the term, 1 if it contains a synonym, and 0 otherwise."""
     return (
-        2 if not title_words.isdisjoint(group.words) else 1 if not title_words.isdisjoint(group.others) else 0
+        2
+        if not title_words.isdisjoint(group.words)
+        else 1
+        if not title_words.isdisjoint(group.synonyms)
+        else 0
     )
 
 
-def _kind_choices(question: Question, counts: Counter[str]) -> tuple[FacetChoice, ...]:
+def _kind_choices(parameters: SearchParameters, counts: Counter[str]) -> tuple[FacetChoice, ...]:
     return tuple(
-        FacetChoice(slug, kind.label, counts[slug], slug in question.kinds)
+        FacetChoice(slug, kind.label, counts[slug], slug in parameters.kinds)
         for slug, kind in registry.get_kinds().items()
-        if counts[slug] or slug in question.kinds
+        if counts[slug] or slug in parameters.kinds
     )
 
 
-def _audience_choices(question: Question, counts: Counter[str]) -> tuple[FacetChoice, ...]:
+def _audience_choices(parameters: SearchParameters, counts: Counter[str]) -> tuple[FacetChoice, ...]:
     """Return the audience facet, or nothing if no audience is selected and all results are for everyone."""
-    if not question.audience and set(counts) <= {Audience.EVERYONE}:
+    if not parameters.audience and set(counts) <= {Audience.EVERYONE}:
         return ()
-    choices = [FacetChoice("", "Tous", sum(counts.values()), not question.audience)]
+    choices = [FacetChoice("", "Tous", sum(counts.values()), not parameters.audience)]
     for audience in (Audience.PATIENTS, Audience.PROFESSIONALS):
         count = sum(counts[included] for included in audience.includes)
-        choices.append(FacetChoice(audience.value, audience.label, count, audience == question.audience))
+        choices.append(FacetChoice(audience.value, audience.label, count, audience == parameters.audience))
     return tuple(choices)
 
 
 def _theme_choices(
-    question: Question, counts: Counter[str], names: Mapping[str, str]
+    parameters: SearchParameters, counts: Counter[str], names: Mapping[str, str]
 ) -> tuple[FacetChoice, ...]:
     """Return the most frequent themes and the selected ones, in alphabetical order."""
     common = {slug for slug, _ in counts.most_common(MAX_THEME_CHOICES)}
     return tuple(
-        FacetChoice(slug, name, counts[slug], slug in question.themes)
+        FacetChoice(slug, name, counts[slug], slug in parameters.themes)
         for slug, name in sorted(names.items(), key=lambda pair: tokenize_text(pair[1]))
-        if slug in common or slug in question.themes
+        if slug in common or slug in parameters.themes
     )

@@ -8,8 +8,8 @@ For example:
             model=Membership,
             kinds=(MEMBERS,),
             entries=entries,
-            follows=((Organisation, get_membership_ids),),
-            shown_by=MembersPage,
+            dependencies=((Organisation, get_membership_ids),),
+            page_type=MembersPage,
         )
     )
 """
@@ -57,9 +57,9 @@ class Source:
         kinds: The result types of its entries, or a function that returns them.
         entries: Takes primary keys of the model, and yields an Entry for each object that the public may read
             today. The other objects are removed from the index.
-        follows: (other model, function) pairs. When an instance of that model is saved or deleted, the
+        dependencies: (other model, function) pairs. When an instance of that model is saved or deleted, the
             function takes it and returns the primary keys to reindex, or None for all.
-        shown_by: The page type under whose URL the entries are served. They are all reindexed when such a
+        page_type: The page type under whose URL the entries are served. They are all reindexed when such a
             page changes.
     """
 
@@ -67,8 +67,8 @@ class Source:
     model: type
     kinds: tuple[SearchKind, ...] | Callable[[], tuple[SearchKind, ...]]
     entries: Callable
-    follows: tuple = field(default=())
-    shown_by: type | None = None
+    dependencies: tuple = field(default=())
+    page_type: type | None = None
 
 
 _sources: dict[str, Source] = {}

@@ -33,18 +33,18 @@ class TermExpansion:
 
     Attributes:
         words: The term's inflected forms, completions or corrections.
-        others: Its synonyms.
+        synonyms: Its synonyms.
         corrected: The site's spelling of the term, if it was mistyped.
     """
 
     term: str
     words: tuple[str, ...]
-    others: tuple[str, ...] = ()
+    synonyms: tuple[str, ...] = ()
     corrected: str = ""
 
     @property
     def query(self) -> SearchQuery:
-        words = [PlainText(word) for word in (*self.words, *self.others)]
+        words = [PlainText(word) for word in (*self.words, *self.synonyms)]
         return words[0] if len(words) == 1 else Or(words)
 
 
@@ -55,12 +55,12 @@ class Interpretation:
     Attributes:
         groups: The expansion of each term that is searched for.
         unknown: The terms that match no indexed word, even approximately.
-        found: The SearchWord of each inflected form and synonym that is in the vocabulary, by word.
+        known_words: The SearchWord of each inflected form and synonym that is in the vocabulary, by word.
     """
 
     groups: tuple[TermExpansion, ...] = ()
     unknown: tuple[str, ...] = ()
-    found: dict = field(default_factory=dict, compare=False)
+    known_words: dict = field(default_factory=dict, compare=False)
 
     @property
     def is_corrected(self) -> bool:
@@ -72,18 +72,18 @@ class Interpretation:
 
     @cached_property
     def words(self) -> frozenset[str]:
-        return frozenset(word for group in self.groups for word in (*group.words, *group.others))
+        return frozenset(word for group in self.groups for word in (*group.words, *group.synonyms))
 
     @cached_property
     def rarest_words(self) -> frozenset[str]:
         """The words of the term that occurs in the fewest entries: « rodez » in « aide rodez »."""
 
         def entries(group):
-            return sum(self.found[word].entries for word in group.words if word in self.found)
+            return sum(self.known_words[word].entry_count for word in group.words if word in self.known_words)
 
         return frozenset(min(self.groups, key=entries).words) if self.groups else frozenset()
 
-    def rewritten(self, text: str) -> str:
+    def correct_text(self, text: str) -> str:
         """Return the text with its mistyped words corrected."""
         corrected = {group.term: group.corrected for group in self.groups if group.corrected}
         return apply_corrections(text, corrected)
@@ -132,20 +132,20 @@ def _complete_or_correct(term: str, candidates: Mapping[str, SearchWord]) -> Ter
         return TermExpansion(term, tuple(row.word for row in completions))
     if is_french_word(term):
         return None
-    word = find_closest_word(term, {row.word: row.entries for row in candidates.values()})
+    word = find_closest_word(term, {row.word: row.entry_count for row in candidates.values()})
     if word is None:
         return None
     group = tuple(variant for variant in get_inflected_forms(word) if variant in candidates)
-    return TermExpansion(term, group or (word,), corrected=candidates[word].shown)
+    return TermExpansion(term, group or (word,), corrected=candidates[word].display)
 
 
 def find_likely_typos(interpretation: Interpretation) -> dict[str, str]:
     """Map each rare term to a similar word that is much more frequent, if there is one."""
     rare = {
-        group.term: interpretation.found[group.term].entries
+        group.term: interpretation.known_words[group.term].entry_count
         for group in interpretation.groups
-        if group.term in interpretation.found
-        and interpretation.found[group.term].entries <= MAX_RARE_WORD_ENTRIES
+        if group.term in interpretation.known_words
+        and interpretation.known_words[group.term].entry_count <= MAX_RARE_WORD_ENTRIES
         and get_max_edit_distance(group.term)
         and not is_french_word(group.term)
     }
@@ -156,11 +156,11 @@ def find_likely_typos(interpretation: Interpretation) -> dict[str, str]:
     for term, entry_count in rare.items():
         others = set(similar_words) - set(get_inflected_forms(term))
         common = {
-            word: similar_words[word].entries
+            word: similar_words[word].entry_count
             for word in others
-            if similar_words[word].entries >= MIN_FREQUENCY_RATIO * entry_count
+            if similar_words[word].entry_count >= MIN_FREQUENCY_RATIO * entry_count
         }
         word = find_closest_word(term, common)
         if word:
-            corrections[term] = similar_words[word].shown
+            corrections[term] = similar_words[word].display
     return corrections

@@ -37,16 +37,16 @@ PER_PAGE = 12
 @require_safe
 def search(request: HttpRequest) -> HttpResponse:
     """Show the search results, with filters by result type, audience and theme."""
-    question = Question.read(request.GET)
-    results_context = _get_results_context(request, run_search(question))
+    parameters = SearchParameters.from_query_string(request.GET)
+    results_context = _get_results_context(request, run_search(parameters))
     persons_hidden = is_person_search_limited(request, results_context["results"])
     if persons_hidden:
-        results_context = _get_results_context(request, run_search(question, persons=False))
+        results_context = _get_results_context(request, run_search(parameters, persons=False))
     context = {
-        "question": question,
+        "parameters": parameters,
         "persons_hidden": persons_hidden,
-        "persons_unnamed": not question.terms
-        and not registry.get_person_kind_slugs().isdisjoint(question.kinds),
+        "persons_unnamed": not parameters.terms
+        and not registry.get_person_kind_slugs().isdisjoint(parameters.kinds),
         "breadcrumbs": [("Accueil", "/"), ("Recherche", request.path)],
     }
     return render(request, "search/search.html", context | results_context)
@@ -54,8 +54,8 @@ def search(request: HttpRequest) -> HttpResponse:
 
 def _get_results_context(request: HttpRequest, search_results: SearchResults) -> dict:
     page = paginate(search_results.ids, request.GET.get("page"), PER_PAGE)
-    items = build_result_items(page.object_list, search_results.reading)
-    return {"findings": search_results, "page_obj": page, "results": items}
+    items = build_result_items(page.object_list, search_results.interpretation)
+    return {"search_results": search_results, "page_obj": page, "results": items}
 
 
 @require_safe
@@ -175,7 +175,7 @@ MAX_QUERY_LENGTH = 100
 
 
 @dataclass(frozen=True)
-class Question:
+class SearchParameters:
     """The text and filters of a search request.
 
     Attributes:
@@ -183,17 +183,17 @@ class Question:
         kinds: Slugs of result types.
         themes: Slugs of themes.
         audience: An Audience value, or an empty string.
-        cut: Whether the text was truncated.
+        is_truncated: Whether the text was truncated.
     """
 
     text: str = ""
     kinds: tuple[str, ...] = ()
     themes: tuple[str, ...] = ()
     audience: str = ""
-    cut: bool = False
+    is_truncated: bool = False
 
     @classmethod
-    def read(cls, query: QueryDict) -> Self:
+    def from_query_string(cls, query: QueryDict) -> Self:
         """Build the parameters from the q, type, theme and public keys of a query string."""
         typed = clean_query_text(query.get("q", ""))
         known_kinds = registry.get_kinds()
@@ -203,7 +203,7 @@ class Question:
             kinds=tuple(dict.fromkeys(kind for kind in query.getlist("type") if kind in known_kinds)),
             themes=tuple(dict.fromkeys(theme for theme in query.getlist("theme") if theme)),
             audience=audience if audience in (Audience.PATIENTS, Audience.PROFESSIONALS) else "",
-            cut=len(typed) > MAX_QUERY_LENGTH,
+            is_truncated=len(typed) > MAX_QUERY_LENGTH,
         )
 
     @cached_property

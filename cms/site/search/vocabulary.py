@@ -35,12 +35,12 @@ def update_counts(before: Iterable[SearchEntry], after: Sequence[SearchEntry]) -
     _apply_deltas(existing, counts)
     spellings = _get_display_spellings(after)
     new = [
-        SearchWord(word=word, shown=spellings.get(word, word)[:60], entries=delta)
+        SearchWord(word=word, display=spellings.get(word, word)[:60], entry_count=delta)
         for word, delta in sorted(counts.items())
         if delta > 0 and word not in existing
     ]
     SearchWord.objects.bulk_create(new, batch_size=BATCH_SIZE)
-    SearchWord.objects.filter(entries=0).delete()
+    SearchWord.objects.filter(entry_count=0).delete()
 
 
 def _apply_deltas(existing: set[str], deltas: Mapping[str, int]) -> None:
@@ -48,8 +48,8 @@ def _apply_deltas(existing: set[str], deltas: Mapping[str, int]) -> None:
         for batch in _split_into_batches(sorted(word for word in existing if deltas[word] == delta)):
             words = SearchWord.objects.filter(word__in=batch)
             if delta < 0:  # Never go below zero, even if a stored count is wrong.
-                words.filter(entries__lt=-delta).update(entries=-delta)
-            words.update(entries=F("entries") + delta)
+                words.filter(entry_count__lt=-delta).update(entry_count=-delta)
+            words.update(entry_count=F("entry_count") + delta)
 
 
 def recount() -> int:
@@ -60,15 +60,18 @@ def recount() -> int:
     wrong = []
     for word in SearchWord.objects.iterator(BATCH_SIZE):
         entry_count = counts.pop(word.word, 0)
-        if word.entries != entry_count:
-            word.entries = entry_count
+        if word.entry_count != entry_count:
+            word.entry_count = entry_count
             wrong.append(word)
-    SearchWord.objects.bulk_update(wrong, ["entries"], batch_size=BATCH_SIZE)
+    SearchWord.objects.bulk_update(wrong, ["entry_count"], batch_size=BATCH_SIZE)
     SearchWord.objects.bulk_create(
-        [SearchWord(word=word, shown=word, entries=entry_count) for word, entry_count in counts.items()],
+        [
+            SearchWord(word=word, display=word, entry_count=entry_count)
+            for word, entry_count in counts.items()
+        ],
         batch_size=BATCH_SIZE,
     )
-    SearchWord.objects.filter(entries=0).delete()
+    SearchWord.objects.filter(entry_count=0).delete()
     return len(wrong) + len(counts)
 
 
@@ -86,7 +89,7 @@ def find_similar_words(terms: Iterable[str]) -> dict[str, SearchWord]:
         max_distance = get_max_edit_distance(term)
         if max_distance:
             condition |= _build_similarity_filter(term, max_distance)
-    return {row.word: row for row in rows.filter(condition).order_by("-entries", "word")[:MAX_CANDIDATES]}
+    return {row.word: row for row in rows.filter(condition).order_by("-entry_count", "word")[:MAX_CANDIDATES]}
 
 
 def _build_similarity_filter(term: str, max_distance: int) -> Q:
@@ -105,7 +108,7 @@ def _build_similarity_filter(term: str, max_distance: int) -> Q:
 def get_completions(term: str, words: Mapping[str, SearchWord]) -> list[SearchWord]:
     """Return the most frequent words that start with a term, if it has at least three letters."""
     matches = [row for word, row in words.items() if len(term) > 2 and word.startswith(term)]
-    return sorted(matches, key=lambda row: (-row.entries, row.word))[:MAX_COMPLETIONS]
+    return sorted(matches, key=lambda row: (-row.entry_count, row.word))[:MAX_COMPLETIONS]
 
 
 def _get_display_spellings(entries: Iterable[SearchEntry]) -> dict[str, str]:

@@ -15,18 +15,18 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 from cms.backoffice.viewsets import RecordViewSet
 from cms.documents import exports
 from cms.site.traffic import figures
-from cms.site.traffic.models import EarlierFigure, PageVisits
+from cms.site.traffic.models import HistoricalFigure, PageVisits
 from cms.site.traffic.yearly_figures import get_yearly_series
 
 # Historical figures, entered by hand or imported.
 
 
-def format_figure_value(figure: EarlierFigure) -> str:
+def format_figure_value(figure: HistoricalFigure) -> str:
     return number_format(figure.value, force_grouping=True)
 
 
-class EarlierFigureViewSet(RecordViewSet):
-    model = EarlierFigure
+class HistoricalFigureViewSet(RecordViewSet):
+    model = HistoricalFigure
     name = "chiffres-anterieurs"
     icon = "history"
     menu_label = "Chiffres antérieurs"
@@ -54,7 +54,7 @@ class EarlierFigureViewSet(RecordViewSet):
     sections = [("Chiffre", ["measure", ("Période", lambda figure: figure.period), "value", "source"])]
 
 
-earlier_figure_viewset = EarlierFigureViewSet()
+historical_figure_viewset = HistoricalFigureViewSet()
 
 
 # The « Fréquentation » report: visits, visitors and downloads over the years.
@@ -178,5 +178,5 @@ class TrafficReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
             "series": get_yearly_series(),
             "formats": EXPORT_FORMATS,
             "chosen": self.form.cleaned_data["periode"],
-            "may_type": self.request.user.has_perm("traffic.add_earlierfigure"),
+            "may_type": self.request.user.has_perm("traffic.add_historicalfigure"),
         }

@@ -1,9 +1,9 @@
 """Loading of the buffer files (buffer.py) into the database, counting each line exactly once.
 
-A file's read offset (Buffer) and the counts are saved in one transaction, with the Buffer row locked. After a
-crash, either both are saved or neither is. Two readers of one file take turns, and the second resumes where
-the first stopped. An incomplete last line is left for the next run. A file is deleted once it is fully read
-and two days old, because no process writes to it any more.
+A file's read offset (BufferFile) and the counts are saved in one transaction, with the BufferFile row locked.
+After a crash, either both are saved or neither is. Two readers of one file take turns, and the second resumes
+where the first stopped. An incomplete last line is left for the next run. A file is deleted once it is fully
+read and two days old, because no process writes to it any more.
 """
 
 import re
@@ -19,7 +19,7 @@ from wagtail.models import Page
 from cms.site.pages.navigation import filter_public_pages
 from cms.site.traffic import buffer
 from cms.site.traffic.downloads import get_download_kinds
-from cms.site.traffic.models import Buffer
+from cms.site.traffic.models import BufferFile
 
 #: The bytes read per transaction: about ten thousand lines.
 CHUNK_BYTES = 256 * 1024
@@ -59,7 +59,7 @@ def _load_next_chunk(path: Path) -> int:
         return 0
     try:
         with path.open("rb") as file:
-            file.seek(progress.counted)
+            file.seek(progress.read_offset)
             chunk = file.read(CHUNK_BYTES)
     except FileNotFoundError:  # Another reader finished the file and deleted it.
         progress.delete()
@@ -67,15 +67,15 @@ def _load_next_chunk(path: Path) -> int:
     complete_lines = chunk[: chunk.rfind(b"\n") + 1]
     lines = complete_lines.splitlines()
     count_lines(lines)
-    progress.counted += len(complete_lines)
-    progress.save(update_fields=["counted"])
+    progress.read_offset += len(complete_lines)
+    progress.save(update_fields=["read_offset"])
     return len(lines)
 
 
-def _lock_progress(path: Path) -> Buffer | None:
-    """Lock and return the Buffer row of a file, or None if another reader has just deleted it."""
-    Buffer.objects.get_or_create(name=path.name)
-    return Buffer.objects.select_for_update(of=("self",)).filter(name=path.name).first()
+def _lock_progress(path: Path) -> BufferFile | None:
+    """Lock and return the BufferFile row of a file, or None if another reader has just deleted it."""
+    BufferFile.objects.get_or_create(name=path.name)
+    return BufferFile.objects.select_for_update(of=("self",)).filter(name=path.name).first()
 
 
 def count_lines(lines: Iterable[bytes]) -> None:
@@ -124,7 +124,7 @@ def _is_iso_date(text: str) -> bool:
 
 @transaction.atomic
 def _delete_if_old(path: Path) -> None:
-    """Delete a fully read file once no process writes to it. The file is deleted before its Buffer row."""
+    """Delete a fully read file once no process writes to it. The file is deleted before its row."""
     try:
         day = date.fromisoformat(path.name[:10])
     except ValueError:
@@ -137,7 +137,7 @@ def _delete_if_old(path: Path) -> None:
 
 
 def delete_orphan_buffer_rows() -> None:
-    """Delete the Buffer rows of missing files, left by a reader that crashed between the two deletions."""
+    """Delete the rows of missing files, left by a reader that crashed between the two deletions."""
     file_names = {path.name for path in buffer.get_directory().glob(f"*{buffer.EVENTS_SUFFIX}")}
     cutoff = f"{timezone.localdate() - FILE_CLOSED_AFTER:%Y-%m-%d}"
-    Buffer.objects.filter(name__lte=cutoff).exclude(name__in=file_names).delete()
+    BufferFile.objects.filter(name__lte=cutoff).exclude(name__in=file_names).delete()

@@ -2,7 +2,7 @@
 
 An app that serves its own files registers a kind when Django starts, and counts each download in its view:
 
-    register_kind(DownloadKind("drug-sheets", "Fiche médicament", shown=get_titles))
+    register_kind(DownloadKind("drug-sheets", "Fiche médicament", get_titles=get_titles))
     count_download(request, "drug-sheets", sheet.pk)
 """
 
@@ -31,13 +31,13 @@ class DownloadKind:
 
     Attributes:
         label: The French name of one such file.
-        shown: A function that maps ids to {id: (title, URL)} in one query, for the objects that still exist.
+        get_titles: Maps ids to {id: (title, URL)} in one query, for the objects that still exist.
             The URL may be empty.
     """
 
     code: str
     label: str
-    shown: Callable[[set[int]], dict[int, tuple[str, str]]]
+    get_titles: Callable[[set[int]], dict[int, tuple[str, str]]]
 
 
 _kinds: dict[str, DownloadKind] = {}
@@ -87,5 +87,5 @@ def get_document_titles(keys: set[int]) -> dict[int, tuple[str, str]]:
     return {document.pk: (document.title, document.url) for document in documents}
 
 
-register_kind(DownloadKind(DOCUMENTS, "Document", shown=get_document_titles))
+register_kind(DownloadKind(DOCUMENTS, "Document", get_titles=get_document_titles))
 document_served.connect(count_document, dispatch_uid="traffic.downloads")

@@ -15,7 +15,7 @@ from django.utils.formats import date_format
 from wagtail.models import Page
 
 from cms.site.traffic.downloads import get_download_kinds
-from cms.site.traffic.models import Downloads, EarlierFigure, MonthlyVisitors, PageVisits
+from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from cms.site.traffic.rules import get_percent_shares
 
 DELETED_PAGES_LABEL, DELETED_FILE_LABEL = "Pages supprimées depuis", "supprimé depuis"
@@ -83,7 +83,7 @@ def get_years_with_monthly_data() -> list[int]:
     """Return the years that have monthly figures, counted or entered, and the current one, latest first."""
     days = PageVisits.objects.annotate(year=ExtractYear("day")).values_list("year", flat=True)
     months = Downloads.objects.annotate(year=ExtractYear("month")).values_list("year", flat=True)
-    entered = EarlierFigure.objects.filter(month__gt=0).values_list("year", flat=True)
+    entered = HistoricalFigure.objects.filter(month__gt=0).values_list("year", flat=True)
     years = {number for queryset in (days, months, entered) for number in queryset.distinct().order_by()}
     return sorted(years | {timezone.localdate().year}, reverse=True)
 
@@ -126,9 +126,9 @@ def get_monthly_totals(period: Period) -> list[MonthTotals]:
     return totals
 
 
-def _get_entered_figures(period: Period) -> dict[tuple[str, date], EarlierFigure]:
+def _get_entered_figures(period: Period) -> dict[tuple[str, date], HistoricalFigure]:
     """Return the monthly historical figures of the period's years, by (measure, first day of the month)."""
-    figures = EarlierFigure.objects.filter(
+    figures = HistoricalFigure.objects.filter(
         month__gt=0, year__gte=period.start.year, year__lte=period.end.year
     )
     return {(figure.measure, date(figure.year, figure.month, 1)): figure for figure in figures}
@@ -187,7 +187,9 @@ def get_most_downloaded(period: Period) -> list[RankedItem]:
     for kind, pk, _ in counts:
         ids_by_kind[kind].add(pk)
     titles = {
-        kind: download_kinds[kind].shown(ids) for kind, ids in ids_by_kind.items() if kind in download_kinds
+        kind: download_kinds[kind].get_titles(ids)
+        for kind, ids in ids_by_kind.items()
+        if kind in download_kinds
     }
     percents = get_percent_shares([count for *_, count in counts])
     ranked = []
@@ -204,7 +206,7 @@ def get_measured_years() -> dict[str, dict[int, tuple[int, str]]]:
     The visitors figure is the mean of the completed months. The note is « en cours » for the current year, «
     depuis avril » or similar for the year when counting began, and empty for a full year.
     """
-    measure = EarlierFigure.Measure
+    measure = HistoricalFigure.Measure
     this_month = timezone.localdate().replace(day=1)
     past_months = MonthlyVisitors.objects.filter(month__lt=this_month).values_list("month", "estimate")
     months = defaultdict(list)

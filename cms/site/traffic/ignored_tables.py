@@ -6,6 +6,6 @@ register_ignored_tables(
     "traffic_pagevisits",
     "traffic_downloads",
     "traffic_monthlyvisitors",
-    "traffic_buffer",
-    "traffic_earlierfigure",
+    "traffic_bufferfile",
+    "traffic_historicalfigure",
 )

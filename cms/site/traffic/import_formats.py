@@ -6,9 +6,9 @@ from cms.imports.columns import Column, normalise_label
 from cms.imports.formats import register
 from cms.imports.keyed_records import KeyedFormat
 from cms.imports.widgets import CellWidget, ChoiceCellWidget, Number, TextCellWidget
-from cms.site.traffic.models import EarlierFigure
+from cms.site.traffic.models import HistoricalFigure
 
-Month = EarlierFigure.Month
+Month = HistoricalFigure.Month
 
 
 class WholeNumber(Number):
@@ -37,13 +37,13 @@ class MonthOfYear(CellWidget):
         return "" if value is None else str(Month(value).label)
 
 
-class EarlierFigureResource(resources.ModelResource):
+class HistoricalFigureResource(resources.ModelResource):
     measure = Column(
         "Mesure",
         "measure",
-        widget=ChoiceCellWidget(EarlierFigure.Measure),
+        widget=ChoiceCellWidget(HistoricalFigure.Measure),
         required=True,
-        help=", ".join(str(label) for label in EarlierFigure.Measure.labels) + ".",
+        help=", ".join(str(label) for label in HistoricalFigure.Measure.labels) + ".",
         example="Visiteurs uniques par mois",
     )
     year = Column(
@@ -72,12 +72,12 @@ class EarlierFigureResource(resources.ModelResource):
     )
 
     class Meta:
-        model = EarlierFigure
+        model = HistoricalFigure
         fields = ("measure", "year", "month", "value", "source")
         import_order = export_order = fields
 
 
-class EarlierFiguresFormat(KeyedFormat):
+class HistoricalFiguresFormat(KeyedFormat):
     name = "traffic"
     label = "Fréquentation des années précédentes"
     description = (
@@ -85,8 +85,8 @@ class EarlierFiguresFormat(KeyedFormat):
         "chiffre déjà saisi par sa mesure, son année et son mois."
     )
     icon = "history"
-    model = EarlierFigure
-    resource_class = EarlierFigureResource
+    model = HistoricalFigure
+    resource_class = HistoricalFigureResource
     exportable = True
     one, many, feminine = "chiffre", "chiffres", False
     keys = {"period": "year"}
@@ -98,24 +98,26 @@ class EarlierFiguresFormat(KeyedFormat):
                 finding.refuse("Cette valeur est obligatoire.", reader.columns[name].column_name)
         if values.get("measure") and values.get("year"):
             values["period"] = f"{values['measure']}/{values['year']}/{values['month'] or 0}"
-        if values.get("measure") == EarlierFigure.Measure.DOCUMENTS and values["month"]:
+        if values.get("measure") == HistoricalFigure.Measure.DOCUMENTS and values["month"]:
             finding.refuse("Les documents proposés se comptent par année.", "Mois")
         return values
 
     def find_records_by_key(self, values_list):
         years = {values["year"] for values in values_list if values.get("period")}
-        figures = EarlierFigure.objects.filter(year__in=years) if years else ()
+        figures = HistoricalFigure.objects.filter(year__in=years) if years else ()
         return {"period": {f"{figure.measure}/{figure.year}/{figure.month}": figure for figure in figures}}
 
     def title(self, values, record):
         if record or not values.get("period"):
             return str(record or "")
         fields = {name: values[name] for name in ("measure", "year", "month")}
-        return str(EarlierFigure(**fields))
+        return str(HistoricalFigure(**fields))
 
     def exported(self):
-        data = EarlierFigureResource().export(EarlierFigure.objects.order_by("measure", "year", "month"))
+        data = HistoricalFigureResource().export(
+            HistoricalFigure.objects.order_by("measure", "year", "month")
+        )
         return data.headers, list(data)
 
 
-register(EarlierFiguresFormat())
+register(HistoricalFiguresFormat())

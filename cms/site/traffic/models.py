@@ -62,7 +62,7 @@ class MonthlyVisitors(models.Model):
     month = models.DateField("mois", primary_key=True)
     sketch = models.BinaryField("croquis", default=bytes)
     estimate = models.PositiveIntegerField("visiteurs différents (estimation)", default=0)
-    closed = models.BooleanField("mois clos", default=False)
+    is_closed = models.BooleanField("mois clos", default=False)
 
     class Meta:
         verbose_name = "visiteurs d’un mois"
@@ -73,11 +73,11 @@ class MonthlyVisitors(models.Model):
         return f"{self.month} : {self.estimate}"
 
 
-class Buffer(models.Model):
+class BufferFile(models.Model):
     """The read offset of a buffer file, saved in the same transaction as the counts."""
 
     name = models.CharField("fichier", max_length=80, primary_key=True)
-    counted = models.PositiveBigIntegerField("octets comptés", default=0)
+    read_offset = models.PositiveBigIntegerField("octets comptés", default=0)
 
     class Meta:
         verbose_name = "fichier de comptage"
@@ -85,10 +85,10 @@ class Buffer(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        return f"{self.name} : {self.counted}"
+        return f"{self.name} : {self.read_offset}"
 
 
-class EarlierFigure(models.Model):
+class HistoricalFigure(models.Model):
     """A historical figure from before this site counted, or from another site, entered or imported."""
 
     class Measure(models.TextChoices):
@@ -139,7 +139,7 @@ class EarlierFigure(models.Model):
                 "measure",
                 "year",
                 "month",
-                name="traffic_one_earlier_figure",
+                name="traffic_one_historical_figure",
                 violation_error_message="Ce chiffre est déjà saisi pour cette période : modifiez-le.",
             ),
         ]

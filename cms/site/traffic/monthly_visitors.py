@@ -108,12 +108,12 @@ def merge_estimates() -> None:
 def _merge(month: date, sketch: bytes, *, is_over: bool) -> None:
     MonthlyVisitors.objects.get_or_create(month=month)
     row = MonthlyVisitors.objects.select_for_update(of=("self",)).get(month=month)
-    if row.closed:
+    if row.is_closed:
         return
     merged = rules.merge_sketches(
         bytes(row.sketch) or rules.EMPTY_SKETCH,
         sketch[: rules.REGISTER_COUNT].ljust(rules.REGISTER_COUNT, b"\0"),
     )
     row.estimate = rules.estimate_visitors(merged)
-    row.sketch, row.closed = (b"", True) if is_over else (merged, False)
+    row.sketch, row.is_closed = (b"", True) if is_over else (merged, False)
     row.save()

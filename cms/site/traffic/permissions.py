@@ -5,10 +5,10 @@ from cms.core import audit
 
 REPORT_PERMISSIONS = ("traffic.view_pagevisits",)
 EARLIER_FIGURE_PERMISSIONS = (
-    "traffic.view_earlierfigure",
-    "traffic.add_earlierfigure",
-    "traffic.change_earlierfigure",
-    "traffic.delete_earlierfigure",
+    "traffic.view_historicalfigure",
+    "traffic.add_historicalfigure",
+    "traffic.change_historicalfigure",
+    "traffic.delete_historicalfigure",
 )
 
 audit.register_app("traffic")

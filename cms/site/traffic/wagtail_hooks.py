@@ -5,7 +5,7 @@ from django.urls import path, reverse
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
 
-from cms.site.traffic.backoffice import TrafficReport, earlier_figure_viewset
+from cms.site.traffic.backoffice import TrafficReport, historical_figure_viewset
 
 
 class TrafficMenuItem(MenuItem):
@@ -25,8 +25,8 @@ def register_report_menu_item():
 
 
 @hooks.register("register_admin_viewset")
-def register_earlier_figure_viewset():
-    return earlier_figure_viewset
+def register_historical_figure_viewset():
+    return historical_figure_viewset
 
 
 @hooks.register("register_permissions")

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from cms.site.traffic.figures import get_measured_years
-from cms.site.traffic.models import EarlierFigure
+from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.rules import format_percent_change, get_percent_change
 
-Measure = EarlierFigure.Measure
+Measure = HistoricalFigure.Measure
 COUNTED_HERE = "Compté par ce site"
 #: The measures whose months are averaged rather than summed.
 AVERAGED_MEASURES = {Measure.VISITORS}
@@ -21,20 +21,20 @@ class YearFigure:
     """The value of one measure for one year.
 
     Attributes:
-        lacks: A French note that says why the year is incomplete. Such a year is not compared with others.
+        partial_note: In French, why the year is incomplete. Such a year is not compared with others.
     """
 
     year: int
     count: int
     source: str
-    lacks: str
+    partial_note: str
     #: Changes in percent, to one decimal. None when there is no year to compare with.
     since_previous: Decimal | None
     since_first: Decimal | None
 
     @property
     def label(self):
-        return f"{self.year} ({self.lacks})" if self.lacks else str(self.year)
+        return f"{self.year} ({self.partial_note})" if self.partial_note else str(self.year)
 
     @property
     def since_previous_display(self) -> str:
@@ -57,7 +57,7 @@ class YearlySeries:
     @property
     def first(self) -> YearFigure | None:
         """Return the first complete year, which is the baseline of the comparisons."""
-        return next((year for year in self.years if not year.lacks), None)
+        return next((year for year in self.years if not year.partial_note), None)
 
     @property
     def last(self) -> YearFigure | None:
@@ -96,7 +96,7 @@ def get_entered_years() -> dict[str, dict[int, tuple[int, str, str]]]:
     A whole-year figure is used if there is one. Otherwise the months are summed or averaged.
     """
     years, months = defaultdict(dict), defaultdict(list)
-    for figure in EarlierFigure.objects.all():
+    for figure in HistoricalFigure.objects.all():
         if figure.month:
             months[figure.measure, figure.year].append(figure)
         else:

@@ -10,7 +10,7 @@ PER_PAGE = 15
 
 class DrugIndexPage(IntroducedPage):
     template = "knowledge/drug_index_page.html"
-    shared_query = ("q", "lettre", "public", "localisation", "voie", "page")
+    cacheable_query_params = ("q", "lettre", "public", "localisation", "voie", "page")
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]
     subpage_types = ["knowledge.DrugSheetPage"]

@@ -188,10 +188,10 @@ class DrugSheetPage(ThemedPage):
             return
         super().publish(revision, user=user, changed=changed, log_action=log_action, **kwargs)
 
-    def unfinished(self):
+    def get_publication_blockers(self):
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
-        return [*super().unfinished(), *errors.values()]
+        return [*super().get_publication_blockers(), *errors.values()]
 
     def has_published_duplicate(self) -> bool:
         """Return whether another sheet is live for the same drug and audience."""

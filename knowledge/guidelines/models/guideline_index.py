@@ -13,7 +13,7 @@ PER_PAGE = 24
 
 class GuidelineIndexPage(IntroducedPage):
     template = "knowledge/guideline_index_page.html"
-    shared_query = (*guideline_search.FACETS, "page")
+    cacheable_query_params = (*guideline_search.FACETS, "page")
     max_count = 1
     subpage_types = ["knowledge.GuidelinePage"]
     add_label = "Écrire un référentiel"

@@ -9,7 +9,7 @@ PER_PAGE = 15
 
 class LibraryPage(IntroducedPage):
     template = "knowledge/library_page.html"
-    shared_query = ("q", "nature", "theme", "public", "editeur", "page")
+    cacheable_query_params = ("q", "nature", "theme", "public", "editeur", "page")
     max_count = 1
     parent_page_types = ["pages.HomePage", "pages.StandardPage"]
     subpage_types = []

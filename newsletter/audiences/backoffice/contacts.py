@@ -17,7 +17,7 @@ from cms.backoffice.views.inspection import CollapsedTableSection, RecordInspect
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
 from newsletter.audiences.backoffice.index_button import IndexViewWithButton
-from newsletter.audiences.models import Contact, Suppression, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
 
 if TYPE_CHECKING:
@@ -31,17 +31,17 @@ class ContactInspectView(RecordInspectView):
     """Detail page of a contact, with their subscription history as proof of consent."""
 
     def get_sections(self):
-        rows = get_preference_rows(self.object.wishes)
+        rows = get_preference_rows(self.object.subscription_preferences)
         suppression_reason = get_suppression_reason(self.object.address)
         message = (
             f"Adresse écartée : {Suppression.Reason(suppression_reason).label.lower()}."
             if suppression_reason
             else ""
         )
-        letters = TableSection(
+        history = TableSection(
             "Lettres", PREFERENCE_HEADINGS, rows, empty=message or "N’a rien demandé ni refusé."
         )
-        return [self.facts("Le contact", CONTACT_FIELDS), letters]
+        return [self.facts("Le contact", CONTACT_FIELDS), history]
 
 
 class ContactViewSet(RecordViewSet):
@@ -72,7 +72,7 @@ class ContactViewSet(RecordViewSet):
 
 
 class SuppressionIndexView(IndexViewWithButton):
-    way, label, icon, needs = "suppress", "Écarter une adresse", "cross", "add"
+    button_url_name, label, icon, button_permission = "suppress", "Écarter une adresse", "cross", "add"
 
 
 class SuppressForm(forms.Form):
@@ -132,20 +132,20 @@ contacts, suppressions = ContactViewSet(), SuppressionViewSet()
 PREFERENCE_HEADINGS = ["Lettre", "La souhaite", "Le", "Dit par", "Preuve"]
 
 
-def get_preference_rows(preferences: Manager[Wish]) -> list[list[str]]:
+def get_preference_rows(preferences: Manager[SubscriptionPreference]) -> list[list[str]]:
     return [
         [
-            str(wish.letter or "Toutes les lettres"),
-            "Oui" if wish.wants else "Non",
-            french_date(wish.at),
-            wish.get_source_display(),
-            describe_proof(wish),
+            str(preference.newsletter or "Toutes les lettres"),
+            "Oui" if preference.is_subscribed else "Non",
+            french_date(preference.at),
+            preference.get_source_display(),
+            describe_proof(preference),
         ]
-        for wish in preferences.select_related("letter")
+        for preference in preferences.select_related("newsletter")
     ]
 
 
-def describe_proof(preference: Wish) -> str:
+def describe_proof(preference: SubscriptionPreference) -> str:
     """Return the proof of a preference: the version of the consent text, or the recorded evidence."""
     if "text" in preference.proof:
         return f"Texte {preference.proof['text']}"
@@ -155,7 +155,7 @@ def describe_proof(preference: Wish) -> str:
 @sections.register
 def subscription_history_section(person: Person, user: User) -> CollapsedTableSection | None:
     """Return a person's subscription history, or None if it is empty or the user may not view it."""
-    if not user.has_perm("audiences.view_wish"):
+    if not user.has_perm("audiences.view_subscriptionpreference"):
         return None
-    rows = get_preference_rows(person.letter_wishes)
+    rows = get_preference_rows(person.subscription_preferences)
     return CollapsedTableSection("Choix de lettres", PREFERENCE_HEADINGS, rows) if rows else None

@@ -10,7 +10,7 @@ from cms.core.primary_keys import parse_pk
 from newsletter.audiences.criteria import CRITERIA
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import AND, EXCEPT, OR
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 JOINS = [(AND, "et"), (OR, "ou bien"), (EXCEPT, "sauf")]
 #: A segment with more conditions than this would be unreadable.
@@ -24,9 +24,9 @@ class SegmentForm(forms.ModelForm):
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
-    letter = forms.ModelChoiceField(
+    newsletter = forms.ModelChoiceField(
         label="Compter pour la lettre",
-        queryset=Letter.objects.filter(in_use=True),
+        queryset=Newsletter.objects.filter(in_use=True),
         required=False,
         empty_label="Aucune",
         help_text="Sans ceux qui n’en veulent pas.",
@@ -53,7 +53,7 @@ class ConditionForm(forms.Form):
     join = forms.ChoiceField(label="Lien", choices=JOINS)
     criterion = forms.ChoiceField(label="Critère", choices=[], widget=forms.Select(attrs=HTMX_RELOAD_ATTRS))
     #: The criterion whose values are currently displayed.
-    drawn = forms.CharField(required=False, widget=forms.HiddenInput)
+    rendered_criterion = forms.CharField(required=False, widget=forms.HiddenInput)
     of = forms.MultipleChoiceField(
         label="Valeurs", required=False, widget=forms.CheckboxSelectMultiple, choices=[]
     )
@@ -62,11 +62,11 @@ class ConditionForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.fields["criterion"].choices = [(code, criterion.label) for code, criterion in CRITERIA.items()]
         code = self["criterion"].value() or next(iter(CRITERIA))
-        self.fields["drawn"].initial = code
-        if self.is_bound and self["drawn"].value() not in (None, code):
+        self.fields["rendered_criterion"].initial = code
+        if self.is_bound and self["rendered_criterion"].value() not in (None, code):
             self.data = self.data.copy()
             self.data.setlist(self.add_prefix("of"), [])  # They were ticked for another criterion.
-            self.data[self.add_prefix("drawn")] = code
+            self.data[self.add_prefix("rendered_criterion")] = code
         if code in CRITERIA:
             ticked = self["of"].value() or []
             choices = CRITERIA[code].choices(ticked)
@@ -130,5 +130,9 @@ def get_submitted_lines(data: QueryDict, prefix: str) -> list[dict]:
 
 def _get_submitted_line(data: QueryDict, prefix: str) -> dict:
     criterion = data.get(f"{prefix}-criterion", "")
-    values = data.getlist(f"{prefix}-of") if data.get(f"{prefix}-drawn", criterion) == criterion else []
+    values = (
+        data.getlist(f"{prefix}-of")
+        if data.get(f"{prefix}-rendered_criterion", criterion) == criterion
+        else []
+    )
     return {"join": data.get(f"{prefix}-join", AND), "criterion": criterion, "of": values}

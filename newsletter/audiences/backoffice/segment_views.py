@@ -21,20 +21,20 @@ from newsletter.audiences.backoffice.segment_forms import (
 )
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.services.recipients import add_recipient_details, get_candidates
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 SAMPLE_SIZE = 6
 PREFIX = "lignes"
 
 
-def preview_segment(lines: list[dict], contacts: list[str], letter: Letter | None) -> dict:
+def preview_segment(lines: list[dict], contacts: list[str], newsletter: Newsletter | None) -> dict:
     """Return the numbers of included and excluded recipients of an unsaved segment, and a sample of them."""
     segment = Segment(lines=lines, contacts=contacts)
-    candidates = get_candidates(letter, segment)
-    included = [recipient for recipient in candidates if not recipient.out]
+    candidates = get_candidates(newsletter, segment)
+    included = [recipient for recipient in candidates if not recipient.exclusion_reason]
     return {
-        "number": len(included),
-        "left_out": len(candidates) - len(included),
+        "included_count": len(included),
+        "excluded_count": len(candidates) - len(included),
         "sample": add_recipient_details(included[:SAMPLE_SIZE], segment),
     }
 
@@ -65,7 +65,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
     def get(self, request, pk=None):
         form = SegmentForm(instance=self.segment, initial={"contacts": self.segment.contacts})
         lines = ConditionFormSet(initial=get_initial_lines(self.segment), prefix=PREFIX)
-        return self.show(form, lines, self.segment.lines, self.segment.contacts, None)
+        return self.render_form(form, lines, self.segment.lines, self.segment.contacts, None)
 
     def post(self, request, pk=None):
         form = SegmentForm(request.POST, instance=self.segment)
@@ -82,7 +82,7 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
             return self.save(form, conditions, contacts)
         elif valid:
             form.add_error(None, "Cochez au moins une valeur : ce segment ne nomme personne.")
-        return self.show(form, lines, conditions, contacts, form.cleaned_data.get("letter"))
+        return self.render_form(form, lines, conditions, contacts, form.cleaned_data.get("newsletter"))
 
     def get_edited_lines(self, data: QueryDict) -> list[dict]:
         """Return the submitted conditions, after adding or removing the line that the user asked for."""
@@ -100,9 +100,9 @@ class SegmentFormView(PermissionCheckedMixin, WagtailAdminTemplateMixin, View):
         messages.success(self.request, f"« {segment} » : c’est enregistré.")
         return redirect(segment.get_backoffice_url())
 
-    def show(self, form, lines, conditions, contacts, letter):
+    def render_form(self, form, lines, conditions, contacts, newsletter):
         context = self.get_context_data(
-            form=form, lines=lines, found=preview_segment(conditions, contacts, letter)
+            form=form, lines=lines, preview=preview_segment(conditions, contacts, newsletter)
         )
         return render(self.request, self.template_name, context)
 
@@ -127,8 +127,8 @@ class RecipientCountView(PermissionCheckedMixin, View):
     def post(self, request):
         lines = ConditionFormSet(request.POST, prefix=PREFIX)
         conditions = lines.get_cleaned_lines() if lines.is_valid() else []
-        letter_id = parse_pk(request.POST.get("letter", ""))
-        letter = Letter.objects.filter(pk=letter_id).first() if letter_id else None
+        newsletter_id = parse_pk(request.POST.get("newsletter", ""))
+        newsletter = Newsletter.objects.filter(pk=newsletter_id).first() if newsletter_id else None
         contacts = [kind for kind in request.POST.getlist("contacts") if kind in Contact.Kind.values]
-        preview = preview_segment(conditions, contacts, letter)
-        return render(request, "backoffice/audiences/count.html", {"found": preview})
+        preview = preview_segment(conditions, contacts, newsletter)
+        return render(request, "backoffice/audiences/count.html", {"preview": preview})

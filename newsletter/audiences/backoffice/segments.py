@@ -18,7 +18,7 @@ from newsletter.audiences.criteria import CRITERIA, get_criteria_labels, get_cri
 from newsletter.audiences.models import Contact, Segment
 from newsletter.audiences.rules import EXCEPT, OR, get_excluding_conditions
 from newsletter.audiences.services.recipients import Recipient, format_conditions, get_recipients
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 # « Pourquoi cette personne ? » searches by name, and explains why each result receives a newsletter or not.
 
@@ -28,7 +28,7 @@ CONTACT_NOT_SELECTED = "est un contact, et ni le segment ni un abonnement ne le 
 
 
 class RecipientSearchForm(forms.Form):
-    lettre = forms.ModelChoiceField(label="Lettre", queryset=Letter.objects.filter(in_use=True))
+    lettre = forms.ModelChoiceField(label="Lettre", queryset=Newsletter.objects.filter(in_use=True))
     segment = forms.ModelChoiceField(
         label="Segment",
         queryset=Segment.objects.all(),
@@ -49,7 +49,7 @@ class RecipientSearchView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Tem
     page_title = "Pourquoi cette personne ?"
     header_icon = "help"
     index_url_name = None
-    template_name = "backoffice/audiences/reasons.html"
+    template_name = "backoffice/audiences/recipient_search.html"
 
     def get_breadcrumbs_items(self):
         index = {"url": reverse(self.index_url_name), "label": "Segments"}
@@ -58,10 +58,14 @@ class RecipientSearchView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Tem
     def get_context_data(self, **kwargs):
         form = RecipientSearchForm(self.request.GET if "qui" in self.request.GET else None)
         results = search_recipients(**form.cleaned_data) if form.is_bound and form.is_valid() else None
-        return super().get_context_data(**kwargs) | {"form": form, "found": results, "most": MAX_RESULTS}
+        return super().get_context_data(**kwargs) | {
+            "form": form,
+            "results": results,
+            "max_results": MAX_RESULTS,
+        }
 
 
-def search_recipients(*, lettre: Letter, segment: Segment | None, qui: str) -> list[Recipient]:
+def search_recipients(*, lettre: Newsletter, segment: Segment | None, qui: str) -> list[Recipient]:
     """Return the people and contacts whose name or e-mail address contains every word of `qui`.
 
     The candidates for the newsletter come first, included or not. Then come the people and the contacts that
@@ -84,7 +88,7 @@ def search_recipients(*, lettre: Letter, segment: Segment | None, qui: str) -> l
             person.formal_name,
             "",
             person=person.pk,
-            out=exclusion_reasons.get(person.pk, PERSON_NOT_SELECTED),
+            exclusion_reason=exclusion_reasons.get(person.pk, PERSON_NOT_SELECTED),
         )
         for person in people
     ]
@@ -92,7 +96,9 @@ def search_recipients(*, lettre: Letter, segment: Segment | None, qui: str) -> l
     for word in words:
         contacts = contacts.filter(search_text__contains=word)
     others += [
-        Recipient(recipient.name, recipient.address, contact=recipient.pk, out=CONTACT_NOT_SELECTED)
+        Recipient(
+            recipient.name, recipient.address, contact=recipient.pk, exclusion_reason=CONTACT_NOT_SELECTED
+        )
         for recipient in contacts[:MAX_RESULTS]
     ]
     return [*matching, *others][:MAX_RESULTS]
@@ -132,13 +138,13 @@ def get_condition_rows(segment: Segment) -> list[list[str]]:
 
 
 class SegmentIndexView(IndexViewWithButton):
-    way, label, icon, needs = "reasons", "Pourquoi cette personne ?", "help", "view"
+    button_url_name, label, icon, button_permission = "reasons", "Pourquoi cette personne ?", "help", "view"
 
 
 class SegmentInspectView(RecordInspectView):
     def get_summary(self):
         preview = preview_segment(self.object.lines, self.object.contacts, None)
-        count_label = format_count_with_noun(preview["number"], "destinataire", "destinataires")
+        count_label = format_count_with_noun(preview["included_count"], "destinataire", "destinataires")
         return f"{count_label} aujourd’hui, sans compter les refus d’une lettre."
 
     def get_sections(self):

@@ -10,17 +10,17 @@ from wagtail.admin.widgets.button import Button
 from association.people.models import Person
 from cms.backoffice import detail_buttons
 from cms.backoffice.transitions import ActionView
-from newsletter.audiences.models import Contact, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 ALL_NEWSLETTERS = "toutes"
 MODELS = {"personne": Person, "contact": Contact}
 
 
 class SubscriptionRequestForm(forms.Form):
-    letter = forms.ChoiceField(label="Lettre", choices=[])
-    wants = forms.TypedChoiceField(
+    newsletter = forms.ChoiceField(label="Lettre", choices=[])
+    is_subscribed = forms.TypedChoiceField(
         label="Que demande-t-on ?",
         choices=[("non", "Ne plus la recevoir"), ("oui", "La recevoir")],
         widget=forms.RadioSelect,
@@ -31,12 +31,14 @@ class SubscriptionRequestForm(forms.Form):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        letters = [(str(letter.pk), letter.name) for letter in Letter.objects.filter(in_use=True)]
-        self.fields["letter"].choices = [*letters, (ALL_NEWSLETTERS, "Toutes les lettres")]
+        newsletters = [
+            (str(newsletter.pk), newsletter.name) for newsletter in Newsletter.objects.filter(in_use=True)
+        ]
+        self.fields["newsletter"].choices = [*newsletters, (ALL_NEWSLETTERS, "Toutes les lettres")]
 
     def clean(self):
         data = super().clean()
-        if data.get("letter") == ALL_NEWSLETTERS and data.get("wants"):
+        if data.get("newsletter") == ALL_NEWSLETTERS and data.get("is_subscribed"):
             raise forms.ValidationError("On s’abonne à une lettre à la fois : choisissez laquelle.")
         return data
 
@@ -44,7 +46,7 @@ class SubscriptionRequestForm(forms.Form):
 class SubscriptionRequestView(ActionView):
     """View that records a request, at /admin/lettres/demande/<personne or contact>/<pk>/."""
 
-    model = Wish
+    model = SubscriptionPreference
     permission_required = "add"
     label, icon = "Abonner ou désabonner", "mail"
     form_class = SubscriptionRequestForm
@@ -78,12 +80,14 @@ class SubscriptionRequestView(ActionView):
         ]
 
     def perform(self, data):
-        letter = None if data["letter"] == ALL_NEWSLETTERS else Letter.objects.get(pk=data["letter"])
+        newsletter = (
+            None if data["newsletter"] == ALL_NEWSLETTERS else Newsletter.objects.get(pk=data["newsletter"])
+        )
         record_preference(
-            who=self.subscriber,
-            letter=letter,
-            wants=data["wants"],
-            source=Wish.Source.STAFF,
+            subscriber=self.subscriber,
+            newsletter=newsletter,
+            is_subscribed=data["is_subscribed"],
+            source=SubscriptionPreference.Source.STAFF,
             proof={"evidence": data["evidence"]},
             user=self.request.user,
         )
@@ -93,16 +97,20 @@ class SubscriptionRequestView(ActionView):
 @hooks.register("register_admin_urls")
 def register_url():
     return [
-        path("lettres/demande/<str:kind>/<int:pk>/", SubscriptionRequestView.as_view(), name="letter_ask")
+        path(
+            "lettres/demande/<str:kind>/<int:pk>/",
+            SubscriptionRequestView.as_view(),
+            name="newsletter_record_request",
+        )
     ]
 
 
 @detail_buttons.register
 def request_button(record, user):
     kind = next((kind for kind, model in MODELS.items() if isinstance(record, model)), None)
-    if kind is None or not user.has_perm("audiences.add_wish"):
+    if kind is None or not user.has_perm("audiences.add_subscriptionpreference"):
         return []
-    url = reverse("letter_ask", args=[kind, record.pk])
+    url = reverse("newsletter_record_request", args=[kind, record.pk])
     return [
         Button(SubscriptionRequestView.label, url=url, icon_name=SubscriptionRequestView.icon, priority=40)
     ]

@@ -40,7 +40,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('address_hash', models.CharField(editable=False, max_length=64, unique=True)),
-                ('made_with', models.CharField(default=newsletter.audiences.models.made_with, editable=False, max_length=12)),
+                ('made_with', models.CharField(default=newsletter.audiences.models.get_hash_key_fingerprint, editable=False, max_length=12)),
                 ('reason', models.CharField(choices=[('gone', 'L’adresse n’existe plus'), ('complaint', 'Signalée comme indésirable'), ('objection', 'Opposition reçue par le réseau')], max_length=10, verbose_name='raison')),
                 ('evidence', models.CharField(blank=True, max_length=300, verbose_name='d’après')),
                 ('at', models.DateTimeField(auto_now_add=True, verbose_name='depuis le')),

@@ -8,17 +8,18 @@ from typing import TYPE_CHECKING
 
 from django.utils import timezone
 
-from newsletter.audiences.models import Contact, Suppression, Wish, address_hash
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
 from newsletter.audiences.services.preferences import NewsletterPreferences, get_newsletter_preferences
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-def get_preferences_by_newsletter(letter_ids: Iterable[int]) -> dict[int, NewsletterPreferences]:
+def get_preferences_by_newsletter(newsletter_ids: Iterable[int]) -> dict[int, NewsletterPreferences]:
     return {
-        letter.pk: get_newsletter_preferences(letter) for letter in Letter.objects.filter(pk__in=letter_ids)
+        newsletter.pk: get_newsletter_preferences(newsletter)
+        for newsletter in Newsletter.objects.filter(pk__in=newsletter_ids)
     }
 
 
@@ -30,7 +31,7 @@ def get_recorded_preference(
     A contact without a preference counts as opted out if anybody with the same e-mail address has opted out.
     """
     preference = preferences.contacts.get(contact) if contact else None
-    return False if preference is None and address in preferences.refusing else preference
+    return False if preference is None and address in preferences.opted_out_at_by_email else preference
 
 
 def import_subscriptions(
@@ -45,32 +46,34 @@ def import_subscriptions(
         subscriptions: Pairs of a contact and the IDs of its newsletters.
     """
     preferences = get_preferences_by_newsletter(
-        {letter_id for _, letter_ids in subscriptions for letter_id in letter_ids}
+        {newsletter_id for _, newsletter_ids in subscriptions for newsletter_id in newsletter_ids}
     )
     hashes = {contact.address: address_hash(contact.address) for contact, _ in subscriptions}
     suppressions = Suppression.objects.filter(address_hash__in=hashes.values())
     suppressed = set(suppressions.values_list("address_hash", flat=True))
-    Wish.objects.bulk_create(
-        Wish(
+    SubscriptionPreference.objects.bulk_create(
+        SubscriptionPreference(
             contact=contact,
-            letter_id=letter_id,
-            wants=True,
-            source=Wish.Source.IMPORT,
+            newsletter_id=newsletter_id,
+            is_subscribed=True,
+            source=SubscriptionPreference.Source.IMPORT,
             at=min(timezone.make_aware(datetime.combine(contact.known_since, time.min)), timezone.now()),
             proof={"evidence": contact.source},
             recorded_by=user,
         )
-        for contact, letter_ids in subscriptions
+        for contact, newsletter_ids in subscriptions
         if hashes[contact.address] not in suppressed
-        for letter_id in letter_ids
-        if get_recorded_preference(preferences[letter_id], contact.address, contact.pk) is None
+        for newsletter_id in newsletter_ids
+        if get_recorded_preference(preferences[newsletter_id], contact.address, contact.pk) is None
     )
 
 
 def delete_imported_subscriptions(subscriptions: Collection[tuple[int, int]]) -> None:
     """Undo import_subscriptions() for the given (contact ID, newsletter ID) pairs."""
-    imported = Wish.objects.filter(
-        source=Wish.Source.IMPORT, contact__in={contact for contact, _ in subscriptions}
+    imported = SubscriptionPreference.objects.filter(
+        source=SubscriptionPreference.Source.IMPORT, contact__in={contact for contact, _ in subscriptions}
     )
-    rows = imported.values_list("pk", "contact", "letter")
-    Wish.objects.filter(pk__in=[pk for pk, *ids in rows if tuple(ids) in subscriptions]).delete()
+    rows = imported.values_list("pk", "contact", "newsletter")
+    SubscriptionPreference.objects.filter(
+        pk__in=[pk for pk, *ids in rows if tuple(ids) in subscriptions]
+    ).delete()

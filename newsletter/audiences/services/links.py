@@ -24,23 +24,24 @@ from association.people.models import Person, PersonEmail
 from cms.core import merged_records
 from cms.core.cleaners import canonical_email
 from cms.security.keys import get_signing_keys, make_cipher, make_signatures
-from newsletter.audiences.models import Contact, Suppression, Wish, address_hash
-from newsletter.letters.models import Letter
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression, address_hash
+from newsletter.issues.models import Newsletter
 
-CHOOSE, ASK = "letters.choose", "letters.ask"
+#: These salts are in links that were already sent, and must not change.
+RECIPIENT_SALT, SUBSCRIPTION_SALT = "letters.choose", "letters.ask"
 TOKEN_PLACEHOLDER = "ANY"  # noqa: S105
 #: A subscription request expires if it is not confirmed within this time.
 CONFIRMATION_TIMEOUT = timedelta(days=3)
 
 
-def make_recipient_token(subscriber: Person | Contact, letter: Letter) -> str:
+def make_recipient_token(subscriber: Person | Contact, newsletter: Newsletter) -> str:
     """Return the footer token of a person or a contact for one newsletter."""
     if isinstance(subscriber, Person):
-        return sign_recipient_token("p", subscriber.pk, letter.pk, subscriber.preferred_email or "")
-    return sign_recipient_token("c", subscriber.pk, letter.pk, subscriber.address)
+        return sign_recipient_token("p", subscriber.pk, newsletter.pk, subscriber.preferred_email or "")
+    return sign_recipient_token("c", subscriber.pk, newsletter.pk, subscriber.address)
 
 
-def sign_recipient_token(kind: Literal["p", "c"], recipient_id: int, letter_id: int, address: str) -> str:
+def sign_recipient_token(kind: Literal["p", "c"], recipient_id: int, newsletter_id: int, address: str) -> str:
     """Return the token for the footer links and the List-Unsubscribe header, from IDs.
 
     The token is deterministic. It is never stored, so that no backup contains it.
@@ -49,25 +50,31 @@ def sign_recipient_token(kind: Literal["p", "c"], recipient_id: int, letter_id: 
         kind: "p" for a person, "c" for a contact.
         address: The e-mail address of the recipient. The token holds only a keyed hash of it.
     """
-    return signing.Signer(salt=CHOOSE).sign_object([kind, recipient_id, letter_id, _hash_email(address)[0]])
+    return signing.Signer(salt=RECIPIENT_SALT).sign_object(
+        [kind, recipient_id, newsletter_id, _hash_email(address)[0]]
+    )
 
 
 def _hash_email(address: str) -> list[str]:
     """Return the short hashes of an e-mail address, one for each signing key."""
-    return [signature[:16] for signature in make_signatures(CHOOSE, address)]
+    return [signature[:16] for signature in make_signatures(RECIPIENT_SALT, address)]
 
 
-def load_recipient_token(token: str, *, to_stop: bool = False) -> tuple[Person | Contact, Letter] | None:
+def load_recipient_token(
+    token: str, *, to_unsubscribe: bool = False
+) -> tuple[Person | Contact, Newsletter] | None:
     """Return the recipient and the newsletter of a footer token, or None if it is no longer valid.
 
     A token is invalid if its signature is wrong, or if its recipient was erased. For a contact, or a person
     whose record was merged or recovered, the address that it was sent to must also still be theirs.
 
     Args:
-        to_stop: The link only unsubscribes. It then survives a merge, whatever became of the address.
+        to_unsubscribe: The link only unsubscribes. It then survives a merge, whatever became of the address.
     """
     try:
-        kind, recipient_id, letter_id, *email_hashes = signing.Signer(salt=CHOOSE).unsign_object(token)
+        kind, recipient_id, newsletter_id, *email_hashes = signing.Signer(salt=RECIPIENT_SALT).unsign_object(
+            token
+        )
     except (signing.BadSignature, ValueError):
         return None
     subscriber: Person | Contact | None = (
@@ -80,11 +87,11 @@ def load_recipient_token(token: str, *, to_stop: bool = False) -> tuple[Person |
     must_check_email = (
         isinstance(subscriber, Contact)
         or subscriber.handed_back_at
-        or (not to_stop and merged_records.get_merged_pks(subscriber))
+        or (not to_unsubscribe and merged_records.get_merged_pks(subscriber))
     )
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):
         return None
-    newsletter = Letter.objects.filter(pk=letter_id).first()
+    newsletter = Newsletter.objects.filter(pk=newsletter_id).first()
     return (subscriber, newsletter) if newsletter else None
 
 
@@ -101,12 +108,12 @@ def _owns_email(subscriber: Person | Contact, email_hash: str) -> bool:
 
 
 def get_footer_links(token: str) -> dict[str, str]:
-    """Return the URLs of the footer links, by merge tag (see `newsletter.letters.merge_tags`)."""
+    """Return the URLs of the footer links, by merge tag (see `newsletter.issues.merge_tags`)."""
     return {
         "preferences": settings.SITE_URL
-        + _get_path_template("letters_choose").replace(TOKEN_PLACEHOLDER, token),
+        + _get_path_template("newsletter_preferences").replace(TOKEN_PLACEHOLDER, token),
         "desabonnement": settings.SITE_URL
-        + _get_path_template("letters_stop").replace(TOKEN_PLACEHOLDER, token),
+        + _get_path_template("newsletter_unsubscribe").replace(TOKEN_PLACEHOLDER, token),
     }
 
 
@@ -118,15 +125,17 @@ def _get_path_template(name: str) -> str:
 
 def _get_request_cipher() -> MultiFernet:
     """Return the cipher of subscription requests, which keeps the e-mail address unreadable in the URL."""
-    return make_cipher(f"{ASK}:".encode(), get_signing_keys())
+    return make_cipher(f"{SUBSCRIPTION_SALT}:".encode(), get_signing_keys())
 
 
-def make_subscription_token(address: str, letter: Letter) -> str:
+def make_subscription_token(address: str, newsletter: Newsletter) -> str:
     """Return the encrypted token of a confirmation link. The request is stored only in that e-mail."""
-    return _get_request_cipher().encrypt(json.dumps([canonical_email(address), letter.pk]).encode()).decode()
+    return (
+        _get_request_cipher().encrypt(json.dumps([canonical_email(address), newsletter.pk]).encode()).decode()
+    )
 
 
-def load_subscription_token(token: str) -> tuple[str, Letter] | None:
+def load_subscription_token(token: str) -> tuple[str, Newsletter] | None:
     """Return the e-mail address and the newsletter of a subscription request, or None if it is not valid.
 
     A token is invalid if it is damaged or expired, if the address was suppressed or opted out after it was
@@ -136,20 +145,26 @@ def load_subscription_token(token: str) -> tuple[str, Letter] | None:
         payload = _get_request_cipher().decrypt(token.encode(), ttl=int(CONFIRMATION_TIMEOUT.total_seconds()))
     except InvalidToken:
         return None
-    address, letter_id = json.loads(payload)
+    address, newsletter_id = json.loads(payload)
     made_at = datetime.fromtimestamp(
         _get_request_cipher().extract_timestamp(token.encode()) + 1, UTC
     )  # Rounded up.
     if Suppression.objects.filter(address_hash=address_hash(address), at__gte=made_at).exists():
         return None
-    if _get_opt_outs(address).filter(Q(letter=letter_id) | Q(letter=None), at__gte=made_at).exists():
+    if (
+        _get_opt_outs(address)
+        .filter(Q(newsletter=newsletter_id) | Q(newsletter=None), at__gte=made_at)
+        .exists()
+    ):
         return None
-    letter = Letter.objects.filter(pk=letter_id, in_use=True).first()
-    return (address, letter) if letter else None
+    newsletter = Newsletter.objects.filter(pk=newsletter_id, in_use=True).first()
+    return (address, newsletter) if newsletter else None
 
 
-def _get_opt_outs(address: str) -> QuerySet[Wish]:
+def _get_opt_outs(address: str) -> QuerySet[SubscriptionPreference]:
     """Return the opt-outs of an address, except those recorded by a subscription confirmation."""
     people = PersonEmail.objects.trusted().filter(address=address).values("person")
-    opt_outs = Wish.objects.filter(Q(contact__address=address) | Q(person__in=people), wants=False)
-    return opt_outs.exclude(source=Wish.Source.FORM)
+    opt_outs = SubscriptionPreference.objects.filter(
+        Q(contact__address=address) | Q(person__in=people), is_subscribed=False
+    )
+    return opt_outs.exclude(source=SubscriptionPreference.Source.FORM)

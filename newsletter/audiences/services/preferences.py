@@ -11,11 +11,12 @@ from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from association.people.models import Consent, ConsentPurpose, Person, PersonEmail, User
-from newsletter.audiences.models import ONLY_ACCEPTS, Contact, Wish
+from newsletter.audiences.models import ONLY_ACCEPTS, Contact, SubscriptionPreference
 from newsletter.audiences.rules import resolve_preference
 from newsletter.audiences.services.addresses import get_emails_by_person
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
+Source = SubscriptionPreference.Source
 NEWSLETTERS = ConsentPurpose.NEWSLETTERS
 #: The limit applies to one recipient, newsletter and source. Thousands of rows, submitted in a loop, would
 #: slow down every list of recipients.
@@ -32,59 +33,66 @@ def get_subscriber_lookup(subscriber: Person | Contact) -> dict[str, Person | Co
 @transaction.atomic
 def record_preference(
     *,
-    who: Person | Contact,
-    letter: Letter | None,
-    wants: bool,
+    subscriber: Person | Contact,
+    newsletter: Newsletter | None,
+    is_subscribed: bool,
     source: str,
     proof: dict | None = None,
     user: User | None = None,
-) -> Wish:
+) -> SubscriptionPreference:
     """Record that a person or a contact subscribes to a newsletter or opts out of it.
 
     A repeated opt-out is stored only once. A subscription is stored each time, because it is the latest proof
     of consent. Of the preferences of one day, only the first one and the last few are kept.
 
     Args:
-        letter: None means all newsletters, which is allowed only for an opt-out.
+        newsletter: None means all newsletters, which is allowed only for an opt-out.
 
     Raises:
         ValueError: The call subscribes to all newsletters at once.
     """
-    if letter is None and wants:
-        raise ValueError("one subscribes to a letter, not to all")
-    type(who).objects.select_for_update(of=("self",)).get(pk=who.pk)
-    previous = Wish.objects.filter(letter=letter, **get_subscriber_lookup(who)).first()
+    if newsletter is None and is_subscribed:
+        raise ValueError("one subscribes to a newsletter, not to all")
+    type(subscriber).objects.select_for_update(of=("self",)).get(pk=subscriber.pk)
+    previous = SubscriptionPreference.objects.filter(
+        newsletter=newsletter, **get_subscriber_lookup(subscriber)
+    ).first()
     is_repeated = (
         previous
-        and not (previous.wants or wants)
-        and _is_opt_out_in_force(letter, get_subscriber_preferences(who))
+        and not (previous.is_subscribed or is_subscribed)
+        and _is_opt_out_in_force(newsletter, get_subscriber_preferences(subscriber))
     )
     # An opt-out recorded by staff ends a subscription to a closed newsletter. The recipient's own does not.
-    ends_subscription = (letter is None or letter.is_closed) and source == Wish.Source.STAFF
+    ends_subscription = (newsletter is None or newsletter.is_closed) and source == Source.STAFF
     if previous and is_repeated and (previous.source == source or not ends_subscription):
         return previous
-    recent = Wish.objects.filter(
-        letter=letter, source=source, at__gt=timezone.now() - timedelta(days=1), **get_subscriber_lookup(who)
+    recent = SubscriptionPreference.objects.filter(
+        newsletter=newsletter,
+        source=source,
+        at__gt=timezone.now() - timedelta(days=1),
+        **get_subscriber_lookup(subscriber),
     )
-    if wants and letter and letter.is_closed and source not in (Wish.Source.STAFF, Wish.Source.IMPORT):
+    if is_subscribed and newsletter and newsletter.is_closed and source not in (Source.STAFF, Source.IMPORT):
         proof = (proof or {}) | {ONLY_ACCEPTS: True}
-    Wish.objects.filter(
+    SubscriptionPreference.objects.filter(
         pk__in=list(recent.values_list("pk", flat=True))[MAX_PREFERENCES_PER_DAY - 2 : -1]
     ).delete()
-    return Wish.objects.create(
-        letter=letter,
-        wants=wants,
+    return SubscriptionPreference.objects.create(
+        newsletter=newsletter,
+        is_subscribed=is_subscribed,
         source=source,
         at=timezone.now(),
         proof=proof or {},
         recorded_by=user,
-        **get_subscriber_lookup(who),
+        **get_subscriber_lookup(subscriber),
     )
 
 
-def _is_opt_out_in_force(letter: Letter | None, preferences: Mapping[int | None, bool | None]) -> bool:
+def _is_opt_out_in_force(
+    newsletter: Newsletter | None, preferences: Mapping[int | None, bool | None]
+) -> bool:
     """Return whether the last opt-out still applies. One subscription cancels an opt-out from everything."""
-    return True not in preferences.values() if letter is None else preferences[letter.pk] is False
+    return True not in preferences.values() if newsletter is None else preferences[newsletter.pk] is False
 
 
 def get_subscriber_preferences(subscriber: Person | Contact) -> dict[int | None, bool | None]:
@@ -94,21 +102,30 @@ def get_subscriber_preferences(subscriber: Person | Contact) -> dict[int | None,
     not opt out of the crisis newsletter: only an opt-out from it or from everything does.
     """
     latest, for_all = {}, None
-    for wish in Wish.objects.filter(**get_subscriber_lookup(subscriber)).order_by("at", "pk"):
-        if wish.letter_id is None:
-            for_all = (wish.at, False)
+    for row in SubscriptionPreference.objects.filter(**get_subscriber_lookup(subscriber)).order_by(
+        "at", "pk"
+    ):
+        if row.newsletter_id is None:
+            for_all = (row.at, False)
         else:
-            latest[wish.letter_id] = (wish.at, wish.wants)
-    crisis_letter_ids = Letter.objects.filter(for_crises=True).values_list("pk", flat=True)
+            latest[row.newsletter_id] = (row.at, row.is_subscribed)
+    crisis_newsletter_ids = Newsletter.objects.filter(is_for_crises=True).values_list("pk", flat=True)
     crisis_preferences = {
-        letter: resolve_preference(latest.get(letter), for_all) for letter in crisis_letter_ids
+        newsletter: resolve_preference(latest.get(newsletter), for_all)
+        for newsletter in crisis_newsletter_ids
     }
     if isinstance(subscriber, Person) and (
         consent := subscriber.consents.filter(purpose=NEWSLETTERS).first()
     ):
         for_all = max(filter(None, (for_all, (consent.at, consent.given))))
-    preferences = {letter: resolve_preference(preference, for_all) for letter, preference in latest.items()}
-    preferences |= {letter: wants for letter, wants in crisis_preferences.items() if wants is not None}
+    preferences = {
+        newsletter: resolve_preference(preference, for_all) for newsletter, preference in latest.items()
+    }
+    preferences |= {
+        newsletter: is_subscribed
+        for newsletter, is_subscribed in crisis_preferences.items()
+        if is_subscribed is not None
+    }
     return preferences | ({None: for_all[1]} if for_all else {})
 
 
@@ -119,61 +136,70 @@ class NewsletterPreferences:
     Attributes:
         people: By person ID, True, False or None, as returned by `rules.resolve_preference()`.
         contacts: The same by contact ID.
-        willing: The IDs of the people who consent to newsletters in general.
-        asked: The time of the latest subscription, by (person ID, contact ID).
-        refusing: By e-mail address, the time of the latest opt-out of anybody who uses it.
+        consenting: The IDs of the people who consent to newsletters in general.
+        subscribed_at_by_key: The time of the latest subscription, by (person ID, contact ID).
+        opted_out_at_by_email: By e-mail address, the time of the latest opt-out of anybody who uses it.
     """
 
     people: dict[int, bool | None]
     contacts: dict[int, bool | None]
-    willing: frozenset[int] = frozenset()
-    asked: dict[SubscriberKey, datetime] = field(default_factory=dict)
-    refusing: dict[str, datetime] = field(default_factory=dict)
+    consenting: frozenset[int] = frozenset()
+    subscribed_at_by_key: dict[SubscriberKey, datetime] = field(default_factory=dict)
+    opted_out_at_by_email: dict[str, datetime] = field(default_factory=dict)
 
     def has_email_opted_out(self, key: SubscriberKey, address: str) -> bool:
         """Return whether anybody with this address opted out after this (person ID, contact ID) subscribed.
 
         A mailbox counts as one recipient, whichever records share it.
         """
-        opted_out_at, subscribed_at = self.refusing.get(address), self.asked.get(key)
+        opted_out_at, subscribed_at = (
+            self.opted_out_at_by_email.get(address),
+            self.subscribed_at_by_key.get(key),
+        )
         return opted_out_at is not None and (subscribed_at is None or opted_out_at > subscribed_at)
 
 
-def get_newsletter_preferences(letter: Letter) -> NewsletterPreferences:
+def get_newsletter_preferences(newsletter: Newsletter) -> NewsletterPreferences:
     """Return everybody's preferences for a newsletter, general ones included, in a fixed number of queries.
 
     A `Consent` that refuses newsletters does not apply to the crisis newsletter, which needs no consent.
     """
     latest: dict[SubscriberKey, tuple[datetime, bool]] = {}
     general: dict[SubscriberKey, tuple[datetime, bool]] = {}
-    rows = Wish.objects.filter(Q(letter=letter.pk) | Q(letter=None)).order_by("at", "pk")
-    for person, contact, letter_id, wants, at in rows.values_list(
-        "person", "contact", "letter", "wants", "at"
+    rows = SubscriptionPreference.objects.filter(Q(newsletter=newsletter.pk) | Q(newsletter=None)).order_by(
+        "at", "pk"
+    )
+    for person, contact, newsletter_id, is_subscribed, at in rows.values_list(
+        "person", "contact", "newsletter", "is_subscribed", "at"
     ):
-        (general if letter_id is None else latest)[person, contact] = (at, wants)
-    for person, given, at in () if letter.for_crises else _get_consents():
+        (general if newsletter_id is None else latest)[person, contact] = (at, is_subscribed)
+    for person, given, at in () if newsletter.is_for_crises else _get_consents():
         general[person, None] = max(filter(None, (general.get((person, None)), (at, given))))
     resolved = {
         key: resolve_preference(latest.get(key), general.get(key)) for key in latest.keys() | general.keys()
     }
     opted_out_at: dict[SubscriberKey, datetime] = {}
-    for key, (at, wants) in (*latest.items(), *general.items()):
-        if not wants:
+    for key, (at, is_subscribed) in (*latest.items(), *general.items()):
+        if not is_subscribed:
             opted_out_at[key] = max(at, opted_out_at.get(key, at))
     return NewsletterPreferences(
-        {person: wants for (person, _), wants in resolved.items() if person},
-        {contact: wants for (_, contact), wants in resolved.items() if contact},
-        frozenset(person for (person, _), (_, wants) in general.items() if person and wants),
-        asked={key: at for key, (at, wants) in latest.items() if wants},
-        refusing=_get_opted_out_emails(
-            letter, {key: at for key, at in opted_out_at.items() if resolved[key] is False}
+        {person: is_subscribed for (person, _), is_subscribed in resolved.items() if person},
+        {contact: is_subscribed for (_, contact), is_subscribed in resolved.items() if contact},
+        frozenset(person for (person, _), (_, is_subscribed) in general.items() if person and is_subscribed),
+        subscribed_at_by_key={key: at for key, (at, is_subscribed) in latest.items() if is_subscribed},
+        opted_out_at_by_email=_get_opted_out_emails(
+            newsletter, {key: at for key, at in opted_out_at.items() if resolved[key] is False}
         ),
     )
 
 
-def _get_opted_out_emails(letter: Letter, opt_outs: Mapping[SubscriberKey, datetime]) -> dict[str, datetime]:
+def _get_opted_out_emails(
+    newsletter: Newsletter, opt_outs: Mapping[SubscriberKey, datetime]
+) -> dict[str, datetime]:
     """Convert opt-out times by (person ID, contact ID) into the latest opt-out time by e-mail address."""
-    opt_out_rows = Wish.objects.filter(Q(letter=letter.pk) | Q(letter=None), wants=False)
+    opt_out_rows = SubscriptionPreference.objects.filter(
+        Q(newsletter=newsletter.pk) | Q(newsletter=None), is_subscribed=False
+    )
     refused_consents = Consent.objects.filter(purpose=NEWSLETTERS, given=False)
     people = Person.objects.filter(
         Q(pk__in=opt_out_rows.values("person")) | Q(pk__in=refused_consents.values("person"))

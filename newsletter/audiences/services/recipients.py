@@ -22,7 +22,7 @@ from newsletter.audiences.criteria import (
     get_criteria_labels,
     get_criteria_values,
 )
-from newsletter.audiences.models import Contact, Segment, Suppression, Wish, address_hash
+from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression, address_hash
 from newsletter.audiences.rules import get_matching_conditions, matches_tree
 from newsletter.audiences.services.addresses import get_emails_by_person
 from newsletter.audiences.services.preferences import (
@@ -30,7 +30,7 @@ from newsletter.audiences.services.preferences import (
     NewsletterPreferences,
     get_newsletter_preferences,
 )
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 
 REASON_SUBSCRIBED = "vous y êtes abonné"
 REASON_CONSENTED = "vous acceptez les lettres du réseau"
@@ -62,8 +62,8 @@ class Recipient:
     """A person or a contact who is a candidate to receive a newsletter.
 
     Attributes:
-        why: Why they were selected, in the words shown to them in the footer.
-        out: Why they are excluded. Empty if they receive the newsletter.
+        reason: Why they were selected, in the words shown to them in the footer.
+        exclusion_reason: Why they are excluded. Empty if they receive the newsletter.
     """
 
     name: str
@@ -71,8 +71,8 @@ class Recipient:
     organisation: str = ""
     person: int | None = None
     contact: int | None = None
-    why: str = ""
-    out: str = ""
+    reason: str = ""
+    exclusion_reason: str = ""
     kind: str = PEOPLE
 
 
@@ -86,7 +86,7 @@ def describe_kinds(counts: Mapping[str, int]) -> str:
     return f"Destinataires : {', '.join(kinds) or 'aucun'}."
 
 
-def get_recipients(letter: Letter | None, *segments: Segment) -> list[Recipient]:
+def get_recipients(newsletter: Newsletter | None, *segments: Segment) -> list[Recipient]:
     """Return the candidates for a newsletter and any of the segments, excluded ones included.
 
     Without a segment, the candidates are the subscribers. A consent-based newsletter adds the people who
@@ -94,22 +94,22 @@ def get_recipients(letter: Letter | None, *segments: Segment) -> list[Recipient]
     of all newsletters. It takes a dozen queries at most, whatever the number of recipients.
 
     Args:
-        letter: None selects everybody in the segments, whatever their preferences.
+        newsletter: None selects everybody in the segments, whatever their preferences.
     """
-    return add_recipient_details(get_candidates(letter, *segments), *segments)
+    return add_recipient_details(get_candidates(newsletter, *segments), *segments)
 
 
-def get_candidates(letter: Letter | None, *segments: Segment) -> list[Recipient]:
+def get_candidates(newsletter: Newsletter | None, *segments: Segment) -> list[Recipient]:
     """Return the same list as get_recipients(), for counting: people lack their name and segment reason."""
-    preferences = get_newsletter_preferences(letter) if letter else NewsletterPreferences({}, {})
+    preferences = get_newsletter_preferences(newsletter) if newsletter else NewsletterPreferences({}, {})
     suppressed = dict(Suppression.objects.values_list("address_hash", "reason"))
-    is_key_missing = bool(suppressed) and Suppression.objects.unknowable().exists()
+    is_key_missing = bool(suppressed) and Suppression.objects.with_obsolete_key().exists()
     candidates, seen = [], set()
     for recipient in (
-        *_get_person_candidates(letter, segments, preferences),
-        *_get_contact_candidates(letter, segments, preferences),
+        *_get_person_candidates(newsletter, segments, preferences),
+        *_get_contact_candidates(newsletter, segments, preferences),
     ):
-        exclusion = recipient.out
+        exclusion = recipient.exclusion_reason
         if not exclusion and not recipient.address:
             exclusion = NO_ADDRESS
         elif not exclusion and to_envelope_address(recipient.address) is None:
@@ -122,7 +122,11 @@ def get_candidates(letter: Letter | None, *segments: Segment) -> list[Recipient]
             exclusion = DUPLICATE_EMAIL
         if not exclusion:
             seen.add(recipient.address)
-        candidates.append(recipient if exclusion == recipient.out else replace(recipient, out=exclusion))
+        candidates.append(
+            recipient
+            if exclusion == recipient.exclusion_reason
+            else replace(recipient, exclusion_reason=exclusion)
+        )
     return candidates
 
 
@@ -139,9 +143,9 @@ def add_recipient_details(candidates: Sequence[Recipient], *segments: Segment) -
             recipient,
             name=names[recipient.person],
             organisation=workplaces.get(recipient.person, ""),
-            why=REASON_SUBSCRIBED
-            if recipient.why == REASON_SUBSCRIBED
-            else reasons.get(recipient.person) or recipient.why or REASON_WORKS_WITH_NETWORK,
+            reason=REASON_SUBSCRIBED
+            if recipient.reason == REASON_SUBSCRIBED
+            else reasons.get(recipient.person) or recipient.reason or REASON_WORKS_WITH_NETWORK,
         )
         if recipient.person
         else recipient
@@ -159,59 +163,61 @@ def _get_people_to_load(person_ids: Collection[int]) -> QuerySet[Person]:
 
 
 def _get_person_candidates(
-    letter: Letter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
+    newsletter: Newsletter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
 ) -> Iterator[Recipient]:
     chosen: Q | Combinable = build_segment_filter({"any": [segment.tree for segment in segments]})
-    if letter:
-        chosen |= Exists(_get_subscriptions(letter).filter(person=OuterRef("pk")))
-    if not segments and _is_crisis_newsletter(letter):
+    if newsletter:
+        chosen |= Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
+    if not segments and _is_crisis_newsletter(newsletter):
         chosen = build_segment_filter({"all": []})
-    if not segments and _requires_consent(letter):
+    if not segments and _requires_consent(newsletter):
         chosen |= Exists(Consent.objects.filter(person=OuterRef("pk"), purpose=NEWSLETTERS, given=True))
     person_ids = list(Person.objects.filter(chosen).values_list("pk", flat=True))
     addresses = get_emails_by_person(_get_people_to_load(person_ids).values("pk"))
-    unconfirmed = _get_unconfirmed_ids(letter, segments, _get_people_to_load(person_ids))
+    unconfirmed = _get_unconfirmed_ids(newsletter, segments, _get_people_to_load(person_ids))
     for person_id in person_ids:
-        wants, address = preferences.people.get(person_id), addresses.get(person_id, "")
-        email_opted_out, willing = (
+        is_subscribed, address = preferences.people.get(person_id), addresses.get(person_id, "")
+        email_opted_out, has_consented = (
             preferences.has_email_opted_out((person_id, None), address),
-            person_id in preferences.willing,
+            person_id in preferences.consenting,
         )
         yield Recipient(
             "",
             address,
             person=person_id,
-            why=REASON_SUBSCRIBED
-            if wants
+            reason=REASON_SUBSCRIBED
+            if is_subscribed
             else REASON_CONSENTED
-            if willing
+            if has_consented
             else REASON_CRISIS_ALERT
-            if _is_crisis_newsletter(letter)
+            if _is_crisis_newsletter(newsletter)
             else "",
-            out=_get_exclusion_reason(letter, wants, email_opted_out, willing=willing)
+            exclusion_reason=_get_exclusion_reason(
+                newsletter, is_subscribed, email_opted_out, has_consented=has_consented
+            )
             or (UNCONFIRMED if person_id in unconfirmed else ""),
         )
 
 
-def _get_subscriptions(letter: Letter) -> QuerySet[Wish]:
+def _get_subscriptions(newsletter: Newsletter) -> QuerySet[SubscriptionPreference]:
     """Return every subscription to a newsletter, or only the granted ones if it is closed.
 
     Later opt-outs are not applied here: they come from the preferences.
     """
-    wishes = Wish.objects.filter(letter=letter.pk)
-    return wishes.granted() if letter.is_closed else wishes.filter(wants=True)
+    preferences = SubscriptionPreference.objects.filter(newsletter=newsletter.pk)
+    return preferences.granted() if newsletter.is_closed else preferences.filter(is_subscribed=True)
 
 
 def _get_unconfirmed_ids(
-    letter: Letter | None, segments: Sequence[Segment], people: QuerySet[Person]
+    newsletter: Newsletter | None, segments: Sequence[Segment], people: QuerySet[Person]
 ) -> set[int]:
     """Return the IDs of the people whom a closed newsletter would reach only through self-declared data.
 
     Anybody can open an account and claim a profession and a position at any hospital.
     """
-    if letter is None or not letter.is_closed:
+    if newsletter is None or not newsletter.is_closed:
         return set()
-    subscribed = Exists(_get_subscriptions(letter).filter(person=OuterRef("pk")))
+    subscribed = Exists(_get_subscriptions(newsletter).filter(person=OuterRef("pk")))
     unconfirmed_ids = people.exclude(to_confirm="").exclude(subscribed).values_list("pk", flat=True)
     codes = {line["is"] for segment in segments for line in segment.lines} & STAFF_CONTROLLED_CRITERIA
     facts = get_criteria_values(unconfirmed_ids, codes)
@@ -219,23 +225,35 @@ def _get_unconfirmed_ids(
 
 
 def _get_exclusion_reason(
-    letter: Letter | None, wants: bool | None, email_opted_out: bool, *, willing: bool = False
+    newsletter: Newsletter | None,
+    is_subscribed: bool | None,
+    email_opted_out: bool,
+    *,
+    has_consented: bool = False,
 ) -> str:
     """Return why a candidate's preferences exclude them, or an empty string."""
-    if wants is False:
+    if is_subscribed is False:
         return OPTED_OUT
     if email_opted_out:
         return SHARED_EMAIL_OPTED_OUT
-    return NOT_SUBSCRIBED if wants is None and _requires_consent(letter) and not willing else ""
+    return (
+        NOT_SUBSCRIBED
+        if is_subscribed is None and _requires_consent(newsletter) and not has_consented
+        else ""
+    )
 
 
-def _is_crisis_newsletter(letter: Letter | None) -> bool:
+def _is_crisis_newsletter(newsletter: Newsletter | None) -> bool:
     """Return whether this is the crisis newsletter: not advertising, so it needs no consent (CPCE L34-5)."""
-    return letter is not None and letter.for_crises
+    return newsletter is not None and newsletter.is_for_crises
 
 
-def _requires_consent(letter: Letter | None) -> bool:
-    return letter is not None and letter.basis == Letter.Basis.CONSENT and not letter.for_crises
+def _requires_consent(newsletter: Newsletter | None) -> bool:
+    return (
+        newsletter is not None
+        and newsletter.legal_basis == Newsletter.LegalBasis.CONSENT
+        and not newsletter.is_for_crises
+    )
 
 
 def _get_workplaces(people: QuerySet) -> dict[int, str]:
@@ -287,25 +305,31 @@ def format_conditions(
 
 
 def _get_contact_candidates(
-    letter: Letter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
+    newsletter: Newsletter | None, segments: Sequence[Segment], preferences: NewsletterPreferences
 ) -> Iterator[Recipient]:
     kinds = {kind for segment in segments for kind in segment.contacts}
     chosen: Q | Combinable = Q(kind__in=kinds)
-    if letter:
-        chosen |= Exists(_get_subscriptions(letter).filter(contact=OuterRef("pk")))
-    if not segments and _is_crisis_newsletter(letter):
+    if newsletter:
+        chosen |= Exists(_get_subscriptions(newsletter).filter(contact=OuterRef("pk")))
+    if not segments and _is_crisis_newsletter(newsletter):
         # A website subscriber who has no subscription left is no longer a contact of the network.
-        chosen = ~Q(kind=Contact.Kind.READER) | Exists(Wish.objects.standing().filter(contact=OuterRef("pk")))
+        chosen = ~Q(kind=Contact.Kind.READER) | Exists(
+            SubscriptionPreference.objects.active_subscriptions().filter(contact=OuterRef("pk"))
+        )
     for contact in Contact.objects.filter(chosen):
-        wants = preferences.contacts.get(contact.pk)
+        is_subscribed = preferences.contacts.get(contact.pk)
         yield Recipient(
             contact.name,
             contact.address,
             contact.organisation,
             contact=contact.pk,
             kind=contact.kind,
-            why=REASON_SUBSCRIBED if wants else f"votre adresse a été donnée au réseau ({contact.source})",
-            out=_get_exclusion_reason(
-                letter, wants, preferences.has_email_opted_out((None, contact.pk), contact.address)
+            reason=REASON_SUBSCRIBED
+            if is_subscribed
+            else f"votre adresse a été donnée au réseau ({contact.source})",
+            exclusion_reason=_get_exclusion_reason(
+                newsletter,
+                is_subscribed,
+                preferences.has_email_opted_out((None, contact.pk), contact.address),
             ),
         )

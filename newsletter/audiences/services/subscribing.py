@@ -11,31 +11,31 @@ from association.people.models import Person, PersonEmail
 from association.people.services.consents import get_consent_text
 from cms.core.cleaners import canonical_email
 from cms.mail.services import queue_email
-from newsletter.audiences.models import Contact, Suppression, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.links import make_subscription_token
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.suppression_list import unsuppress
 
 if TYPE_CHECKING:
-    from newsletter.letters.models import Letter
+    from newsletter.issues.models import Newsletter
 
 
 SOURCE = "Formulaire d’abonnement du site"
 
 
-def request_subscription(*, letter: Letter, address: str) -> None:
+def request_subscription(*, newsletter: Newsletter, address: str) -> None:
     """Send the confirmation link, even to an existing subscriber, so as not to reveal who is subscribed."""
     queue_email(
         kind="letters.ask",
         to=address,
-        template="letters/ask",
-        context={"letter": letter, "token": make_subscription_token(address, letter)},
-        key=f"letters.ask:{letter.pk}:{canonical_email(address)}:{timezone.now():%Y%m%d%H}",
+        template="audiences/confirm_subscription",
+        context={"newsletter": newsletter, "token": make_subscription_token(address, newsletter)},
+        key=f"letters.ask:{newsletter.pk}:{canonical_email(address)}:{timezone.now():%Y%m%d%H}",
     )
 
 
 @transaction.atomic
-def confirm_subscription(*, letter: Letter, address: str) -> Wish:
+def confirm_subscription(*, newsletter: Newsletter, address: str) -> SubscriptionPreference:
     """Subscribe an e-mail address whose owner has followed the confirmation link.
 
     If exactly one person has this trusted address, that person is subscribed. Otherwise a contact is. The
@@ -52,13 +52,19 @@ def confirm_subscription(*, letter: Letter, address: str) -> Wish:
     text = get_consent_text("newsletters")
     proof = {"text": text.code, "confirmed_at": timezone.now().isoformat(timespec="seconds")}
     suppression_reason = unsuppress(address=address)
-    if suppression_reason and suppression_reason != Suppression.Reason.GONE:
+    if suppression_reason and suppression_reason != Suppression.Reason.HARD_BOUNCE:
         # They had objected to all mail, so they must receive only the newsletter that they now ask for.
         record_preference(
-            who=subscriber,
-            letter=None,
-            wants=False,
-            source=Wish.Source.FORM,
+            subscriber=subscriber,
+            newsletter=None,
+            is_subscribed=False,
+            source=SubscriptionPreference.Source.FORM,
             proof={"was_aside": suppression_reason},
         )
-    return record_preference(who=subscriber, letter=letter, wants=True, source=Wish.Source.FORM, proof=proof)
+    return record_preference(
+        subscriber=subscriber,
+        newsletter=newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.FORM,
+        proof=proof,
+    )

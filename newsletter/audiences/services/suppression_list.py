@@ -27,7 +27,7 @@ def check_suppression_key() -> None:
     Raises:
         BusinessRuleError: The key is missing, so people who objected would be e-mailed again.
     """
-    if Suppression.objects.unknowable().exists():
+    if Suppression.objects.with_obsolete_key().exists():
         raise BusinessRuleError(KEY_MISSING_MESSAGE)
 
 
@@ -44,7 +44,7 @@ def suppress(*, address: str, reason: str, evidence: str = "", user: User | None
     suppression, created = Suppression.objects.get_or_create(
         address_hash=address_hash(address), defaults={"reason": reason, "evidence": evidence[:300]}
     )
-    hard_bounce = Suppression.Reason.GONE
+    hard_bounce = Suppression.Reason.HARD_BOUNCE
     if (
         is_stronger := suppression.reason == hard_bounce and reason != hard_bounce
     ):  # A newsletter link can undo a hard bounce.

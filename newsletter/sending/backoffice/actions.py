@@ -11,7 +11,7 @@ from cms.backoffice.transitions import TransitionView
 from cms.core.errors import BusinessRuleError
 from cms.imports.summaries import format_count_with_noun
 from newsletter.audiences.services.recipients import PEOPLE, describe_kinds
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CampaignAction, is_action_allowed
 from newsletter.sending.services.campaign_actions import apply_campaign_action, send_to_all_now
@@ -27,20 +27,22 @@ OUTDATED_WARNING = (
 
 
 class CampaignActionView(TransitionView):
-    """Base view that applies the action named by `what` to a campaign."""
+    """Base view that applies the action named by `campaign_action` to a campaign."""
 
-    what = None
+    campaign_action = None
 
     @classmethod
     def possible(cls, campaign):
-        return is_action_allowed(campaign.state, cls.what)
+        return is_action_allowed(campaign.state, cls.campaign_action)
 
     def perform(self, data):
-        return apply_campaign_action(campaign=self.object, what=self.what, user=self.request.user, **data)
+        return apply_campaign_action(
+            campaign=self.object, action=self.campaign_action, user=self.request.user, **data
+        )
 
 
 class FingerprintForm(forms.Form):
-    seen = forms.CharField(widget=forms.HiddenInput)
+    fingerprint = forms.CharField(widget=forms.HiddenInput)
 
 
 class ApproveView(CampaignActionView):
@@ -48,12 +50,12 @@ class ApproveView(CampaignActionView):
 
     slug, label, icon = "envoyer", "Envoyer maintenant", "mail"
     permission_required = "approve"
-    what, main, serious = CampaignAction.APPROVE, True, True
+    campaign_action, main, serious = CampaignAction.APPROVE, True, True
     form_class = FingerprintForm
     done_message = "la lettre part."
 
     def get_initial(self):
-        return {"seen": self.object.fingerprint}
+        return {"fingerprint": self.object.fingerprint}
 
     def consequences(self):
         campaign = self.object
@@ -74,13 +76,13 @@ class ApproveView(CampaignActionView):
                 "Le numéro précédent était parti à "
                 f"{format_count_with_noun(previous_count, 'personne', 'personnes')}."
             )
-        if first := campaign.deliveries.filter(first=True).count():
+        if first := campaign.deliveries.filter(is_in_first_batch=True).count():
             sentences.append(
                 f"{format_count_with_noun(first, 'personne la reçoit', 'personnes la reçoivent')} "
                 "d’abord, les autres dix "
                 "minutes après : le temps de voir une erreur."
             )
-        if campaign.issue.letter.hours == Letter.Hours.OFFICE:
+        if campaign.issue.newsletter.sending_hours == Newsletter.SendingHours.OFFICE:
             sentences.append("Elle ne part que du lundi au vendredi, entre 8 h et 19 h.")
         return [
             *sentences,
@@ -89,23 +91,23 @@ class ApproveView(CampaignActionView):
 
 
 class ScheduleForm(FingerprintForm):
-    leaves_at = DateTimeField(label="Quand", widget=AdminDateTimeInput)
+    scheduled_at = DateTimeField(label="Quand", widget=AdminDateTimeInput)
 
-    def clean_leaves_at(self):
-        leaves_at = self.cleaned_data["leaves_at"]
-        if leaves_at <= timezone.now():
+    def clean_scheduled_at(self):
+        scheduled_at = self.cleaned_data["scheduled_at"]
+        if scheduled_at <= timezone.now():
             raise forms.ValidationError("Ce moment est passé.")
-        return leaves_at
+        return scheduled_at
 
 
 class ScheduleView(ApproveView):
     slug, label, icon = "programmer", "Programmer", "calendar-alt"
-    what, main, serious = CampaignAction.SCHEDULE, False, False
+    campaign_action, main, serious = CampaignAction.SCHEDULE, False, False
     form_class = ScheduleForm
     done_message = "la lettre partira à l’heure dite."
 
     def get_initial(self):
-        return super().get_initial() | {"leaves_at": self.object.leaves_at}
+        return super().get_initial() | {"scheduled_at": self.object.scheduled_at}
 
 
 class SendToRemainingView(CampaignActionView):
@@ -162,19 +164,19 @@ class SendCopyView(TransitionView):
 
 class PauseView(CampaignActionView):
     slug, label, icon = "pause", "Mettre en pause", "time"
-    what, main = CampaignAction.PAUSE, True
+    campaign_action, main = CampaignAction.PAUSE, True
     done_message = "plus rien ne part."
 
 
 class ResumeView(CampaignActionView):
     slug, label, icon = "reprendre", "Reprendre", "resubmit"
-    what, main = CampaignAction.RESUME, True
+    campaign_action, main = CampaignAction.RESUME, True
     done_message = "l’envoi reprend où il en était."
 
 
 class CancelView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
-    what, serious = CampaignAction.CANCEL, True
+    campaign_action, serious = CampaignAction.CANCEL, True
     done_message = "ce qui n’était pas parti ne partira pas."
 
     def consequences(self):
@@ -185,7 +187,7 @@ class CancelView(CampaignActionView):
 
 
 class ResolveForm(forms.Form):
-    again = forms.TypedChoiceField(
+    resend = forms.TypedChoiceField(
         label="Que faire de ces messages ?",
         choices=[("non", "Les tenir pour reçus"), ("oui", "Les envoyer de nouveau")],
         widget=forms.RadioSelect,
@@ -214,7 +216,7 @@ class ResolveView(TransitionView):
         ]
 
     def perform(self, data):
-        resolve_uncertain_deliveries(campaign=self.object, again=data["again"], user=self.request.user)
+        resolve_uncertain_deliveries(campaign=self.object, resend=data["resend"], user=self.request.user)
         return self.object
 
 

@@ -30,10 +30,10 @@ from cms.core.french import format_count, french_date, french_time
 from cms.documents import exports
 from cms.imports.summaries import format_thousands
 from cms.mail.preview import make_preview_response
-from newsletter.letters.email import EmailContent, personalize_with_sample
-from newsletter.letters.models import Letter
+from newsletter.issues.email import EmailContent, personalize_with_sample
+from newsletter.issues.models import Newsletter
 from newsletter.sending.backoffice.actions import OUTDATED_WARNING, TRANSITIONS
-from newsletter.sending.models import Campaign, Delivery, Return
+from newsletter.sending.models import Bounce, Campaign, Delivery
 from newsletter.sending.rules import get_next_office_time, is_office_time
 from newsletter.sending.services.progress import Progress, get_campaign_progress
 from newsletter.sending.services.results import get_campaign_results
@@ -57,20 +57,25 @@ class CampaignInspectView(RecordInspectView):
 
     def get_notices(self):
         campaign = self.object
-        if campaign.held_because:
-            message = f"{campaign.held_because} L’envoi s’est arrêté de lui-même : regardez, puis reprenez."
+        if campaign.pause_reason:
+            message = f"{campaign.pause_reason} L’envoi s’est arrêté de lui-même : regardez, puis reprenez."
             return [Notice(message)]
         if campaign.is_outdated:
             return [Notice(OUTDATED_WARNING)]
         if campaign.is_in_first_batch:
-            rest_at = campaign.rest_at
-            when = f"les autres à {french_time(rest_at)}" if rest_at else "les autres dix minutes après"
+            remaining_start_at = campaign.remaining_start_at
+            when = (
+                f"les autres à {french_time(remaining_start_at)}"
+                if remaining_start_at
+                else "les autres dix minutes après"
+            )
             return [Notice(f"Quelques personnes la reçoivent d’abord, {when}.", "info")]
         if campaign.state == Campaign.State.SCHEDULED:
-            return [Notice(f"Elle part le {french_date(campaign.leaves_at, 'j F Y à H:i')}.", "info")]
+            return [Notice(f"Elle part le {french_date(campaign.scheduled_at, 'j F Y à H:i')}.", "info")]
         now = timezone.localtime()
         follows_office_hours = (
-            campaign.state == Campaign.State.SENDING and campaign.issue.letter.hours == Letter.Hours.OFFICE
+            campaign.state == Campaign.State.SENDING
+            and campaign.issue.newsletter.sending_hours == Newsletter.SendingHours.OFFICE
         )
         if follows_office_hours and not is_office_time(now):
             opens = get_next_office_time(now)
@@ -82,7 +87,7 @@ class CampaignInspectView(RecordInspectView):
         """Offer to send the same issue to people who have not received it, once the campaign is sent."""
         if self.object.state != Campaign.State.SENT or not self.request.user.has_perm("sending.add_campaign"):
             return []
-        url = reverse("letter_prepare", args=[self.object.issue_id])
+        url = reverse("issue_prepare_campaign", args=[self.object.issue_id])
         return [HeaderButton("Envoyer à d’autres", url=url, icon_name="mail")]
 
     def get_sections(self):
@@ -99,42 +104,42 @@ class CampaignInspectView(RecordInspectView):
                 ["issue", ("À qui", "audience"), "subject", "preheader", "approved_by", "approved_at"],
             ),
             FieldsSection("Destinataires", rows),
-            *self.results(),
-            ShownLetter(reverse("campaign:letter", args=[campaign.pk])),
-            *self.listing(Delivery.State.UNCERTAIN, "Incertains", "reply"),
-            *self.listing(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
-            *self.returned(),
-            *self.left_out(),
+            *self.get_results_sections(),
+            ShownLetter(reverse("campaign:preview", args=[campaign.pk])),
+            *self.get_delivery_sections(Delivery.State.UNCERTAIN, "Incertains", "reply"),
+            *self.get_delivery_sections(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
+            *self.get_bounce_sections(),
+            *self.get_exclusion_sections(),
         ]
 
-    def results(self):
+    def get_results_sections(self):
         if self.object.approved_at is None:
             return []
         results = get_campaign_results([self.object])[self.object.pk]
         return [
             FieldsSection("Résultats", [
-                ("Lettres revenues", format_thousands(results.returned)),
+                ("Lettres revenues", format_thousands(results.bounced)),
                 ("Signalées comme indésirables", format_thousands(results.complaints)),
-                ("Désabonnements depuis", format_thousands(results.left)),
-                ("Lectures en ligne", format_thousands(results.reads)),
+                ("Désabonnements depuis", format_thousands(results.opt_outs)),
+                ("Lectures en ligne", format_thousands(results.page_views)),
                 ("Téléchargements", format_thousands(results.downloads)),
             ])
         ]  # fmt: skip
 
-    def listing(self, state: str, heading: str, because: str) -> list[TableSection]:
+    def get_delivery_sections(self, state: str, heading: str, reason_field: str) -> list[TableSection]:
         """Return a section with the first deliveries in a state, if any. Uncertain ones are all listed."""
         limit = None if state == Delivery.State.UNCERTAIN else MAX_LISTED_DELIVERIES
-        deliveries = self.object.deliveries.filter(state=state).order_by(because, "pk")[:limit]
+        deliveries = self.object.deliveries.filter(state=state).order_by(reason_field, "pk")[:limit]
         rows = [
-            [join_with_line_breaks(row.values.get("nom"), row.address), getattr(row, because)]
+            [join_with_line_breaks(row.values.get("nom"), row.address), getattr(row, reason_field)]
             for row in deliveries
         ]
         return [TableSection(heading, ["Qui", "Pourquoi"], rows)] if rows else []
 
-    def left_out(self) -> list[CollapsedTableSection]:
+    def get_exclusion_sections(self) -> list[CollapsedTableSection]:
         """Return a collapsed section for each reason for exclusion, with its count and first recipients."""
         excluded = self.object.deliveries.filter(state=Delivery.State.EXCLUDED)
-        counts = excluded.order_by("why").values_list("why").annotate(number=Count("pk"))
+        counts = excluded.order_by("reason").values_list("reason").annotate(number=Count("pk"))
         return [
             CollapsedTableSection(
                 f"{format_count(number, 'écarté')} : {reason}",
@@ -147,7 +152,7 @@ class CampaignInspectView(RecordInspectView):
             for reason, number in counts
         ]
 
-    def returned(self) -> list[TableSection]:
+    def get_bounce_sections(self) -> list[TableSection]:
         """Return a section with the latest bounces, if any, so that staff can correct the addresses."""
         bounces = get_campaign_bounces(self.object).select_related("delivery")[:MAX_LISTED_DELIVERIES]
         rows = [
@@ -168,9 +173,9 @@ class CampaignInspectView(RecordInspectView):
         ]
 
 
-def get_campaign_bounces(campaign: Campaign) -> QuerySet[Return]:
+def get_campaign_bounces(campaign: Campaign) -> QuerySet[Bounce]:
     """Return the bounces and complaints of a campaign, newest first."""
-    return Return.objects.filter(delivery__campaign=campaign)
+    return Bounce.objects.filter(delivery__campaign=campaign)
 
 
 def join_with_line_breaks(*texts: str | None) -> str:
@@ -207,7 +212,7 @@ class RecipientsExportView(PermissionCheckedMixin, View):
         rows = (
             [
                 row.values.get("nom", ""), row.address, row.values.get("organisation", ""),
-                row.get_state_display(), row.why, row.reply, row.settled_at, bounce_labels.get(row.pk, ""),
+                row.get_state_display(), row.reason, row.reply, row.settled_at, bounce_labels.get(row.pk, ""),
             ]
             for row in campaign.deliveries.order_by("pk").iterator()
         )  # fmt: skip
@@ -239,14 +244,14 @@ class CampaignViewSet(RecordViewSet):
     add_enabled = edit_enabled = False
     inspect_view_class = CampaignInspectView
     inspect_template_name = "backoffice/sending/campaign.html"
-    select_related = ("issue__letter",)
+    select_related = ("issue__newsletter",)
     search_fields = ("subject",)
     ordering = ("-created_at", "-pk")
     transitions = TRANSITIONS
     form_fields = []
     list_display = [
         "subject",
-        Column("letter", label="Lettre", accessor="issue.letter", classname="bo-wide"),
+        Column("newsletter", label="Lettre", accessor="issue.newsletter", classname="bo-wide"),
         Column("audience", label="À qui", classname="bo-wide"),
         StatusTagColumn(
             "state",
@@ -258,12 +263,12 @@ class CampaignViewSet(RecordViewSet):
         AbsoluteDateColumn("created_at", label="Préparé le", sort_key="created_at"),
     ]
     export = [
-        ("Lettre", "issue.letter"),
+        ("Lettre", "issue.newsletter"),
         ("Numéro", "issue.number"),
         ("Objet", "subject"),
         ("À qui", "audience"),
         ("État", "get_state_display"),
-        ("Personnes considérées", "candidates"),
+        ("Personnes considérées", "candidate_count"),
         ("Approuvé le", "approved_at"),
         ("Terminé le", "ended_at"),
     ]
@@ -275,7 +280,7 @@ class CampaignViewSet(RecordViewSet):
         return [
             *super().get_urlpatterns(),
             path("avancement/<int:pk>/", ProgressView.as_view(), name="progress"),
-            path("lettre/<int:pk>/", EmailPreviewView.as_view(), name="letter"),
+            path("lettre/<int:pk>/", EmailPreviewView.as_view(), name="preview"),
             path("destinataires/<int:pk>/", RecipientsExportView.as_view(), name="recipients"),
         ]
 

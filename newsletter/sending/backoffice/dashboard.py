@@ -10,8 +10,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.backoffice import dashboard
-from newsletter.letters.backoffice import get_new_issue_url
-from newsletter.sending.models import Campaign, Return
+from newsletter.issues.backoffice import get_new_issue_url
+from newsletter.sending.models import Bounce, Campaign
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -36,7 +36,7 @@ def campaigns_to_approve(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="sending.approve_campaign")
 def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
-    stopped = Q(state=State.PAUSED) & ~Q(held_because="")
+    stopped = Q(state=State.PAUSED) & ~Q(pause_reason="")
     waiting = Campaign.objects.filter(Q(state=State.SETTLING) | stopped)
     return _build_panel("Envois arrêtés, ou messages incertains", waiting, pressing=True)
 
@@ -44,9 +44,9 @@ def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="sending.approve_campaign")
 def refusing_domains(user: User) -> dashboard.DashboardPanel:
     """List the domains whose servers recently refused the sender or the message, in a mailing's bounces."""
-    refusals = Return.objects.filter(kind=Return.Kind.POLICY, at__gte=timezone.now() - POLICY_BOUNCE_PERIOD)
+    bounces = Bounce.objects.filter(kind=Bounce.Kind.POLICY, at__gte=timezone.now() - POLICY_BOUNCE_PERIOD)
     domains = (
-        refusals.values_list("delivery__domain")
+        bounces.values_list("delivery__domain")
         .annotate(total=Count("pk"), campaign=Max("delivery__campaign"))
         .order_by("-total", "delivery__domain")
     )

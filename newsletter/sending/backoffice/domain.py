@@ -8,39 +8,41 @@ from django.urls import reverse
 from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
-from newsletter.sending.models import Lane
+from newsletter.sending.models import RateLimit
 from newsletter.sending.rules import DomainCheck
 
 
 class DomainReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     """Report that always checks the settings, and queries the DNS only on request (`?verifier=1`)."""
 
-    model = Lane
+    model = RateLimit
     permission_required = "view"
     page_title = "Domaine d’envoi des lettres"
     header_icon = "globe"
-    url_name = "letters_domain"
+    url_name = "newsletter_domain"
     template_name = "backoffice/sending/domain.html"
 
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
     def get_context_data(self, **kwargs):
-        address = parseaddr(settings.LETTERS_FROM)[1]
+        address = parseaddr(settings.NEWSLETTER_FROM_EMAIL)[1]
         domain, check_requested = address.rpartition("@")[2], "verifier" in self.request.GET
         dns_checks = run_dns_checks(domain) if check_requested else []
-        context = {"address": address, "domain": domain, "asked": check_requested}
+        context = {"address": address, "domain": domain, "check_requested": check_requested}
         return (
             super().get_context_data(**kwargs)
             | context
-            | {"settings_said": check_mail_settings(), "found": dns_checks}
+            | {"settings_checks": check_mail_settings(), "dns_checks": dns_checks}
         )
 
 
 def run_dns_checks(domain: str) -> list[DomainCheck]:
     from newsletter.sending.services import dns
 
-    return dns.check_sending_domain(domain, settings.LETTERS_DKIM, settings.LETTERS_RETURNS)
+    return dns.check_sending_domain(
+        domain, settings.NEWSLETTER_DKIM_SELECTOR, settings.NEWSLETTER_BOUNCE_ADDRESS
+    )
 
 
 def check_mail_settings() -> list[DomainCheck]:
@@ -75,10 +77,12 @@ def _check_unsubscribe_links() -> DomainCheck:
 
 def _check_bounce_processing() -> DomainCheck:
     title = "Lettres qui reviennent"
-    if settings.LETTERS_MAILBOX or (settings.LETTERS_RELAY and settings.LETTERS_RELAY_SECRET):
+    if settings.NEWSLETTER_BOUNCE_MAILBOX or (
+        settings.NEWSLETTER_RELAY and settings.NEWSLETTER_WEBHOOK_SECRET
+    ):
         return DomainCheck(title, "good", "Elles sont lues, et les adresses mortes écartées.")
     message = (
-        "Personne ne les lit : donnez LETTERS_MAILBOX, ou LETTERS_RELAY et LETTERS_RELAY_SECRET si "
-        "votre relais prévient."
+        "Personne ne les lit : donnez NEWSLETTER_BOUNCE_MAILBOX, ou NEWSLETTER_RELAY et "
+        "NEWSLETTER_WEBHOOK_SECRET si votre relais prévient."
     )
     return DomainCheck(title, "warning", message)

@@ -21,14 +21,14 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
     """Return a person's latest deliveries, or None if there are none or the user may not view them."""
     if not user.has_perm("sending.view_delivery"):
         return None
-    rows = Delivery.objects.filter(person=person).select_related("campaign__issue__letter")
+    rows = Delivery.objects.filter(person=person).select_related("campaign__issue__newsletter")
     deliveries = (
         rows.defer("campaign__html", "campaign__text")
-        .prefetch_related("returns")
+        .prefetch_related("bounces")
         .order_by("-pk")[:MAX_LISTED_DELIVERIES]
     )
     lines = [
-        [french_date(row.settled_at), row.campaign.subject, describe_outcome(row), row.why]
+        [french_date(row.settled_at), row.campaign.subject, describe_outcome(row), row.reason]
         for row in deliveries
     ]
     return CollapsedTableSection("Lettres", ["Le", "Objet", "État", "Pourquoi"], lines) if lines else None
@@ -36,5 +36,5 @@ def delivery_history_section(person: Person, user: User) -> CollapsedTableSectio
 
 def describe_outcome(delivery: Delivery) -> str:
     """Return the label of a delivery's latest bounce, or else of its state."""
-    bounce = next(iter(delivery.returns.all()), None)
+    bounce = next(iter(delivery.bounces.all()), None)
     return f"Revenue : {bounce.get_kind_display().lower()}" if bounce else delivery.get_state_display()

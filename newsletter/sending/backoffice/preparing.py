@@ -9,9 +9,9 @@ from wagtail import hooks
 
 from cms.imports.summaries import format_count_with_noun
 from newsletter.audiences.models import Segment
-from newsletter.letters.backoffice import IssueActionView
-from newsletter.letters.models import Letter
-from newsletter.letters.preflight import run_preflight_checks
+from newsletter.issues.backoffice import IssueActionView
+from newsletter.issues.models import Newsletter
+from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.models import Campaign
 from newsletter.sending.services.past_campaigns import (
     count_issue_recipients,
@@ -49,7 +49,7 @@ class PrepareView(IssueSendingView):
     done_message = "prêt à être approuvé."
 
     @cached_property
-    def findings(self):
+    def problems(self):
         """The preflight problems of the latest draft, so that they can be fixed before publication."""
         return run_preflight_checks(self.issue.get_latest_revision_as_object())
 
@@ -59,13 +59,13 @@ class PrepareView(IssueSendingView):
             warnings.append("Ce numéro n’est pas publié : publiez-le d’abord, la lettre renvoie à sa page.")
         elif self.issue.has_unpublished_changes:
             warnings.append("Vos dernières modifications ne sont pas publiées : elles ne partiraient pas.")
-        if not self.issue.letter.is_closed and self.issue.get_view_restrictions().exists():
+        if not self.issue.newsletter.is_closed and self.issue.get_view_restrictions().exists():
             warnings.append(
                 "La page de ce numéro est réservée, mais sa lettre est ouverte à tous : "
                 "n’importe quel abonné le lirait."
             )
         unfinished = (
-            Campaign.objects.filter(issue=self.issue).exclude(state__in=Campaign.State.over()).first()
+            Campaign.objects.filter(issue=self.issue).exclude(state__in=Campaign.State.final()).first()
         )
         if unfinished:
             warnings.append(
@@ -76,28 +76,30 @@ class PrepareView(IssueSendingView):
                 f"{format_count_with_noun(number, 'personne a', 'personnes ont')} "
                 "déjà ce numéro : il ne part qu’aux autres."
             )
-        all_clear = [] if self.findings else ["Tout est en ordre. Rien ne part avant d’être approuvé."]
+        all_clear = [] if self.problems else ["Tout est en ordre. Rien ne part avant d’être approuvé."]
         return warnings or all_clear
 
     def get_initial(self):
         """Preselect the segments of the newsletter's usual audience."""
-        usual = next(iter(get_latest_campaign_per_audience(self.issue.letter)), None)
+        usual = next(iter(get_latest_campaign_per_audience(self.issue.newsletter)), None)
         return {"segments": usual.segments.all()} if usual else {}
 
     def get_form(self, form_class=None):
         """Add a help text that says who receives the issue if no segment is ticked."""
-        form, letter = super().get_form(form_class), self.issue.letter
+        form, newsletter = super().get_form(form_class), self.issue.newsletter
         default_audience = (
-            letter.get_basis_display() if letter.basis == Letter.Basis.CONSENT else "Les seuls abonnés"
+            newsletter.get_legal_basis_display()
+            if newsletter.legal_basis == Newsletter.LegalBasis.CONSENT
+            else "Les seuls abonnés"
         )
-        default_audience = "Tous les contacts du réseau" if letter.for_crises else default_audience
+        default_audience = "Tous les contacts du réseau" if newsletter.is_for_crises else default_audience
         form.fields[
             "segments"
         ].help_text = f"Aucune case : {default_audience[:1].lower()}{default_audience[1:]}."
         return form
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"findings": self.findings}
+        return super().get_context_data(**kwargs) | {"problems": self.problems}
 
     def perform(self, data):
         return prepare_campaign(issue=self.issue, segments=data["segments"], user=self.request.user)
@@ -146,6 +148,6 @@ class SendTestEmailView(IssueSendingView):
 @hooks.register("register_admin_urls")
 def register_urls():
     return [
-        path("lettres/<int:pk>/envoi/", PrepareView.as_view(), name="letter_prepare"),
-        path("lettres/<int:pk>/essai/", SendTestEmailView.as_view(), name="letter_trial"),
+        path("lettres/<int:pk>/envoi/", PrepareView.as_view(), name="issue_prepare_campaign"),
+        path("lettres/<int:pk>/essai/", SendTestEmailView.as_view(), name="issue_send_test"),
     ]

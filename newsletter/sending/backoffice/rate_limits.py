@@ -5,19 +5,19 @@ from wagtail.admin.ui.tables import Column
 
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import french_date
-from newsletter.sending.models import Lane
+from newsletter.sending.models import RateLimit
 
 
-def format_rate_limit(rate_limit: Lane) -> str:
+def format_rate_limit(rate_limit: RateLimit) -> str:
     return f"{rate_limit.per_minute} par minute" if rate_limit.per_minute else "Sans limite"
 
 
-def format_pause(rate_limit: Lane) -> str:
+def format_pause(rate_limit: RateLimit) -> str:
     return f"Jusqu’au {french_date(rate_limit.paused_until, 'j F à H:i')}" if rate_limit.is_paused else ""
 
 
 class RateLimitViewSet(RecordViewSet):
-    model = Lane
+    model = RateLimit
     icon = "time"
     menu_label = "Cadences"
     menu_order = 500
@@ -34,7 +34,7 @@ class RateLimitViewSet(RecordViewSet):
     sections = (
         (
             "La cadence",
-            [("Fournisseur", str), ("Vitesse", format_rate_limit), ("En pause", format_pause), "said"],
+            [("Fournisseur", str), ("Vitesse", format_rate_limit), ("En pause", format_pause), "last_reply"],
         ),
     )
     export = [("Fournisseur", str), ("Lettres par minute", "per_minute"), ("En pause", format_pause)]

@@ -9,7 +9,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemp
 
 from cms.core.primary_keys import parse_pk
 from cms.documents import exports
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from newsletter.sending.models import Campaign
 from newsletter.sending.services.results import CampaignResults, get_campaign_results
 
@@ -35,7 +35,7 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     permission_required = "view"
     page_title = "Résultats des lettres"
     header_icon = "view"
-    url_name = "letters_results"
+    url_name = "newsletter_results"
     template_name = "backoffice/sending/results.html"
 
     def get_breadcrumbs_items(self):
@@ -43,15 +43,19 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
 
     def setup(self, request, *args, **kwargs):
         super().setup(request, *args, **kwargs)
-        self.letters = list(Letter.objects.filter(issues__campaigns__in=Campaign.objects.begun()).distinct())
-        letter_id = parse_pk(request.GET.get("lettre", ""))
-        self.letter = next((letter for letter in self.letters if letter.pk == letter_id), None)
+        self.newsletters = list(
+            Newsletter.objects.filter(issues__campaigns__in=Campaign.objects.started()).distinct()
+        )
+        newsletter_id = parse_pk(request.GET.get("lettre", ""))
+        self.newsletter = next(
+            (newsletter for newsletter in self.newsletters if newsletter.pk == newsletter_id), None
+        )
 
     def rows(self, limit: int | None = None) -> list[tuple[Campaign, CampaignResults]]:
         """Return the started campaigns with their results, newest first."""
-        campaigns = Campaign.objects.begun().select_related("issue__letter")
-        if self.letter:
-            campaigns = campaigns.filter(issue__letter=self.letter)
+        campaigns = Campaign.objects.started().select_related("issue__newsletter")
+        if self.newsletter:
+            campaigns = campaigns.filter(issue__newsletter=self.newsletter)
         campaigns = list(campaigns.defer("html", "text").order_by("-approved_at", "-pk")[:limit])
         results = get_campaign_results(campaigns)
         return [(campaign, results[campaign.pk]) for campaign in campaigns]
@@ -64,7 +68,7 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
             return HttpResponseBadRequest("Ce format n’existe pas.", content_type="text/plain; charset=utf-8")
         lines = [
             [
-                campaign.issue.letter.name,
+                campaign.issue.newsletter.name,
                 campaign.issue.number,
                 campaign.subject,
                 campaign.began_at,
@@ -81,21 +85,21 @@ class ResultsReport(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
                 ChartPoint(_format_chart_label(campaign), results.delivered)
                 for campaign, results in reversed(rows)
             ]
-            if self.letter
+            if self.newsletter
             else []
         )
         return super().get_context_data(**kwargs) | {
-            "letters": self.letters,
-            "letter": self.letter,
+            "newsletters": self.newsletters,
+            "newsletter": self.newsletter,
             "rows": rows,
-            "drawn": points[-12:],
+            "chart_points": points[-12:],
         }
 
 
 def _get_export_values(results: CampaignResults) -> list[int]:
     return [
-        results.sent, results.refused, results.returned, results.complaints, results.uncertain,
-        results.left, results.reads, results.downloads,
+        results.sent, results.refused, results.bounced, results.complaints, results.uncertain,
+        results.opt_outs, results.page_views, results.downloads,
     ]  # fmt: skip
 
 

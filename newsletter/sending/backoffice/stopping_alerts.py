@@ -52,7 +52,7 @@ class StopAlertsView(ActionView):
         if not mailings:
             raise BusinessRuleError("Tous les e-mails sont déjà partis.")
         for campaign in mailings:
-            apply_campaign_action(campaign=campaign, what=CampaignAction.CANCEL, user=self.request.user)
+            apply_campaign_action(campaign=campaign, action=CampaignAction.CANCEL, user=self.request.user)
         return self.crisis
 
 

@@ -21,33 +21,33 @@ class SmtpSession(asyncio.Protocol):
     log, seconds = None, 0.0
 
     def connection_made(self, transport):
-        self.transport, self.waiting, self.in_content = transport, bytearray(), False
+        self.transport, self.buffer, self.in_content = transport, bytearray(), False
         transport.write(b"220 ready\r\n")
 
     def data_received(self, data):
-        self.waiting += data
+        self.buffer += data
         while self.process_buffer():
             pass
 
     def process_buffer(self) -> bool:
         """Reply to the next complete command or message, and return whether the buffer may hold another."""
         if self.in_content:
-            if not self.waiting.endswith(b"\r\n.\r\n"):
+            if not self.buffer.endswith(b"\r\n.\r\n"):
                 return False
-            message, self.in_content = bytes(self.waiting), False
-            self.waiting.clear()
-            self.take(message)
+            message, self.in_content = bytes(self.buffer), False
+            self.buffer.clear()
+            self.accept_message(message)
             return False
-        line, separator, rest = self.waiting.partition(b"\r\n")
+        line, separator, rest = self.buffer.partition(b"\r\n")
         if not separator:
             return False
-        self.waiting = rest
+        self.buffer = rest
         verb = bytes(line[:4]).upper()
         self.in_content = verb == b"DATA"
         self.transport.write(SMTP_REPLIES.get(verb, b"250 OK\r\n"))
         return True
 
-    def take(self, message: bytes) -> None:
+    def accept_message(self, message: bytes) -> None:
         if self.log is None:
             self.transport.write(b"250 taken\r\n")
             return

@@ -26,49 +26,49 @@ UNPUBLISHED = "Ce numéro n’est plus publié : « Voir en ligne » ne mène
 def apply_campaign_action(
     *,
     campaign: Campaign,
-    what: CampaignAction,
+    action: CampaignAction,
     user: User | None = None,
-    seen: str = "",
-    leaves_at: datetime | None = None,
+    fingerprint: str = "",
+    scheduled_at: datetime | None = None,
 ) -> Campaign:
     """Apply an action to a campaign, add it to the audit log, and return the updated campaign.
 
     A pause or a cancellation takes effect before the next e-mail of each SMTP connection.
 
     Args:
-        seen: The fingerprint of the campaign as it was displayed. Required to approve or schedule.
-        leaves_at: The aware start time, when scheduling.
+        fingerprint: The fingerprint of the campaign as it was displayed. Required to approve or schedule.
+        scheduled_at: The aware start time, when scheduling.
 
     Raises:
         BusinessRuleError: The state does not allow the action, the issue is no longer published, or the
             fingerprint differs.
     """
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
-    if not is_action_allowed(campaign.state, what):
+    if not is_action_allowed(campaign.state, action):
         raise BusinessRuleError(f"Cet envoi est maintenant « {campaign.get_state_display().lower()} ».")
     if (
-        what in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME)
+        action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME)
         and not campaign.issue.live
     ):
         raise BusinessRuleError(f"{UNPUBLISHED} Publiez-le de nouveau.")
-    if what in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
-        if seen != campaign.fingerprint:
+    if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE):
+        if fingerprint != campaign.fingerprint:
             raise BusinessRuleError(
                 "Ce n’est pas ce que vous avez lu : relisez l’envoi avant de l’approuver."
             )
-        campaign.approved_by, campaign.approved_at, campaign.leaves_at = user, timezone.now(), leaves_at
-        if not campaign.deliveries.filter(first=True).exists():
-            campaign.rest_at = campaign.approved_at
-    if what in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME):
-        campaign.watched_from, campaign.held_because = timezone.now(), ""
-    campaign.state = CAMPAIGN_TRANSITIONS[what][1]
-    if what == CampaignAction.CANCEL:
+        campaign.approved_by, campaign.approved_at, campaign.scheduled_at = user, timezone.now(), scheduled_at
+        if not campaign.deliveries.filter(is_in_first_batch=True).exists():
+            campaign.remaining_start_at = campaign.approved_at
+    if action in (CampaignAction.APPROVE, CampaignAction.SCHEDULE, CampaignAction.RESUME):
+        campaign.failures_reviewed_at, campaign.pause_reason = timezone.now(), ""
+    campaign.state = CAMPAIGN_TRANSITIONS[action][1]
+    if action == CampaignAction.CANCEL:
         campaign.ended_at = timezone.now()
         campaign.deliveries.filter(state__in=(State.QUEUED, State.CLAIMED)).update(
             state=State.CANCELLED, lease_owner="", lease_until=None
         )
     campaign.save()
-    audit.record(campaign, f"sending.{what}", user=user)
+    audit.record(campaign, f"sending.{action}", user=user)
     return campaign
 
 
@@ -82,8 +82,8 @@ def send_to_all_now(*, campaign: Campaign, user: User | None = None) -> Campaign
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
     if not campaign.is_in_first_batch:
         raise BusinessRuleError("Tout le monde la reçoit déjà.")
-    campaign.rest_at = timezone.now()
-    campaign.save(update_fields=["rest_at"])
+    campaign.remaining_start_at = timezone.now()
+    campaign.save(update_fields=["remaining_start_at"])
     audit.record(campaign, "sending.open", user=user)
     return campaign
 
@@ -94,7 +94,7 @@ def start_due_campaigns(now: datetime | None = None) -> int:
 
     A campaign whose issue is no longer published is paused at once.
     """
-    due = Campaign.objects.filter(state=Campaign.State.SCHEDULED, leaves_at__lte=now or timezone.now())
+    due = Campaign.objects.filter(state=Campaign.State.SCHEDULED, scheduled_at__lte=now or timezone.now())
     unpublished = list(due.filter(issue__live=False))
     number = due.update(state=Campaign.State.SENDING)
     for campaign in unpublished:

@@ -12,28 +12,32 @@ from django.db.models import Count, Q
 from newsletter.sending.models import Campaign, Delivery
 
 if TYPE_CHECKING:
-    from newsletter.letters.models import IssuePage, Letter
+    from newsletter.issues.models import IssuePage, Newsletter
 
 
 #: How many past campaigns are read, and how many recipients are sampled to tell what an audience received.
-LAST, ASKED = 12, 200
+MAX_PAST_CAMPAIGNS, SAMPLE_SIZE = 12, 200
 #: The states of an e-mail that was sent, whether or not the server confirmed it.
 SENT_STATES = (Delivery.State.ACCEPTED, Delivery.State.UNCERTAIN)
 
 
-def get_latest_campaign_per_audience(letter: Letter, before: Campaign | None = None) -> list[Campaign]:
+def get_latest_campaign_per_audience(
+    newsletter: Newsletter, before: Campaign | None = None
+) -> list[Campaign]:
     """Return the latest campaign to each audience of a newsletter, the largest (the usual one) first.
 
     Args:
         before: A campaign whose issue is left out.
     """
-    recent = Campaign.objects.begun().filter(issue__letter=letter).order_by("-approved_at", "-pk")
+    recent = Campaign.objects.started().filter(issue__newsletter=newsletter).order_by("-approved_at", "-pk")
     if before:
         recent = recent.exclude(issue=before.issue_id)
     by_audience: dict[str, Campaign] = {}
-    for campaign in recent.select_related("issue").prefetch_related("segments").defer("html", "text")[:LAST]:
+    for campaign in (
+        recent.select_related("issue").prefetch_related("segments").defer("html", "text")[:MAX_PAST_CAMPAIGNS]
+    ):
         by_audience.setdefault(campaign.audience, campaign)
-    return sorted(by_audience.values(), key=lambda campaign: -campaign.candidates)
+    return sorted(by_audience.values(), key=lambda campaign: -campaign.candidate_count)
 
 
 def get_issue_ids_received_by_audience(campaign: Campaign) -> set[int]:
@@ -43,7 +47,7 @@ def get_issue_ids_received_by_audience(campaign: Campaign) -> set[int]:
     """
     sent = Delivery.objects.filter(state__in=SENT_STATES).order_by()
     readers = sent.filter(campaign=campaign).order_by("address_hash")  # Hash order gives a random sample.
-    sample = readers.values_list("person", "contact")[:ASKED]
+    sample = readers.values_list("person", "contact")[:SAMPLE_SIZE]
     people, contacts = (
         ({key for key in keys if key} for keys in zip(*sample, strict=True)) if sample else ((), ())
     )
@@ -62,7 +66,7 @@ def count_previous_recipients(campaign: Campaign) -> int:
     """Count the recipients of the previous issue sent to the same audience, or return 0 if there is none."""
     issue_by_audience = {
         previous.audience: previous.issue_id
-        for previous in get_latest_campaign_per_audience(campaign.issue.letter, campaign)
+        for previous in get_latest_campaign_per_audience(campaign.issue.newsletter, campaign)
     }
     return (
         count_issue_recipients(issue_by_audience[campaign.audience])

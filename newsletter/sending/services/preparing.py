@@ -18,14 +18,14 @@ from cms.privacy.erasure_lock import wait_for_erasures
 from newsletter.audiences.models import Segment, address_hash
 from newsletter.audiences.services.recipients import KIND_LABELS, Recipient, get_recipients
 from newsletter.audiences.services.suppression_list import check_suppression_key
-from newsletter.letters.email import EmailContent, render_issue_email
-from newsletter.letters.preflight import run_preflight_checks
+from newsletter.issues.email import EmailContent, render_issue_email
+from newsletter.issues.preflight import run_preflight_checks
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import select_first_batch
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from newsletter.letters.models import IssuePage
+    from newsletter.issues.models import IssuePage
 
 
 BATCH_SIZE = 1000
@@ -68,20 +68,24 @@ def prepare_campaign(
         raise BusinessRuleError("Ce numéro n’est pas publié : publiez-le d’abord.")
     now = timezone.now()
     content = render_issue_email(issue, now)
-    if errors := [item.text for item in run_preflight_checks(issue, content, now) if item.stops]:
+    if errors := [item.text for item in run_preflight_checks(issue, content, now) if item.is_blocking]:
         raise BusinessRuleError(" ".join(errors))
     check_suppression_key()
-    selected = [recipient for recipient in get_recipients(issue.letter, *segments) if recipient.kind in kinds]
+    selected = [
+        recipient for recipient in get_recipients(issue.newsletter, *segments) if recipient.kind in kinds
+    ]
     candidates = _exclude_previous_recipients(issue, selected)
-    if not any(not item.out for item in candidates):
-        already_received = any(item.out in ALREADY_RECEIVED_REASONS.values() for item in candidates)
+    if not any(not item.exclusion_reason for item in candidates):
+        already_received = any(
+            item.exclusion_reason in ALREADY_RECEIVED_REASONS.values() for item in candidates
+        )
         raise BusinessRuleError(ALL_RECEIVED_MESSAGE if already_received else NO_RECIPIENTS_MESSAGE)
     campaign = _create_campaign(issue, content, candidates, now)
     campaign.segments.set(segments)
     rows = [build_delivery(campaign, item) for item in candidates]
     queued = [row for row in rows if row.state == State.QUEUED]
     for index in select_first_batch([row.domain for row in queued]):
-        queued[index].first = True
+        queued[index].is_in_first_batch = True
     Delivery.objects.bulk_create(rows, batch_size=BATCH_SIZE)
     if campaign.deliveries.count() != len(candidates):
         raise RuntimeError("a mailing was prepared for others than those it was made for")
@@ -99,7 +103,7 @@ def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) 
     if earlier.filter(state=State.SENDING).exists():
         raise BusinessRuleError("Des lettres de l’envoi annulé partent encore : réessayez dans une minute.")
     reasons: dict[str | tuple[int | None, int | None], str] = {}
-    received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(returns__kind__in=NOT_RECEIVED)
+    received = earlier.filter(state__in=ALREADY_RECEIVED_REASONS).exclude(bounces__kind__in=NOT_RECEIVED)
     for address, person, contact, state in received.values_list("address_hash", "person", "contact", "state"):
         reasons |= dict.fromkeys((address, (person, contact)), ALREADY_RECEIVED_REASONS[state])
     if not reasons:
@@ -107,7 +111,7 @@ def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) 
     return [
         replace(
             recipient,
-            out=recipient.out
+            exclusion_reason=recipient.exclusion_reason
             or reasons.get((recipient.person, recipient.contact))
             or reasons.get(address_hash(recipient.address), ""),
         )
@@ -116,7 +120,7 @@ def _exclude_previous_recipients(issue: IssuePage, candidates: list[Recipient]) 
 
 
 def _create_campaign(
-    issue: IssuePage, written: EmailContent, candidates: list[Recipient], now: datetime
+    issue: IssuePage, content: EmailContent, candidates: list[Recipient], now: datetime
 ) -> Campaign:
     """Create the campaign row. A constraint allows one unfinished campaign per issue, even under concurrency.
 
@@ -127,13 +131,13 @@ def _create_campaign(
         with transaction.atomic():
             return Campaign.objects.create(
                 issue=issue,
-                subject=written.subject,
-                preheader=written.preheader,
-                html=written.html,
-                text=written.text,
-                candidates=len(candidates),
+                subject=content.subject,
+                preheader=content.preheader,
+                html=content.html,
+                text=content.text,
+                candidate_count=len(candidates),
                 prepared_at=now,
-                fingerprint=compute_fingerprint(written, candidates),
+                fingerprint=compute_fingerprint(content, candidates),
             )
     except IntegrityError as error:
         raise BusinessRuleError("Un envoi de ce numéro n’est pas terminé : voyez « Envois ».") from error
@@ -145,7 +149,7 @@ def compute_fingerprint(content: EmailContent, candidates: Iterable[Recipient]) 
     for text in (content.subject, content.preheader, content.html, content.text):
         digest.update(text.encode() + b"\0")
     for recipient in candidates:
-        digest.update(f"{recipient.address}\0{bool(recipient.out)}\n".encode())
+        digest.update(f"{recipient.address}\0{bool(recipient.exclusion_reason)}\n".encode())
     return digest.hexdigest()
 
 
@@ -163,8 +167,8 @@ def build_delivery(campaign: Campaign, recipient: Recipient) -> Delivery:
             "salutation": f"Bonjour {name}," if name else "",
             "nom": name,
             "organisation": recipient.organisation,
-            "pourquoi": recipient.why,
+            "pourquoi": recipient.reason,
         },
-        why=recipient.out or recipient.why[:500],
-        state=State.EXCLUDED if recipient.out else State.QUEUED,
+        reason=recipient.exclusion_reason or recipient.reason[:500],
+        state=State.EXCLUDED if recipient.exclusion_reason else State.QUEUED,
     )

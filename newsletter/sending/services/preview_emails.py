@@ -16,13 +16,13 @@ from cms.mail.transports import (
     make_transport,
     require_envelope_address,
 )
-from newsletter.letters.email import personalize_with_sample, render_issue_email
+from newsletter.issues.email import personalize_with_sample, render_issue_email
 from newsletter.sending.mail_queue import LocalMailbox
 from newsletter.sending.mime import get_composer
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from newsletter.letters.models import IssuePage
+    from newsletter.issues.models import IssuePage
     from newsletter.sending.models import Delivery
 
 
@@ -40,7 +40,7 @@ def send_test_issue(*, issue: IssuePage, user: User, to: Iterable[str]) -> None:
             subject=f"[Essai] {personalized.subject}",
             text=personalized.text,
             html=personalized.html,
-            reply_to=issue.letter.reply_to,
+            reply_to=issue.newsletter.reply_to,
         )
 
 
@@ -53,7 +53,7 @@ def send_copy(*, delivery: Delivery, to: str) -> None:
     composer = get_composer(delivery.campaign_id)
     smtp = make_transport(local=LocalMailbox)
     try:
-        smtp.say_from(require_envelope_address(settings.LETTERS_RETURNS))
+        smtp.say_from(require_envelope_address(settings.NEWSLETTER_BOUNCE_ADDRESS))
         smtp.hear_from()
         smtp.say_to(require_envelope_address(to))
         smtp.hear_to()

@@ -21,12 +21,12 @@ class Progress:
     Attributes:
         counts: The number of deliveries in each state.
         rate: Deliveries completed per minute.
-        left: The estimated time remaining, or None if it is unknown.
+        time_left: The estimated time remaining, or None if it is unknown.
     """
 
     counts: dict
     rate: int
-    left: timedelta | None
+    time_left: timedelta | None
 
     @property
     def total(self) -> int:
@@ -34,11 +34,11 @@ class Progress:
 
     @property
     def done(self) -> int:
-        return self.total - sum(self.counts.get(state, 0) for state in State.at_work())
+        return self.total - sum(self.counts.get(state, 0) for state in State.in_progress())
 
     @property
     def minutes_left(self) -> int | None:
-        return max(1, round(self.left.total_seconds() / 60)) if self.left else None
+        return max(1, round(self.time_left.total_seconds() / 60)) if self.time_left else None
 
     @property
     def percent(self) -> int:
@@ -59,5 +59,5 @@ def get_campaign_progress(campaign: Campaign, now: datetime | None = None) -> Pr
     if stats["number"] < 2 or campaign.state != "sending" or campaign.is_in_first_batch:
         return Progress(counts, 0, None)
     rate = stats["number"] / max((now - stats["first"]).total_seconds() / 60, 1 / 60)
-    waiting = sum(counts.get(state, 0) for state in State.at_work())
+    waiting = sum(counts.get(state, 0) for state in State.in_progress())
     return Progress(counts, round(rate), timedelta(minutes=waiting / rate))

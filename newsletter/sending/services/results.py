@@ -17,11 +17,11 @@ from django.utils import timezone
 from cms.mail.bounce_reports import BounceKind
 from cms.site.traffic.downloads import DOCUMENTS
 from cms.site.traffic.models import Downloads, PageVisits
-from newsletter.audiences.models import Wish
-from newsletter.sending.models import Campaign, Delivery, Return
+from newsletter.audiences.models import SubscriptionPreference
+from newsletter.sending.models import Bounce, Campaign, Delivery
 
 if TYPE_CHECKING:
-    from newsletter.letters.models import IssuePage
+    from newsletter.issues.models import IssuePage
 
 
 State = Delivery.State
@@ -32,24 +32,24 @@ class CampaignResults:
     """The totals of one campaign.
 
     Attributes:
-        returned: Bounces, not counting complaints.
-        left: Opt-outs from the newsletter, or from all of them, between this campaign and the next.
-        reads: Views of the issue's page on the site.
+        bounced: Bounces, not counting complaints.
+        opt_outs: Opt-outs from the newsletter, or from all of them, between this campaign and the next.
+        page_views: Views of the issue's page on the site.
         downloads: Downloads of the issue's documents, from the month of sending onwards.
     """
 
     sent: int = 0
     refused: int = 0
     uncertain: int = 0
-    returned: int = 0
+    bounced: int = 0
     complaints: int = 0
-    left: int = 0
-    reads: int = 0
+    opt_outs: int = 0
+    page_views: int = 0
     downloads: int = 0
 
     @property
     def delivered(self) -> int:
-        return self.sent - self.returned
+        return self.sent - self.bounced
 
 
 def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignResults]:
@@ -60,7 +60,7 @@ def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignRes
     for campaign_id, state, number in rows.values_list("campaign", "state").annotate(Count("pk")):
         states[campaign_id][state] = number
     bounces: dict[int, Counter[str]] = defaultdict(Counter)
-    bounce_rows = Return.objects.filter(delivery__campaign__in=campaigns).order_by()
+    bounce_rows = Bounce.objects.filter(delivery__campaign__in=campaigns).order_by()
     for campaign_id, kind, number in bounce_rows.values_list("delivery__campaign", "kind").annotate(
         Count("delivery", distinct=True)
     ):
@@ -75,10 +75,10 @@ def get_campaign_results(campaigns: Iterable[Campaign]) -> dict[int, CampaignRes
             sent=states[item.pk][State.ACCEPTED],
             refused=states[item.pk][State.REJECTED],
             uncertain=states[item.pk][State.UNCERTAIN],
-            returned=sum(number for kind, number in bounces[item.pk].items() if kind != BounceKind.COMPLAINT),
+            bounced=sum(number for kind, number in bounces[item.pk].items() if kind != BounceKind.COMPLAINT),
             complaints=bounces[item.pk][BounceKind.COMPLAINT],
-            left=opt_outs[item.pk],
-            reads=reads.get(item.issue_id, 0),
+            opt_outs=opt_outs[item.pk],
+            page_views=reads.get(item.issue_id, 0),
             downloads=downloads[item.pk],
         )
         for item in campaigns
@@ -91,22 +91,24 @@ def _count_opt_outs(campaigns: list[Campaign]) -> Counter[int | None]:
     An opt-out from one newsletter counts for its latest campaign at that time. An opt-out from all of them
     counts for the last campaign that the person received.
     """
-    letters = {item.issue.letter_id for item in campaigns}
+    newsletters = {item.issue.newsletter_id for item in campaigns}
     start_times = defaultdict(list)
-    rows = Campaign.objects.begun().filter(issue__letter__in=letters)
-    for letter, leaves_at, approved_at, campaign_id in rows.values_list(
-        "issue__letter", "leaves_at", "approved_at", "pk"
+    rows = Campaign.objects.started().filter(issue__newsletter__in=newsletters)
+    for newsletter, scheduled_at, approved_at, campaign_id in rows.values_list(
+        "issue__newsletter", "scheduled_at", "approved_at", "pk"
     ):
-        start_times[letter].append((leaves_at or approved_at, campaign_id))
+        start_times[newsletter].append((scheduled_at or approved_at, campaign_id))
     columns = ("person", "contact", "at")
     opt_outs = {
-        (_get_last_campaign_before(at, start_times[letter]), person, contact)
-        for letter, person, contact, at in Wish.objects.filter(
-            letter__in=start_times, wants=False
-        ).values_list("letter", *columns)
+        (_get_last_campaign_before(at, start_times[newsletter]), person, contact)
+        for newsletter, person, contact, at in SubscriptionPreference.objects.filter(
+            newsletter__in=start_times, is_subscribed=False
+        ).values_list("newsletter", *columns)
     }
     # The subscription form also records a general opt-out, for a suppressed address that subscribes again.
-    general_opt_outs = Wish.objects.filter(letter=None, wants=False).exclude(source=Wish.Source.FORM)
+    general_opt_outs = SubscriptionPreference.objects.filter(newsletter=None, is_subscribed=False).exclude(
+        source=SubscriptionPreference.Source.FORM
+    )
     opted_out = Q(person__in=general_opt_outs.values("person")) | Q(
         contact__in=general_opt_outs.values("contact")
     )

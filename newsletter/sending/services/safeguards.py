@@ -34,12 +34,12 @@ def pause_failing_campaigns(campaign_ids: Iterable[int]) -> None:
 
     For a crisis alert, self-registered recipients are not counted.
     """
-    sending = Campaign.objects.filter(pk__in=campaign_ids, state="sending").only("pk", "watched_from")
-    for campaign in sending.annotate(in_crisis=F("issue__letter__for_crises")):
-        settled = campaign.deliveries.filter(settled_at__gte=campaign.watched_from)
+    sending = Campaign.objects.filter(pk__in=campaign_ids, state="sending").only("pk", "failures_reviewed_at")
+    for campaign in sending.annotate(in_crisis=F("issue__newsletter__is_for_crises")):
+        settled = campaign.deliveries.filter(settled_at__gte=campaign.failures_reviewed_at)
         if campaign.in_crisis:
             settled = settled.exclude(UNVERIFIED_RECIPIENTS)
-        bounced = settled.filter(returns__kind__in=COUNTED_BOUNCE_KINDS).distinct().count()
+        bounced = settled.filter(bounces__kind__in=COUNTED_BOUNCE_KINDS).distinct().count()
         refused = settled.filter(state=State.REJECTED).count() + bounced
         if refused < MIN_FAILURES_TO_PAUSE:
             continue
@@ -56,14 +56,14 @@ def pause_automatically(campaign: Campaign, reason: str) -> None:
     campaign = Campaign.objects.select_for_update(of=("self",)).get(pk=campaign.pk)
     if campaign.state != Campaign.State.SENDING:
         return
-    campaign.state, campaign.held_because = Campaign.State.PAUSED, reason
-    campaign.save(update_fields=["state", "held_because"])
+    campaign.state, campaign.pause_reason = Campaign.State.PAUSED, reason
+    campaign.save(update_fields=["state", "pause_reason"])
     audit.record(campaign, "sending.hold")
     for address in get_staff_emails(pk=campaign.approved_by_id, reading=campaign):
         queue_email(
             kind="sending.held",
             to=address,
-            template="sending/held",
+            template="sending/paused",
             context={"campaign": campaign, "path": campaign.get_backoffice_url()},
         )
 
@@ -73,10 +73,10 @@ def schedule_remaining_recipients() -> None:
 
     Deferred e-mails are not waited for, because a server may defer them for days.
     """
-    waiting = Campaign.objects.filter(state="sending", rest_at=None)
-    first = Q(first=True, state__in=State.at_work(), not_before=None)
+    waiting = Campaign.objects.filter(state="sending", remaining_start_at=None)
+    first = Q(is_in_first_batch=True, state__in=State.in_progress(), not_before=None)
     for campaign in waiting.only("pk"):
         if not campaign.deliveries.filter(first).exists():
-            Campaign.objects.filter(pk=campaign.pk, rest_at=None).update(
-                rest_at=timezone.now() + FIRST_BATCH_DELAY
+            Campaign.objects.filter(pk=campaign.pk, remaining_start_at=None).update(
+                remaining_start_at=timezone.now() + FIRST_BATCH_DELAY
             )

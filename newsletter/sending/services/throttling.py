@@ -13,7 +13,8 @@ from django.db.models import Q, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from newsletter.sending.models import Campaign, Delivery, Lane
+from newsletter.issues.models import Newsletter
+from newsletter.sending.models import Campaign, Delivery, RateLimit
 from newsletter.sending.rules import apply_rate_limit, is_office_time, is_throttling_reply
 
 State = Delivery.State
@@ -25,22 +26,22 @@ def lock_next_deliveries(limit: int) -> list[int]:
     due = Delivery.objects.filter(
         Q(not_before=None) | Q(not_before__lte=Now()), _get_sendable_filter(), state=State.QUEUED
     ).order_by("pk")
-    rate_limits = list(Lane.objects.select_for_update().annotate(database_now=Now()).order_by("pk"))
+    rate_limits = list(RateLimit.objects.select_for_update().annotate(database_now=Now()).order_by("pk"))
     for rate_limit in rate_limits:
-        if not rate_limit.names:
+        if not rate_limit.domain_list:
             limit = _get_capacity(rate_limit, limit)
     ids: list[int] = []
     limited_domains = []
     for rate_limit in rate_limits:
-        if rate_limit.names:
-            limited_domains += rate_limit.names
-            waiting = due.filter(domain__in=rate_limit.names)
+        if rate_limit.domain_list:
+            limited_domains += rate_limit.domain_list
+            waiting = due.filter(domain__in=rate_limit.domain_list)
             ids += _consume_capacity(
                 rate_limit, _lock_ids(waiting, _get_capacity(rate_limit, limit - len(ids)))
             )
     ids += _lock_ids(due.exclude(domain__in=limited_domains) if limited_domains else due, limit - len(ids))
     for rate_limit in rate_limits:
-        if not rate_limit.names:
+        if not rate_limit.domain_list:
             _consume_capacity(rate_limit, ids)
     return ids
 
@@ -51,11 +52,14 @@ def _get_sendable_filter() -> Q:
     in_office_time = is_office_time(timezone.localtime(now))
     open_to_all: list[int] = []
     first_batch_only: list[int] = []
-    rows = Campaign.objects.filter(state="sending").values_list("pk", "rest_at", "issue__letter__hours")
-    for campaign, rest_at, hours in rows:
-        if in_office_time or hours != "office":
-            (open_to_all if rest_at and rest_at <= now else first_batch_only).append(campaign)
-    return Q(campaign__in=open_to_all) | Q(campaign__in=first_batch_only, first=True)
+    rows = Campaign.objects.filter(state="sending").values_list(
+        "pk", "remaining_start_at", "issue__newsletter__sending_hours"
+    )
+    for campaign, remaining_start_at, hours in rows:
+        if in_office_time or hours != Newsletter.SendingHours.OFFICE:
+            is_open_to_all = remaining_start_at and remaining_start_at <= now
+            (open_to_all if is_open_to_all else first_batch_only).append(campaign)
+    return Q(campaign__in=open_to_all) | Q(campaign__in=first_batch_only, is_in_first_batch=True)
 
 
 def _lock_ids(rows: QuerySet[Delivery], limit: int) -> list[int]:
@@ -64,24 +68,23 @@ def _lock_ids(rows: QuerySet[Delivery], limit: int) -> list[int]:
     return list(rows.select_for_update(skip_locked=True).values_list("pk", flat=True)[:limit])
 
 
-def _get_capacity(rate_limit: Lane, requested: int) -> int:
+def _get_capacity(rate_limit: RateLimit, requested: int) -> int:
     """Return how many of the requested e-mails a rate limit allows now."""
-    if rate_limit.paused_until and rate_limit.paused_until > rate_limit.database_now:
+    if rate_limit.is_paused_at(rate_limit.database_now):
         return 0
-    return (
-        apply_rate_limit(rate_limit.free_at, rate_limit.database_now, rate_limit.per_minute, requested)[0]
-        if rate_limit.per_minute
-        else requested
-    )
+    if not rate_limit.per_minute:
+        return requested
+    now = rate_limit.database_now
+    return apply_rate_limit(rate_limit.next_send_at, now, rate_limit.per_minute, requested)[0]
 
 
-def _consume_capacity(rate_limit: Lane, ids: list[int]) -> list[int]:
+def _consume_capacity(rate_limit: RateLimit, ids: list[int]) -> list[int]:
     """Count deliveries against a rate limit, and return their IDs unchanged."""
     if rate_limit.per_minute and ids:
-        free_at = apply_rate_limit(
-            rate_limit.free_at, rate_limit.database_now, rate_limit.per_minute, len(ids)
+        next_send_at = apply_rate_limit(
+            rate_limit.next_send_at, rate_limit.database_now, rate_limit.per_minute, len(ids)
         )[1]
-        Lane.objects.filter(pk=rate_limit.pk).update(free_at=free_at)
+        RateLimit.objects.filter(pk=rate_limit.pk).update(next_send_at=next_send_at)
     return ids
 
 
@@ -93,13 +96,13 @@ def slow_down(domain: str, code: int | None, reply: str) -> None:
     rate_limit = next(
         (
             rate_limit
-            for rate_limit in Lane.objects.select_for_update().order_by("pk")
-            if domain in rate_limit.names
+            for rate_limit in RateLimit.objects.select_for_update().order_by("pk")
+            if domain in rate_limit.domain_list
         ),
         None,
     )
     rate_limit = (
-        rate_limit or Lane.objects.get_or_create(domains=domain)[0]
+        rate_limit or RateLimit.objects.get_or_create(domains=domain)[0]
     )  # Another sender may create it concurrently.
-    rate_limit.paused_until, rate_limit.said = timezone.now() + THROTTLE_PAUSE, f"{code} {reply}"[:300]
+    rate_limit.paused_until, rate_limit.last_reply = timezone.now() + THROTTLE_PAUSE, f"{code} {reply}"[:300]
     rate_limit.save()

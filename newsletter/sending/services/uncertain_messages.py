@@ -19,11 +19,11 @@ State = Delivery.State
 
 
 @transaction.atomic
-def resolve_uncertain_deliveries(*, campaign: Campaign, again: bool, user: User | None = None) -> int:
+def resolve_uncertain_deliveries(*, campaign: Campaign, resend: bool, user: User | None = None) -> int:
     """Resend a campaign's uncertain deliveries, or mark them as accepted, and return their number.
 
     Args:
-        again: Whether to resend them. They keep their Message-ID.
+        resend: Whether to resend them. They keep their Message-ID.
 
     Raises:
         BusinessRuleError: No delivery is uncertain.
@@ -33,12 +33,12 @@ def resolve_uncertain_deliveries(*, campaign: Campaign, again: bool, user: User 
     number = uncertain.count()
     if not number:
         raise BusinessRuleError("Aucun message n’est incertain.")
-    if again:
+    if resend:
         uncertain.update(state=State.QUEUED, lease_owner="", lease_until=None, settled_at=None)
         campaign.state, campaign.ended_at = Campaign.State.SENDING, None
     else:
         uncertain.update(state=State.ACCEPTED, lease_owner="", settled_at=timezone.now())
         campaign.state = Campaign.State.SENT
     campaign.save(update_fields=["state", "ended_at"])
-    audit.record(campaign, "sending.resolve", user=user, data={"again": again, "number": number})
+    audit.record(campaign, "sending.resolve", user=user, data={"resend": resend, "number": number})
     return number

@@ -91,7 +91,7 @@ SOURCES = {
     "site.telechargements": _traffic_source("downloads"),
     "site.actualites": Source(network_output.count_news, "editorial_follow_up"),
     "site.medicaments": Source(network_output.count_drug_sheets, "knowledge_sheets_by_year", is_dated=False),
-    "lettres.numeros": Source(network_output.count_newsletter_issues, "letters_results"),
+    "lettres.numeros": Source(network_output.count_newsletter_issues, "newsletter_results"),
     "formations.sessions": Source(network_output.count_course_sessions, "coursesession:index"),
     "formations.apprenants": Source(
         network_output.count_learners,

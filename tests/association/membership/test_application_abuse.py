@@ -84,7 +84,7 @@ def test_ipv6_subscriber_prefix_counts_as_one_client(visitor, set_rate_limit):
 
 
 def test_global_hourly_limit_blocks_repeat_senders(visitor, settings):
-    settings.APPLICATIONS_AN_HOUR = 2
+    settings.MAX_APPLICATIONS_PER_HOUR = 2
     for rank in range(2):
         data = typed(contact_email=f"a{rank}@essais.invalid")
         assert visitor.post(FORM, data, REMOTE_ADDR="192.0.2.1").status_code == 302

@@ -15,8 +15,8 @@ from association.people.services.emails import add_email
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.services import queue_raw_email
-from newsletter.audiences.services import links as letter_links
-from newsletter.letters.models import Letter
+from newsletter.audiences.services import links as newsletter_links
+from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.training import making
 from tests.training.conftest import site as site
@@ -151,15 +151,15 @@ def test_link_already_sent_to_unverified_email_gives_no_access(course, made_up_s
 
 def test_footer_link_sent_to_unverified_email_gives_no_access():
     """Otherwise the author of the fake record could unsubscribe the colleague from every newsletter."""
-    newsletter = Letter.objects.create(name="La lettre", slug="la-lettre", reply_to="a@exemple.invalid")
+    newsletter = Newsletter.objects.create(name="La lettre", slug="la-lettre", reply_to="a@exemple.invalid")
     real = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
     second, fake = (factories.person(first_name="Éva", last_name="Durand") for _ in range(2))
     add_email(person=second, address="eva@libre.invalid")
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
-    tokens = [letter_links.make_recipient_token(person, newsletter) for person in (second, fake)]
+    tokens = [newsletter_links.make_recipient_token(person, newsletter) for person in (second, fake)]
     for other in (second, fake):
         merge(model="people.Person", kept_id=real.pk, absorbed_id=other.pk, user=None)
-    assert [letter_links.load_recipient_token(token) for token in tokens] == [(real, newsletter), None]
+    assert [newsletter_links.load_recipient_token(token) for token in tokens] == [(real, newsletter), None]
 
 
 def test_unverified_email_is_not_used_even_when_no_other_is_known():

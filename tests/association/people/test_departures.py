@@ -21,9 +21,9 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message, State
 from cms.mail.services import queue_email
-from newsletter.audiences.models import Wish
+from newsletter.audiences.models import SubscriptionPreference
 from newsletter.audiences.services.preferences import get_subscriber_preferences, record_preference
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from tests import factories
 from tests.association.governance import making
 from tests.training.conftest import site as site
@@ -49,8 +49,13 @@ def surgeon(course, told_at_once):
     factories.group_role(factories.working_group(name="Sein", slug="sein"), person, role="lead")
     full_session = session(course, capacity=1)
     signed_up(full_session, person, professional(2))
-    newsletter = Letter.objects.create(name="La lettre du réseau", slug="lettre")
-    record_preference(who=person, letter=newsletter, wants=True, source=Wish.Source.STAFF)
+    newsletter = Newsletter.objects.create(name="La lettre du réseau", slug="lettre")
+    record_preference(
+        subscriber=person,
+        newsletter=newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.STAFF,
+    )
     return person
 
 

@@ -17,7 +17,7 @@ def get_envelope_sender(sink):
 
 @pytest.fixture
 def message(sink, letter, settings):
-    settings.LETTERS_MAILBOX = "imap://retours@reseau.invalid/INBOX"
+    settings.NEWSLETTER_BOUNCE_MAILBOX = "imap://retours@reseau.invalid/INBOX"
     message = letter()
     drain(message_queue)
     return message

@@ -12,7 +12,7 @@ from cms.imports.formats import get_format
 from cms.imports.undo import undo
 from cms.mail.models import Message
 from cms.privacy.retention import get_retention_rules
-from newsletter.audiences.models import Contact, Suppression, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference, Suppression
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
@@ -98,13 +98,18 @@ def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager):
     assert get_suppression_reason("left@presse.invalid"), "only its owner lifts it"
 
 
-def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, letter, reader):
+def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, newsletter, reader):
     """The export names neither the newsletter nor the source of consent, so the form asks for them once."""
-    letter.basis = letter.Basis.CONSENT
-    letter.save()
+    newsletter.legal_basis = newsletter.LegalBasis.CONSENT
+    newsletter.save()
     opted_out = Contact.objects.create(address="left@presse.invalid", source=SOURCE)
     for recipient in (opted_out, reader):  # The reader, Anne, is a person of the network and not a contact.
-        record_preference(who=recipient, letter=letter, wants=False, source=Wish.Source.LINK)
+        record_preference(
+            subscriber=recipient,
+            newsletter=newsletter,
+            is_subscribed=False,
+            source=SubscriptionPreference.Source.LINK,
+        )
     suppress(address="aside@presse.invalid", reason="objection")
     addresses = ["new@presse.invalid", opted_out.address, "aside@presse.invalid", "anne@exemple.invalid"]
     lines = [{"E-mail": address, "Statut": "Abonné"} for address in addresses]
@@ -113,7 +118,7 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, lette
     form = manager.get(url).context["form"]
     assert {"Abonné à", "Source", "Connue depuis le"} == {field.label for field in form.needed}
     answers = {
-        "Abonné à": letter.name,
+        "Abonné à": newsletter.name,
         "Source": "Formulaire de notre ancien site",
         "Connue depuis le": "2019",
     }
@@ -122,40 +127,58 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, lette
     assert "1 contact abonné à une lettre" in preview
     assert preview.count("Cette adresse l’a refusée ici") == 2
     confirm(batch=batch, user=UserFactory())
-    assert [row.address for row in get_recipients(letter) if not row.out] == ["new@presse.invalid"]
-    preference = Wish.objects.get(source=Wish.Source.IMPORT)
+    assert [row.address for row in get_recipients(newsletter) if not row.exclusion_reason] == [
+        "new@presse.invalid"
+    ]
+    preference = SubscriptionPreference.objects.get(source=SubscriptionPreference.Source.IMPORT)
     assert format_start_date(timezone.localtime(preference.at)) == "2019"
     assert preference.proof == {"evidence": "Formulaire de notre ancien site"}
     assert not Message.objects.exists()
     headings, rows = get_format("contacts").exported()
     assert set(states(upload("contacts", [headings, *rows]))) == {"unchanged"}
     undo(batch=batch, user=None)
-    assert not Wish.objects.filter(wants=True, source=Wish.Source.IMPORT).exists()
+    assert not SubscriptionPreference.objects.filter(
+        is_subscribed=True, source=SubscriptionPreference.Source.IMPORT
+    ).exists()
 
 
-def test_opt_out_survives_contact_deletion(letter):
+def test_opt_out_survives_contact_deletion(newsletter):
     contact = Contact.objects.create(address="anne@presse.invalid", source=SOURCE, known_since="2020-01-01")
-    record_preference(who=contact, letter=None, wants=False, source=Wish.Source.LINK)
-    Wish.objects.update(at="2020-01-02T00:00Z")
+    record_preference(
+        subscriber=contact, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.LINK
+    )
+    SubscriptionPreference.objects.update(at="2020-01-02T00:00Z")
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "audiences.contacts")
     rule.carry_out(rule.due(timezone.now() - timedelta(days=365 * 3)))
     assert not Contact.objects.exists()
     assert Suppression.objects.get().reason == "objection"
 
 
-def test_long_standing_subscriber_is_not_purged(letter):
+def test_long_standing_subscriber_is_not_purged(newsletter):
     contact = Contact.objects.create(address="anne@presse.invalid", source=SOURCE, known_since="2020-01-01")
-    record_preference(who=contact, letter=letter, wants=True, source=Wish.Source.FORM)
-    Wish.objects.update(at="2020-01-02T00:00Z")
+    record_preference(
+        subscriber=contact,
+        newsletter=newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.FORM,
+    )
+    SubscriptionPreference.objects.update(at="2020-01-02T00:00Z")
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "audiences.contacts")
     assert not rule.due(timezone.now()).exists()
 
 
-def test_unsubscribed_contact_is_eventually_purged(letter):
+def test_unsubscribed_contact_is_eventually_purged(newsletter):
     contact = Contact.objects.create(address="anne@presse.invalid", source=SOURCE, known_since="2020-01-01")
-    record_preference(who=contact, letter=letter, wants=True, source=Wish.Source.FORM)
-    Wish.objects.update(at="2020-01-02T00:00Z")
-    record_preference(who=contact, letter=None, wants=False, source=Wish.Source.LINK)
-    Wish.objects.filter(wants=False).update(at="2020-02-02T00:00Z")
+    record_preference(
+        subscriber=contact,
+        newsletter=newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.FORM,
+    )
+    SubscriptionPreference.objects.update(at="2020-01-02T00:00Z")
+    record_preference(
+        subscriber=contact, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.LINK
+    )
+    SubscriptionPreference.objects.filter(is_subscribed=False).update(at="2020-02-02T00:00Z")
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "audiences.contacts")
     assert list(rule.due(timezone.now() - timedelta(days=365 * 3))) == [contact]

@@ -8,7 +8,7 @@ from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.stored_answers import store_answer
 from cms.imports.uploads import save_column_mapping
-from newsletter.audiences.models import Contact, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.suppression_list import get_suppression_reason, suppress
 from tests.cms.backoffice.forms import shown
 from tests.cms.imports.files import states, upload
@@ -64,10 +64,10 @@ ignored1@x.invalid;En attente;;""",
 }
 
 
-def stage_export(content, letter, name="export.csv"):
+def stage_export(content, newsletter, name="export.csv"):
     """Upload a file, accept the suggested columns, and fill in the newsletter, the source and the date."""
     batch = upload("contacts", content.encode(), name=name)
-    typed = {"Abonné à": letter.name, "Source": "Ancien site", "Connue depuis le": "2019"}
+    typed = {"Abonné à": newsletter.name, "Source": "Ancien site", "Connue depuis le": "2019"}
     blank = ColumnMappingForm(get_format("contacts"), batch)
     data = {field.name: field.initial or "" for field in blank}
     data |= {field.name: typed[field.label] for field in blank.needed if field.label in typed}
@@ -78,7 +78,7 @@ def stage_export(content, letter, name="export.csv"):
 
 
 def get_outcome(address):
-    if Wish.objects.filter(contact__address=address, wants=True).exists():
+    if SubscriptionPreference.objects.filter(contact__address=address, is_subscribed=True).exists():
         return "subscribed"
     return get_suppression_reason(address) or (
         "contact" if Contact.objects.filter(address=address).exists() else "ignored"
@@ -86,8 +86,8 @@ def get_outcome(address):
 
 
 @pytest.mark.parametrize("name", EXPORTS)
-def test_export_subscribes_only_confirmed_contacts_who_did_not_opt_out_or_bounce(letter, name):
-    batch = stage_export(EXPORTS[name], letter, name)
+def test_export_subscribes_only_confirmed_contacts_who_did_not_opt_out_or_bounce(newsletter, name):
+    batch = stage_export(EXPORTS[name], newsletter, name)
     assert set(states(batch)) == {"new"}
     if batch.rows.filter(included=True).exists():
         confirm(batch=batch, user=None)
@@ -97,24 +97,24 @@ def test_export_subscribes_only_confirmed_contacts_who_did_not_opt_out_or_bounce
     ]
 
 
-def test_opt_out_column_is_read_although_an_earlier_import_ignored_it(letter):
+def test_opt_out_column_is_read_although_an_earlier_import_ignored_it(newsletter):
     store_answer("colonne:contacts/email blacklisted", "")
-    batch = stage_export(EXPORTS["brevo.csv"], letter)
+    batch = stage_export(EXPORTS["brevo.csv"], newsletter)
     assert "EMAIL_BLACKLISTED" not in " ".join(batch.notes)
     confirm(batch=batch, user=None)
     assert get_outcome("objection1@x.invalid") == "objection"
 
 
-def test_opt_out_on_a_refused_duplicate_row_prevents_the_subscription(letter):
-    batch = stage_export("email,unsubscribed\na@x.invalid,f\na@x.invalid,t", letter)
+def test_opt_out_on_a_refused_duplicate_row_prevents_the_subscription(newsletter):
+    batch = stage_export("email,unsubscribed\na@x.invalid,f\na@x.invalid,t", newsletter)
     assert states(batch) == {"new": 1, "refused": 1}
     confirm(batch=batch, user=None)
     assert get_outcome("a@x.invalid") == "objection"
 
 
-def test_opt_out_on_a_refused_row_counts_although_nothing_else_is_imported(manager, letter):
-    confirm(batch=stage_export("email,unsubscribed\na@x.invalid,f", letter), user=None)
-    batch = stage_export("email,unsubscribed\na@x.invalid,f\na@x.invalid,t", letter)
+def test_opt_out_on_a_refused_row_counts_although_nothing_else_is_imported(manager, newsletter):
+    confirm(batch=stage_export("email,unsubscribed\na@x.invalid,f", newsletter), user=None)
+    batch = stage_export("email,unsubscribed\na@x.invalid,f\na@x.invalid,t", newsletter)
     url = reverse("imports:batch", args=[batch.pk])
     preview = manager.get(url)
     assert "Bloquer 1 adresse" in shown(preview)
@@ -124,13 +124,13 @@ def test_opt_out_on_a_refused_row_counts_although_nothing_else_is_imported(manag
     assert get_suppression_reason("a@x.invalid") == "objection"
 
 
-def test_first_name_of_an_export_is_part_of_the_name(letter):
-    confirm(batch=stage_export("EMAIL;NOM;PRENOM\nsami@x.invalid;Delpech;Sami", letter), user=None)
+def test_first_name_of_an_export_is_part_of_the_name(newsletter):
+    confirm(batch=stage_export("EMAIL;NOM;PRENOM\nsami@x.invalid;Delpech;Sami", newsletter), user=None)
     assert Contact.objects.get().name == "Sami Delpech"
 
 
-def test_unknown_status_has_no_preselected_answer(letter):
-    (question,) = stage_export("email,statut\na@x.invalid,Inactif", letter).rows.get().messages
+def test_unknown_status_has_no_preselected_answer(newsletter):
+    (question,) = stage_export("email,statut\na@x.invalid,Inactif", newsletter).rows.get().messages
     assert not question["likely"]
 
 
@@ -138,20 +138,20 @@ def make_list(subscribers):
     return "email,unsubscribed\n" + "".join(f"{number}@x.invalid,f\n" for number in range(subscribers))
 
 
-def test_many_subscribers_without_any_opt_out_are_imported_only_after_an_answer(manager, letter):
-    batch = stage_export(make_list(50), letter)
+def test_many_subscribers_without_any_opt_out_are_imported_only_after_an_answer(manager, newsletter):
+    batch = stage_export(make_list(50), newsletter)
     preview = shown(manager.get(reverse("imports:batch", args=[batch.pk])))
     assert "abonne 50 contacts et ne contient aucune désinscription" in preview
     url = reverse("imports:confirm", args=[batch.pk])
     assert "cochez d’abord la case" in shown(manager.post(url, {"vu": "1"}, follow=True))
-    assert not Wish.objects.exists()
+    assert not SubscriptionPreference.objects.exists()
     manager.post(url, {"vu": "1", "answered": "on"})
-    assert Wish.objects.count() == 50
+    assert SubscriptionPreference.objects.count() == 50
 
 
 @pytest.mark.parametrize(
     "content", [make_list(49), make_list(50) + "known@x.invalid,t"], ids=["few", "opt-out"]
 )
-def test_short_list_or_list_with_an_opt_out_asks_nothing(letter, content):
+def test_short_list_or_list_with_an_opt_out_asks_nothing(newsletter, content):
     suppress(address="known@x.invalid", reason="objection")
-    assert confirm(batch=stage_export(content, letter), user=None).status == "confirmed"
+    assert confirm(batch=stage_export(content, newsletter), user=None).status == "confirmed"

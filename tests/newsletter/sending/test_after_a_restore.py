@@ -36,7 +36,7 @@ def restored():
 
 def scheduled(campaign, hour):
     apply_campaign_action(
-        campaign=campaign, what=CampaignAction.SCHEDULE, seen=campaign.fingerprint, leaves_at=hour
+        campaign=campaign, action=CampaignAction.SCHEDULE, fingerprint=campaign.fingerprint, scheduled_at=hour
     )
 
 
@@ -47,7 +47,7 @@ def test_possibly_sent_mailing_does_not_resume_automatically(campaign, sink, was
     else:
         approved(campaign)
     if was == "paused":
-        apply_campaign_action(campaign=campaign, what=CampaignAction.PAUSE)
+        apply_campaign_action(campaign=campaign, action=CampaignAction.PAUSE)
     restored()
     start_scheduled_campaigns()
     send_messages()
@@ -55,7 +55,7 @@ def test_possibly_sent_mailing_does_not_resume_automatically(campaign, sink, was
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.SETTLING
 
-    assert resolve_uncertain_deliveries(campaign=campaign, again=True) == 2
+    assert resolve_uncertain_deliveries(campaign=campaign, resend=True) == 2
     drain(newsletter_queue)
     assert len(sink.taken) == 2
 

@@ -21,8 +21,8 @@ from newsletter.audiences.services.suppression_list import get_suppression_reaso
 from newsletter.sending.backoffice import dashboard
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.mime import NEWSLETTER_QUEUE_NAME, Composer
-from newsletter.sending.models import Delivery, Return
-from newsletter.sending.services.newsletter_bounces import record_delivery_bounce
+from newsletter.sending.models import Bounce, Delivery
+from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.cms.mail import imap_server
 from tests.cms.mail.returned import absence, complaint, exim, microsoft_365, qmail, report, yahoo
@@ -44,25 +44,27 @@ def sent(issue, press, sink):
 def box(settings):
     with imap_server.mailbox() as server:
         port = server.server_address[1]
-        settings.LETTERS_MAILBOX = f"imap://retours%40reseau.invalid:s%3Acret@127.0.0.1:{port}/INBOX"
+        settings.NEWSLETTER_BOUNCE_MAILBOX = (
+            f"imap://retours%40reseau.invalid:s%3Acret@127.0.0.1:{port}/INBOX"
+        )
         yield server
 
 
-def back(letter):
+def back(newsletter):
     """Return the return path (envelope sender) of a delivery."""
-    return bounces.make_return_address(NEWSLETTER_QUEUE_NAME, letter.pk)
+    return bounces.make_return_address(NEWSLETTER_QUEUE_NAME, newsletter.pk)
 
 
 def test_message_has_its_own_return_path(sent, sink):
     assert f"MAIL FROM:<{back(sent)}>".lower() in [line.lower() for line in sink.said]
 
 
-def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, letter, press):
+def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, newsletter, press):
     box.receive(report(back(sent)))
     assert bounces.read_mailbox() == (1, 0)
     assert box.messages == {}
     assert Suppression.objects.get().reason == "gone"
-    assert [recipient.out for recipient in get_recipients(letter, press)] == [
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter, press)] == [
         "est écarté : l’adresse n’existe plus"
     ]
 
@@ -79,7 +81,7 @@ def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, letter, pr
 def test_soft_bounce_policy_rejection_or_delay_suppresses_nothing(sent, box, status, action, kinds):
     box.receive(report(back(sent), status=status, action=action))
     bounces.read_mailbox()
-    assert [bounce.kind for bounce in Return.objects.all()] == kinds
+    assert [bounce.kind for bounce in Bounce.objects.all()] == kinds
     assert not Suppression.objects.exists()
 
 
@@ -107,7 +109,7 @@ MICROSOFT = {"status": "5.4.1", "said": "550 5.4.1 Recipient address rejected:\n
 def test_bounce_formats_of_each_mail_server_are_classified(sent, box, written, answer, kind):
     box.receive(written(back(sent), **answer))
     assert bounces.read_mailbox() == (1, 0)
-    assert Return.objects.get().kind == kind
+    assert Bounce.objects.get().kind == kind
     assert Suppression.objects.exists() == (kind == "gone")
 
 
@@ -136,7 +138,7 @@ def test_forged_bounce_suppresses_nothing(sent, box):
     forged = back(sent).replace(f".{sent.pk}.", f".{sent.pk + 1}.")
     box.receive(report(forged))
     assert bounces.read_mailbox() == (0, 1)
-    assert not Return.objects.exists()
+    assert not Bounce.objects.exists()
 
 
 #: MIME parts nested beyond Python's recursion limit.
@@ -159,7 +161,7 @@ def test_hostile_mail_to_return_path_does_not_stop_bounce_processing(sent, box):
     box.receive(to + report_header + status)
     box.receive(to + b'Content-Type: multipart/mixed; a="' + b";" * 700_000 + b"\r\n\r\nBonjour")
     box.receive(report(back(sent)))
-    assert sum(bounces.read_mailbox()) == 3 and Return.objects.exists()
+    assert sum(bounces.read_mailbox()) == 3 and Bounce.objects.exists()
 
 
 def test_dashboard_names_the_domain_that_blocks_the_sender(sent):
@@ -173,7 +175,7 @@ def test_duplicate_bounce_is_counted_once(sent, box):
     for _ in range(2):
         box.receive(report(back(sent), status="5.2.2"))
     bounces.read_mailbox()
-    assert Return.objects.count() == 1
+    assert Bounce.objects.count() == 1
 
 
 def test_repeated_full_mailbox_is_treated_as_hard_bounce(sent):
@@ -191,23 +193,25 @@ def test_repeated_full_mailbox_is_treated_as_hard_bounce(sent):
 # Relay webhooks.
 
 
-def notice(client, said, secret="reseau:secret"):
+def notice(client, payload, secret="reseau:secret"):
     """Send an authenticated relay webhook."""
     headers = {"Authorization": f"Basic {base64.b64encode(secret.encode()).decode()}"}
-    return client.post(reverse("letters_notices"), said, content_type="application/json", headers=headers)
+    return client.post(
+        reverse("newsletter_relay_webhook"), payload, content_type="application/json", headers=headers
+    )
 
 
-def brevo(client, event, secret="reseau:secret", **said):
+def brevo(client, event, secret="reseau:secret", **fields):
     """Post a Brevo webhook event about the only delivery."""
     custom = json.dumps({NEWSLETTER_QUEUE_NAME: str(Delivery.objects.get().pk)})
     return notice(
-        client, {"event": event, "email": "Anne@chu.invalid", "X-Mailin-custom": custom} | said, secret
+        client, {"event": event, "email": "Anne@chu.invalid", "X-Mailin-custom": custom} | fields, secret
     )
 
 
 @pytest.fixture
 def by_brevo(settings):
-    settings.LETTERS_RELAY, settings.LETTERS_RELAY_SECRET = "brevo", "reseau:secret"
+    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = "brevo", "reseau:secret"
 
 
 def test_relay_reports_hard_bounce(sent, client, by_brevo):
@@ -230,32 +234,34 @@ def test_relay_reports_the_bounce_of_a_transactional_message(sink, client, by_br
 def test_relay_soft_bounce_is_recorded_and_open_event_is_ignored(sent, client, by_brevo):
     brevo(client, "soft_bounce", reason="452 4.2.2 full")
     brevo(client, "opened")
-    assert [bounce.kind for bounce in Return.objects.all()] == ["full"]
+    assert [bounce.kind for bounce in Bounce.objects.all()] == ["full"]
 
 
 def test_brevo_soft_bounce_that_reads_like_a_dead_mailbox_suppresses_nothing(sent, client, by_brevo):
     brevo(client, "soft_bounce", reason="550 mailbox unavailable")
-    assert Return.objects.get().kind == "full"
+    assert Bounce.objects.get().kind == "full"
     assert not Suppression.objects.exists()
 
 
 def test_message_carries_identifier_echoed_by_relay(sent, by_brevo):
     composer = Composer(sent.campaign)
-    assert f'X-Mailin-custom: {{"letter": "{sent.pk}"}}\r\n'.encode() in composer.message(sent, sent.address)
+    assert f'X-Mailin-custom: {{"newsletter": "{sent.pk}"}}\r\n'.encode() in composer.message(
+        sent, sent.address
+    )
     assert b"X-Mailin-custom" not in composer.message(sent, sent.address, copy=True)
 
 
-@pytest.mark.parametrize("custom", ["{}", "[1]", '{"letter": "x"}'])
+@pytest.mark.parametrize("custom", ["{}", "[1]", '{"newsletter": "x"}'])
 def test_event_for_another_message_changes_no_delivery(sent, client, by_brevo, custom):
     assert brevo(client, "spam", **{"X-Mailin-custom": custom}).status_code == 200
-    assert not Return.objects.exists()
+    assert not Bounce.objects.exists()
 
 
 @pytest.mark.parametrize(
     ("error", "kind"), [("user unknown", "gone"), ("content blocked", "policy"), ("quota exceeded", "full")]
 )
 def test_mailjet_failure_reasons_are_parsed(sent, client, settings, error, kind):
-    settings.LETTERS_RELAY, settings.LETTERS_RELAY_SECRET = "mailjet", "reseau:secret"
+    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = "mailjet", "reseau:secret"
     event = {
         "event": "bounce",
         "error": error,
@@ -263,43 +269,55 @@ def test_mailjet_failure_reasons_are_parsed(sent, client, settings, error, kind)
         "time": 1772000000,
     }
     notice(client, [event])
-    assert Return.objects.get().kind == kind
+    assert Bounce.objects.get().kind == kind
 
 
 def test_unauthenticated_webhook_is_rejected(sent, client, by_brevo):
     assert brevo(client, "spam", secret="reseau:autre").status_code == 400
-    assert client.post(reverse("letters_notices"), "{", content_type="application/json").status_code == 400
-    assert not Return.objects.exists()
+    assert (
+        client.post(reverse("newsletter_relay_webhook"), "{", content_type="application/json").status_code
+        == 400
+    )
+    assert not Bounce.objects.exists()
 
 
-@pytest.mark.parametrize("said", ["[]", '"x"', '{"items": 1}', "[" * 100_000])
+@pytest.mark.parametrize("payload", ["[]", '"x"', '{"items": 1}', "[" * 100_000])
 @pytest.mark.parametrize("relay", ["brevo", "mailjet", "mailgun"])
-def test_malformed_webhook_payload_causes_no_server_error(client, settings, relay, said):
-    settings.LETTERS_RELAY, settings.LETTERS_RELAY_SECRET = relay, "reseau:secret"
-    assert notice(client, said).status_code in (200, 400)
+def test_malformed_webhook_payload_causes_no_server_error(client, settings, relay, payload):
+    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = relay, "reseau:secret"
+    assert notice(client, payload).status_code in (200, 400)
 
 
 def test_webhook_is_unavailable_without_relay(client):
-    assert client.post(reverse("letters_notices")).status_code == 404
+    assert client.post(reverse("newsletter_relay_webhook")).status_code == 404
 
 
 def test_webhook_accepts_valid_signature_and_rejects_forged_one(sent, client, settings):
-    settings.LETTERS_RELAY, settings.LETTERS_RELAY_SECRET = "mailgun", "key-1"
+    settings.NEWSLETTER_RELAY, settings.NEWSLETTER_WEBHOOK_SECRET = "mailgun", "key-1"
 
     now = int(time.time())
 
-    def told(key, what="complained", at=now, token="token"):
+    def post_event(key, what="complained", at=now, token="token"):
         signature = hmac.new(key.encode(), f"{at}{token}".encode(), hashlib.sha256).hexdigest()
         event = {"event": what, "timestamp": at, "user-variables": {NEWSLETTER_QUEUE_NAME: str(sent.pk)}}
         signed = {"timestamp": str(at), "token": token, "signature": signature}
         data = json.dumps({"signature": signed, "event-data": event})
-        return client.post(reverse("letters_notices"), data, content_type="application/json").status_code
+        return client.post(
+            reverse("newsletter_relay_webhook"), data, content_type="application/json"
+        ).status_code
 
-    assert told("key-2") == told("key-1", at=now - 25 * 3600) == 400
+    assert post_event("key-2") == post_event("key-1", at=now - 25 * 3600) == 400
     # A signature cannot be reused for another payload.
-    assert [told("key-1", what, token="vu") for what in ("opened", "opened", "complained")] == [200, 200, 400]
+    assert [post_event("key-1", what, token="vu") for what in ("opened", "opened", "complained")] == [
+        200,
+        200,
+        400,
+    ]
     # A malformed payload never causes a server error.
-    assert client.post(reverse("letters_notices"), "[]", content_type="application/json").status_code == 400
-    assert not Return.objects.exists()
-    assert told("key-1") == 200
+    assert (
+        client.post(reverse("newsletter_relay_webhook"), "[]", content_type="application/json").status_code
+        == 400
+    )
+    assert not Bounce.objects.exists()
+    assert post_event("key-1") == 200
     assert Suppression.objects.get().reason == "complaint"

@@ -13,17 +13,17 @@ from cms.backoffice.roles import Role
 from cms.mail.sender import drain
 from cms.mail.tasks import send_messages
 from cms.ops.jobs.models import Worker
-from newsletter.audiences.models import Contact, Segment, Suppression, Wish
+from newsletter.audiences.models import Contact, Segment, SubscriptionPreference, Suppression
 from newsletter.audiences.services.links import load_subscription_token, make_subscription_token
 from newsletter.audiences.services.recipients import get_recipients
 from newsletter.audiences.services.suppression_list import suppress
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.mime import Composer
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CampaignAction
+from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.campaign_actions import apply_campaign_action
-from newsletter.sending.services.newsletter_bounces import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
 from tests import factories
 from tests.cms.backoffice.forms import edit_data
@@ -42,14 +42,14 @@ def press(press):
 
 def outs(campaign):
     """Return {e-mail address: exclusion reason} for the excluded deliveries of a mailing."""
-    return dict(campaign.deliveries.filter(state="excluded").values_list("address", "why"))
+    return dict(campaign.deliveries.filter(state="excluded").values_list("address", "reason"))
 
 
 def test_stopped_mailing_is_resent_only_to_remaining_recipients(issue, press, sink):
     first = approved(prepare_campaign(issue=issue, segments=[press]))
     delivered = first.deliveries.order_by("pk").first()
     Delivery.objects.filter(pk=delivered.pk).update(state="accepted")
-    apply_campaign_action(campaign=first, what=CampaignAction.CANCEL)
+    apply_campaign_action(campaign=first, action=CampaignAction.CANCEL)
     Contact.objects.filter(pk=delivered.contact_id).update(address="ailleurs@chu.invalid")
     second = prepare_campaign(issue=issue, segments=[press])
     assert outs(second) == {"ailleurs@chu.invalid": "a déjà reçu ce numéro"}
@@ -64,23 +64,26 @@ def test_issue_republished_after_preparation_shows_outdated_text_warning(issue, 
     issue.save_revision().publish()
     assert "l’ancien texte" in manager.get(approve).text
     assert "l’ancien texte" in manager.get(campaign.get_backoffice_url()).text
-    assert "n’est pas terminé" in manager.get(reverse("letter_prepare", args=[issue.pk])).text
+    assert "n’est pas terminé" in manager.get(reverse("issue_prepare_campaign", args=[issue.pk])).text
 
 
 def test_mailing_can_be_rescheduled(issue, press):
     campaign = prepare_campaign(issue=issue, segments=[press])
     for hours in (2, 3):
-        leaves_at = timezone.now() + timedelta(hours=hours)
+        scheduled_at = timezone.now() + timedelta(hours=hours)
         campaign = apply_campaign_action(
-            campaign=campaign, what=CampaignAction.SCHEDULE, seen=campaign.fingerprint, leaves_at=leaves_at
+            campaign=campaign,
+            action=CampaignAction.SCHEDULE,
+            fingerprint=campaign.fingerprint,
+            scheduled_at=scheduled_at,
         )
-    assert (campaign.state, campaign.leaves_at) == ("scheduled", leaves_at)
+    assert (campaign.state, campaign.scheduled_at) == ("scheduled", scheduled_at)
 
 
 def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager):
-    Letter.objects.update(hours=Letter.Hours.OFFICE)
+    Newsletter.objects.update(sending_hours=Newsletter.SendingHours.OFFICE)
     campaign = approved(prepare_campaign(issue=issue, segments=[press]))
-    Campaign.objects.update(rest_at=campaign.approved_at)
+    Campaign.objects.update(remaining_start_at=campaign.approved_at)
     friday_evening = timezone.localtime().replace(year=2027, month=1, day=8, hour=20)
     with time_machine.travel(friday_evening):
         manager.force_login(
@@ -106,75 +109,83 @@ def test_periodic_jobs_send_when_no_sender_runs(issue, press, sink):
     assert len(sink.taken) == 3
 
 
-def test_subscribing_lifts_suppression(client, letter, reader):
+def test_subscribing_lifts_suppression(client, newsletter, reader):
     suppress(address="anne@exemple.invalid", reason="gone")
     client.force_login(reader.user)
-    url = reverse("espace_letters")
+    url = reverse("espace_newsletters")
     assert "Aucune lettre ne part plus à votre adresse" in client.get(url).text
-    client.post(url, {"letters": []})
+    client.post(url, {"newsletters": []})
     assert Suppression.objects.exists(), "who wants none is left alone"
-    client.post(url, {"letters": [letter.pk]})
+    client.post(url, {"newsletters": [newsletter.pk]})
     assert "Aucune lettre ne part plus" not in client.get(url).text
-    assert [recipient.out for recipient in get_recipients(letter)] == [""]
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
-def test_opted_out_person_must_confirm_by_email(client, letter, reader):
+def test_opted_out_person_must_confirm_by_email(client, newsletter, reader):
     suppress(address="anne@exemple.invalid", reason="objection")
-    Letter.objects.update(public_form=False)
+    Newsletter.objects.update(has_public_form=False)
     client.force_login(reader.user)
-    url = reverse("espace_letters")
+    url = reverse("espace_newsletters")
     assert "checked" not in client.get(url).text
-    assert "suivez son lien" in client.post(url, {"letters": [letter.pk]}, follow=True).text
+    assert "suivez son lien" in client.post(url, {"newsletters": [newsletter.pk]}, follow=True).text
     assert Suppression.objects.exists()
     client.post(link_in(mailed("anne@exemple.invalid")[-1], "/lettre/confirmer/"))
-    assert [recipient.out for recipient in get_recipients(letter)] == [""]
+    assert [recipient.exclusion_reason for recipient in get_recipients(newsletter)] == [""]
 
 
-def test_confirmation_link_older_than_opt_out_does_not_lift_it(client, letter):
+def test_confirmation_link_older_than_opt_out_does_not_lift_it(client, newsletter):
     with time_machine.travel(timezone.now() - timedelta(hours=1)):
-        token = make_subscription_token("anne@exemple.invalid", letter)
+        token = make_subscription_token("anne@exemple.invalid", newsletter)
     suppress(address="anne@exemple.invalid", reason="objection")
     client.post(f"/lettre/confirmer/{token}/")
     assert Suppression.objects.exists()
 
 
-def test_old_link_does_not_undo_later_unsubscription(client, letter):
+def test_old_link_does_not_undo_later_unsubscription(client, newsletter):
     with time_machine.travel(timezone.now() - timedelta(hours=1)):
-        link = f"/lettre/confirmer/{make_subscription_token('lou@exemple.invalid', letter)}/"
+        link = f"/lettre/confirmer/{make_subscription_token('lou@exemple.invalid', newsletter)}/"
         client.post(link)
-    Wish.objects.create(contact=Wish.objects.get().contact, wants=False, source="link", at=timezone.now())
+    SubscriptionPreference.objects.create(
+        contact=SubscriptionPreference.objects.get().contact,
+        is_subscribed=False,
+        source="link",
+        at=timezone.now(),
+    )
     client.post(link)
-    assert not Wish.objects.standing().exists()
+    assert not SubscriptionPreference.objects.active_subscriptions().exists()
 
 
-def test_opted_out_person_can_confirm_two_newsletters_in_turn(client, letter):
-    other = Letter.objects.create(name="Une autre lettre", slug="autre")
+def test_opted_out_person_can_confirm_two_newsletters_in_turn(client, newsletter):
+    other = Newsletter.objects.create(name="Une autre lettre", slug="autre")
     with time_machine.travel(timezone.now() - timedelta(hours=2)):
         suppress(address="lou@exemple.invalid", reason="objection")
     with time_machine.travel(timezone.now() - timedelta(hours=1)):
-        tokens = [
-            make_subscription_token("lou@exemple.invalid", newsletter) for newsletter in (letter, other)
-        ]
+        tokens = [make_subscription_token("lou@exemple.invalid", chosen) for chosen in (newsletter, other)]
     for token in tokens:
         client.post(f"/lettre/confirmer/{token}/")
-    assert Wish.objects.filter(wants=True).count() == 2
+    assert SubscriptionPreference.objects.filter(is_subscribed=True).count() == 2
 
 
-def test_opt_out_by_unverified_claimant_does_not_revoke_links(letter, reader):
+def test_opt_out_by_unverified_claimant_does_not_revoke_links(newsletter, reader):
     with time_machine.travel(timezone.now() - timedelta(hours=1)):
-        token = make_subscription_token("lou@exemple.invalid", letter)
+        token = make_subscription_token("lou@exemple.invalid", newsletter)
     PersonEmail.objects.create(person=reader, address="lou@exemple.invalid", source=PersonEmail.FROM_SPACE)
-    Wish.objects.create(person=reader, wants=False, source="space", at=timezone.now())
+    SubscriptionPreference.objects.create(
+        person=reader, is_subscribed=False, source="space", at=timezone.now()
+    )
     assert load_subscription_token(token)
 
 
-def test_consent_based_newsletter_reaches_people_with_global_opt_in(letter, reader):
-    Letter.objects.update(basis="consent")
-    letter.refresh_from_db()
+def test_consent_based_newsletter_reaches_people_with_global_opt_in(newsletter, reader):
+    Newsletter.objects.update(legal_basis="consent")
+    newsletter.refresh_from_db()
     willing, unwilling = (factories.person(email=f"{name}@exemple.invalid") for name in ("paul", "lou"))
     for person, given in ((willing, True), (unwilling, False)):
         record_consent(person=person, purpose="newsletters", given=given, source="space")
-    reasons = {recipient.address: recipient.out or recipient.why for recipient in get_recipients(letter)}
+    reasons = {
+        recipient.address: recipient.exclusion_reason or recipient.reason
+        for recipient in get_recipients(newsletter)
+    }
     assert reasons == {
         "anne@exemple.invalid": "vous y êtes abonné",
         "paul@exemple.invalid": "vous acceptez les lettres du réseau",
@@ -193,18 +204,18 @@ def test_person_detail_page_shows_bounces_and_preferences(client, staff, issue, 
     assert "Revenues" in client.get(campaign.get_backoffice_url()).text
 
 
-def test_exclusion_view_explains_segment_and_finds_contacts(manager, letter, reader, press):
+def test_exclusion_view_explains_segment_and_finds_contacts(manager, newsletter, reader, press):
     reader.professions.add(profession := Profession.objects.get(code="10"))
     line = {"join": "except", "is": "profession", "of": [str(profession.pk)]}
     segment = Segment.objects.create(name="Sauf eux", lines=[line])
-    Wish.objects.all().delete()
+    SubscriptionPreference.objects.all().delete()
 
-    def why(who):
-        query = {"lettre": letter.pk, "segment": segment.pk, "qui": who}
+    def explain(name):
+        query = {"lettre": newsletter.pk, "segment": segment.pk, "qui": name}
         return manager.get(reverse("segment:reasons"), query).text
 
-    assert "Est écarté par le segment (profession" in why("noel")
-    assert "Est un contact, et ni le segment" in why("p1@chu")
+    assert "Est écarté par le segment (profession" in explain("noel")
+    assert "Est un contact, et ni le segment" in explain("p1@chu")
 
 
 def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, press, sink, monkeypatch):
@@ -213,7 +224,7 @@ def test_programming_error_pauses_the_mailing_and_keeps_its_messages(issue, pres
         patched.setattr(Composer, "message", lambda *_: len(None))
         drain(newsletter_queue)
     campaign.refresh_from_db()
-    assert campaign.state == "paused" and "erreur technique" in campaign.held_because
+    assert campaign.state == "paused" and "erreur technique" in campaign.pause_reason
     assert set(Delivery.objects.values_list("state", flat=True)) == {"queued"}
 
 
@@ -226,28 +237,28 @@ def test_message_that_keeps_failing_does_not_pause_the_mailing_again(issue, pres
     )
     drain(newsletter_queue)
     campaign.refresh_from_db()
-    assert (campaign.held_because, len(sink.taken)) == ("", 2)
+    assert (campaign.pause_reason, len(sink.taken)) == ("", 2)
     assert Delivery.objects.get(pk=broken.pk).state == "queued"
 
 
 def test_mailing_with_invalid_return_address_is_paused(issue, press, sink, settings):
     campaign = approved(prepare_campaign(issue=issue, segments=[press]))
-    settings.LETTERS_RETURNS = "pas une adresse"
+    settings.NEWSLETTER_BOUNCE_ADDRESS = "pas une adresse"
     drain(newsletter_queue)
     campaign.refresh_from_db()
-    assert "ne peut pas être écrite" in campaign.held_because
+    assert "ne peut pas être écrite" in campaign.pause_reason
     assert set(campaign.deliveries.values_list("state", flat=True)) == {"queued"}
 
 
 def test_accented_sender_domain_is_encoded_as_punycode(issue, press, sink, settings):
-    settings.LETTERS_FROM = settings.LETTERS_RETURNS = "lettres@réseau.invalid"
+    settings.NEWSLETTER_FROM_EMAIL = settings.NEWSLETTER_BOUNCE_ADDRESS = "lettres@réseau.invalid"
     approved(prepare_campaign(issue=issue, segments=[press]))
     assert drain(newsletter_queue) == 3
     assert b"lettres@xn--rseau-bsa.invalid" in sink.taken[0]
 
 
 def test_dead_sender_is_recovered_during_large_mailing(issue, press, sink, monkeypatch, settings):
-    settings.LETTERS_CONVERSATIONS = 1
+    settings.NEWSLETTER_SMTP_CONNECTIONS = 1
     monkeypatch.setattr("cms.mail.sender.BATCH_SIZE", 1)
     monkeypatch.setattr("cms.mail.sender.HOUSEKEEPING_SECONDS", -1)
     approved(prepare_campaign(issue=issue, segments=[press]))
@@ -261,10 +272,15 @@ def test_dead_sender_is_recovered_during_large_mailing(issue, press, sink, monke
     assert drain(newsletter_queue) == 3
 
 
-@pytest.mark.parametrize(("source", "changes"), [(Wish.Source.IMPORT, True), (Wish.Source.LINK, False)])
+@pytest.mark.parametrize(
+    ("source", "changes"),
+    [(SubscriptionPreference.Source.IMPORT, True), (SubscriptionPreference.Source.LINK, False)],
+)
 def test_contact_email_cannot_change_after_opt_out_by_link(staff_client, source, changes):
     contact = Contact.objects.create(address="avant@presse.invalid", source="Congrès")
-    Wish.objects.create(contact=contact, wants=False, source=source, at=timezone.now())
+    SubscriptionPreference.objects.create(
+        contact=contact, is_subscribed=False, source=source, at=timezone.now()
+    )
     client, url = staff_client(Role.NETWORK_ADMINISTRATOR), reverse("contact:edit", args=[contact.pk])
     client.post(url, edit_data(client, url, address="apres@presse.invalid"))
     assert Contact.objects.filter(address="apres@presse.invalid").exists() is changes

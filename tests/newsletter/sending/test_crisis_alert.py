@@ -5,33 +5,40 @@ import pytest
 from association.people.services.consents import record_consent
 from cms.backoffice.roles import Role
 from cms.site.editorial.models import Crisis
-from newsletter.audiences.models import Contact, Wish
+from newsletter.audiences.models import Contact, SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.recipients import get_recipients
-from newsletter.letters.models import IssuePage, Letter, LettersPage
+from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
 from newsletter.sending.models import Campaign
 from tests import factories
 
 pytestmark = pytest.mark.django_db
 
-SAID = {"title": "Panne", "message": "Les soins continuent.", "text": "null", "send_email": "on"}
-SAID["audiences"] = ["people", "reader", "press"]
+ANNOUNCEMENT = {"title": "Panne", "message": "Les soins continuent.", "text": "null", "send_email": "on"}
+ANNOUNCEMENT["audiences"] = ["people", "reader", "press"]
 
 
 @pytest.fixture
-def everybody(letter):
+def everybody(newsletter):
     """Create recipients with each kind of subscription preference."""
-    opt_out = {"source": Wish.Source.LINK, "wants": False}
+    opt_out = {"source": SubscriptionPreference.Source.LINK, "is_subscribed": False}
     factories.person(email="personne-muette@exemple.invalid")
     unsubscribed = factories.person(email="sans-la-lettre@exemple.invalid")
-    record_preference(who=unsubscribed, letter=letter, **opt_out)
+    record_preference(subscriber=unsubscribed, newsletter=newsletter, **opt_out)
     record_consent(person=unsubscribed, purpose="newsletters", given=False, source="space")
-    record_preference(who=factories.person(email="sans-aucune@exemple.invalid"), letter=None, **opt_out)
+    record_preference(
+        subscriber=factories.person(email="sans-aucune@exemple.invalid"), newsletter=None, **opt_out
+    )
     for name, kind in (("presse", "press"), ("abonne", "reader"), ("parti", "reader")):
         contact = Contact.objects.create(address=f"{name}@exemple.invalid", kind=kind, source="Site")
         if kind == "reader":
-            record_preference(who=contact, letter=letter, wants=True, source=Wish.Source.FORM)
-    record_preference(who=contact, letter=letter, **opt_out)
+            record_preference(
+                subscriber=contact,
+                newsletter=newsletter,
+                is_subscribed=True,
+                source=SubscriptionPreference.Source.FORM,
+            )
+    record_preference(subscriber=contact, newsletter=newsletter, **opt_out)
 
 
 WRITTEN_TO = {f"{name}@exemple.invalid" for name in ("personne-muette", "sans-la-lettre", "presse", "abonne")}
@@ -40,14 +47,16 @@ WRITTEN_TO = {f"{name}@exemple.invalid" for name in ("personne-muette", "sans-la
 def test_one_person_sends_alert_and_newsletter_opt_out_does_not_apply(site, everybody, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     assert "a seulement refusé la lettre du réseau" in officer.get("/admin/crisis/annoncer/").text
-    preview = officer.post("/admin/crisis/annoncer/", SAID).text
+    preview = officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT).text
     assert "Un e-mail part tout de suite à 4 personnes." in preview
     assert "1 personne ne le reçoit pas (ne veut pas de cette lettre" in preview
     assert "Suivre les informations" in preview
     assert "Publier et envoyer maintenant" in preview
-    assert not Letter.objects.filter(for_crises=True).exists(), "nothing is written before the last button"
+    assert not Newsletter.objects.filter(is_for_crises=True).exists(), (
+        "nothing is written before the last button"
+    )
 
-    officer.post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
+    officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
     campaign = Campaign.objects.get()
     assert (campaign.state, campaign.is_in_first_batch) == ("sending", False)
     queued = campaign.deliveries.filter(state="queued")
@@ -57,13 +66,13 @@ def test_one_person_sends_alert_and_newsletter_opt_out_does_not_apply(site, ever
     crisis = Crisis.objects.get()
     assert "0 e-mail parti sur 4" in officer.get(f"/admin/crisis/inspect/{crisis.pk}/").text
 
-    update_data = SAID | {"title": "Fin de la panne", "seen": crisis.mark}
+    update_data = ANNOUNCEMENT | {"title": "Fin de la panne", "seen": crisis.version}
     officer.post(f"/admin/crisis/mettre-a-jour/{crisis.pk}/", update_data)
     response = officer.post(f"/admin/crisis/mettre-a-jour/{crisis.pk}/", update_data)
     assert "vient d’être mise à jour" in response.text, "a button pressed twice writes once"
     assert [issue.number for issue in IssuePage.objects.order_by("number")] == [1, 2]
     officer.post(f"/admin/crisis/terminer/{crisis.pk}/")
-    assert not Letter.objects.get(for_crises=True).in_use
+    assert not Newsletter.objects.get(is_for_crises=True).in_use
 
 
 def test_crisis_form_counts_each_audience_and_leaves_the_press_unticked(site, everybody, staff_client):
@@ -77,24 +86,26 @@ def test_crisis_form_counts_each_audience_and_leaves_the_press_unticked(site, ev
         "Presse (1)": False,
     }
 
-    preview = officer.post("/admin/crisis/annoncer/", SAID | {"audiences": boxes.initial})
+    preview = officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"audiences": boxes.initial})
     assert "personnes du réseau (2), abonnés du site (1)." in preview.text
     hidden = [value for name, value in preview.context["sent"] if name == "audiences"]
-    officer.post("/admin/crisis/annoncer/", SAID | {"audiences": hidden, "seen": "1"})
+    officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"audiences": hidden, "seen": "1"})
     queued = Campaign.objects.get().deliveries.filter(state="queued")
     assert set(queued.values_list("address", flat=True)) == WRITTEN_TO - {"presse@exemple.invalid"}
 
 
 def test_crisis_email_needs_both_its_checkbox_and_an_audience(site, everybody, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    assert "Cochez au moins un" in officer.post("/admin/crisis/annoncer/", SAID | {"audiences": []}).text
-    officer.post("/admin/crisis/annoncer/", SAID | {"send_email": "", "seen": "1"})
+    assert (
+        "Cochez au moins un" in officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"audiences": []}).text
+    )
+    officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"send_email": "", "seen": "1"})
     assert (Crisis.objects.count(), Campaign.objects.count()) == (1, 0)
 
 
 def test_alert_can_be_stopped_from_crisis_detail_page(site, everybody, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    officer.post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
+    officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
     crisis = Crisis.objects.get()
     stop_url, detail_url = (
         f"/admin/crisis/arreter-les-emails/{crisis.pk}/",
@@ -111,42 +122,49 @@ def test_alert_can_be_stopped_from_crisis_detail_page(site, everybody, staff_cli
 
 def test_crisis_detail_page_shows_that_alert_is_paused(site, everybody, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
-    officer.post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
+    officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
     Campaign.objects.update(state=Campaign.State.PAUSED)
     assert "sur 4, en pause" in officer.get(f"/admin/crisis/inspect/{Crisis.objects.get().pk}/").text
 
 
-def test_person_who_opted_out_of_alerts_gets_no_more(site, everybody, letter):
-    alerts = Letter.objects.create(name="Alertes", slug="alertes", reply_to="a@b.invalid", for_crises=True)
+def test_person_who_opted_out_of_alerts_gets_no_more(site, everybody, newsletter):
+    alerts = Newsletter.objects.create(
+        name="Alertes", slug="alertes", reply_to="a@b.invalid", is_for_crises=True
+    )
     reader = Contact.objects.get(address="abonne@exemple.invalid")
-    record_preference(who=reader, letter=alerts, wants=False, source=Wish.Source.ONE_CLICK)
-    assert {recipient.address for recipient in get_recipients(alerts) if not recipient.out} == WRITTEN_TO - {
-        reader.address
-    }
+    record_preference(
+        subscriber=reader,
+        newsletter=alerts,
+        is_subscribed=False,
+        source=SubscriptionPreference.Source.ONE_CLICK,
+    )
+    assert {
+        recipient.address for recipient in get_recipients(alerts) if not recipient.exclusion_reason
+    } == WRITTEN_TO - {reader.address}
 
 
 def test_missing_newsletter_index_page_is_created(site, everybody, staff_client):
-    LettersPage.objects.get().delete()
-    staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
-    assert LettersPage.objects.get().live
+    NewsletterIndexPage.objects.get().delete()
+    staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
+    assert NewsletterIndexPage.objects.get().live
     assert Campaign.objects.get().state == "sending"
 
 
 def test_sending_problems_are_reported_before_publication(site, staff_client):
     officer = staff_client(Role.COMMUNICATION_OFFICER)
     Contact.objects.all().delete()
-    page = officer.post("/admin/crisis/annoncer/", SAID | {"message": "[[prénom]], venez."})
+    page = officer.post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"message": "[[prénom]], venez."})
     assert "ne veut rien dire" in page.text
     assert not Crisis.objects.exists()
 
 
 def test_crisis_does_not_publish_draft_of_newsletter_index_page(site, everybody, staff_client):
-    page = LettersPage.objects.get()
+    page = NewsletterIndexPage.objects.get()
     page.save_revision().publish()
-    LettersPage.objects.get().unpublish()
-    draft = LettersPage.objects.get()
+    NewsletterIndexPage.objects.get().unpublish()
+    draft = NewsletterIndexPage.objects.get()
     draft.title = "Brouillon"
     draft.save_revision()
-    staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", SAID | {"seen": "1"})
-    online = LettersPage.objects.live().get()
+    staff_client(Role.COMMUNICATION_OFFICER).post("/admin/crisis/annoncer/", ANNOUNCEMENT | {"seen": "1"})
+    online = NewsletterIndexPage.objects.live().get()
     assert (online.title, online.get_latest_revision_as_object().title) == (page.title, "Brouillon")

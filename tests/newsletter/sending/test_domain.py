@@ -24,7 +24,7 @@ def states(records):
 def test_correctly_configured_domain_passes():
     results, checks = states(GOOD)
     assert results == ["good"] * 4
-    assert "un.reseau.fr" in checks[3].said
+    assert "un.reseau.fr" in checks[3].message
 
 
 def test_each_missing_record_is_reported():
@@ -34,8 +34,8 @@ def test_each_missing_record_is_reported():
 
 
 def test_domain_authorizing_no_sender_fails():
-    found, _ = states(GOOD | {("reseau.fr", "TXT"): ['"v=spf1 -all"']})
-    assert found[0] == "bad"
+    check_states, _ = states(GOOD | {("reseau.fr", "TXT"): ['"v=spf1 -all"']})
+    assert check_states[0] == "bad"
 
 
 @pytest.mark.slow
@@ -51,7 +51,7 @@ def test_unresponsive_dns_gives_only_warnings(monkeypatch):
 def test_page_reports_missing_settings(client, staff, settings):
     settings.OUTBOX_TRANSPORT, settings.SMTP_HOST, settings.SMTP_USE_TLS = "smtp", "relais.invalid", True
     client.force_login(staff(Role.NEWSLETTER_MANAGER))
-    page = client.get(reverse("letters_domain")).text
+    page = client.get(reverse("newsletter_domain")).text
     assert "conversation chiffrée" in page
-    assert "LETTERS_MAILBOX" in page
+    assert "NEWSLETTER_BOUNCE_MAILBOX" in page
     assert "Interroger le DNS" in page

@@ -1,6 +1,6 @@
 """Crash drill of the newsletter sender: no message is silently lost or sent twice.
 
-`make drill-letters` runs it longer and prints the figures.
+`make drill-newsletter` runs it longer and prints the figures.
 """
 
 import os

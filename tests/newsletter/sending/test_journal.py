@@ -99,7 +99,7 @@ def test_truncated_journal_line_is_skipped(dead):
 
 def test_unsent_messages_of_cancelled_mailing_are_never_sent(dead):
     sender_journal, keys = dead
-    apply_campaign_action(campaign=Campaign.objects.get(), what=CampaignAction.CANCEL)
+    apply_campaign_action(campaign=Campaign.objects.get(), action=CampaignAction.CANCEL)
     journal.os.close(sender_journal.file)
     newsletter_queue.reap()
     assert states(keys) == ["accepted", "uncertain"] + ["cancelled"] * 4

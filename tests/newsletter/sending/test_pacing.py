@@ -14,17 +14,17 @@ from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.mail.sender import drain
 from newsletter.audiences.models import Contact
-from newsletter.letters.models import Letter
+from newsletter.issues.models import Newsletter
 from newsletter.sending.mail_queue import newsletter_queue
-from newsletter.sending.models import Campaign, Delivery, Lane
+from newsletter.sending.models import Campaign, Delivery, RateLimit
 from newsletter.sending.rules import CampaignAction
 from newsletter.sending.services import safeguards
+from newsletter.sending.services.bounce_suppression import record_delivery_bounce
 from newsletter.sending.services.campaign_actions import (
     apply_campaign_action,
     send_to_all_now,
     start_due_campaigns,
 )
-from newsletter.sending.services.newsletter_bounces import record_delivery_bounce
 from newsletter.sending.services.past_campaigns import count_previous_recipients
 from newsletter.sending.services.preparing import prepare_campaign
 from newsletter.sending.services.progress import get_campaign_progress
@@ -50,7 +50,10 @@ def scheduled(issue, press):
     journalists("p@chu.invalid")
     campaign, later = prepare_campaign(issue=issue, segments=[press]), timezone.now() + timedelta(hours=2)
     return apply_campaign_action(
-        campaign=campaign, what=CampaignAction.SCHEDULE, seen=campaign.fingerprint, leaves_at=later
+        campaign=campaign,
+        action=CampaignAction.SCHEDULE,
+        fingerprint=campaign.fingerprint,
+        scheduled_at=later,
     )
 
 
@@ -61,7 +64,7 @@ def taken(number=100):
 
 def test_provider_rate_limit_does_not_slow_other_providers(mailing):
     mailing(*["orange.invalid"] * 30, *["chu.invalid"] * 5)
-    Lane.objects.create(domains="orange.invalid wanadoo.invalid", per_minute=60)
+    RateLimit.objects.create(domains="orange.invalid wanadoo.invalid", per_minute=60)
     domains = taken()
     assert domains.count("chu.invalid") == 5
     assert 0 < domains.count("orange.invalid") <= 7
@@ -70,16 +73,16 @@ def test_provider_rate_limit_does_not_slow_other_providers(mailing):
 
 def test_rate_limit_without_domain_applies_to_any_provider(mailing):
     mailing(*["chu.invalid"] * 40)
-    Lane.objects.create(domains="", per_minute=60)
+    RateLimit.objects.create(domains="", per_minute=60)
     assert 0 < len(taken()) <= 7
 
 
 def test_throttling_provider_is_paused(mailing, sink, settings):
-    settings.LETTERS_CONVERSATIONS = 1  # With one connection, the first message gets the first reply.
+    settings.NEWSLETTER_SMTP_CONNECTIONS = 1  # With one connection, the first message gets the first reply.
     mailing(*["orange.invalid"] * 3, "chu.invalid")
     sink.says("rcpt", "451 4.7.1 too fast")
     drain(newsletter_queue)
-    rate_limit = Lane.objects.get(domains="orange.invalid")
+    rate_limit = RateLimit.objects.get(domains="orange.invalid")
     assert rate_limit.is_paused
     Delivery.objects.update(state="queued", not_before=None, lease_owner="")
     assert taken() == ["chu.invalid"]
@@ -104,7 +107,7 @@ def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, mon
     sink.says("rcpt", "450 greylisted")
     drain(newsletter_queue)
     campaign.refresh_from_db()
-    assert campaign.rest_at
+    assert campaign.remaining_start_at
 
 
 def test_staff_can_skip_first_batch_wait(mailing, sink, monkeypatch):
@@ -116,8 +119,8 @@ def test_staff_can_skip_first_batch_wait(mailing, sink, monkeypatch):
     assert len(sink.taken) == 60
 
 
-def test_office_hours_mailing_waits_for_monday(mailing, letter):
-    Letter.objects.update(hours=Letter.Hours.OFFICE)
+def test_office_hours_mailing_waits_for_monday(mailing, newsletter):
+    Newsletter.objects.update(sending_hours=Newsletter.SendingHours.OFFICE)
     with time_machine.travel("2026-03-07T11:00:00+01:00"):  # a Saturday
         mailing("chu.invalid")
         assert taken() == []
@@ -132,7 +135,7 @@ def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED
-    assert campaign.held_because.startswith("9")  # Checked per batch, so after about 100 rejections.
+    assert campaign.pause_reason.startswith("9")  # Checked per batch, so after about 100 rejections.
     assert campaign.deliveries.filter(state="queued").exists()
     assert "s’est arrêté" in Message.objects.get(kind="sending.held").subject
 
@@ -143,7 +146,7 @@ def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED
-    apply_campaign_action(campaign=campaign, what=CampaignAction.RESUME)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.RESUME)
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.SENT
@@ -152,53 +155,53 @@ def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
 def test_first_batch_bounces_pause_mailing(mailing, sink):
     campaign = mailing(*["chu.invalid"] * 40)
     drain(newsletter_queue)
-    Campaign.objects.update(state="sending", rest_at=None)
+    Campaign.objects.update(state="sending", remaining_start_at=None)
     for delivery in campaign.deliveries.all()[:10]:
         record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
     campaign.refresh_from_db()
-    assert campaign.held_because.startswith("10 lettres sur 40")
+    assert campaign.pause_reason.startswith("10 lettres sur 40")
 
 
 def test_crisis_mailing_pauses_only_when_more_than_half_bounces(mailing, sink):
     campaign = mailing(*["chu.invalid"] * 40)
     drain(newsletter_queue)
-    Letter.objects.update(for_crises=True)
-    Campaign.objects.update(state="sending", rest_at=None)
+    Newsletter.objects.update(is_for_crises=True)
+    Campaign.objects.update(state="sending", remaining_start_at=None)
     for delivery in campaign.deliveries.all()[:21]:
-        assert not Campaign.objects.get().held_because
+        assert not Campaign.objects.get().pause_reason
         record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
-    assert Campaign.objects.get().held_because.startswith("21 lettres sur 40")
+    assert Campaign.objects.get().pause_reason.startswith("21 lettres sur 40")
 
 
 def test_bounces_of_site_subscribers_do_not_pause_crisis_mailing(mailing, sink):
     campaign = mailing(*["chu.invalid"] * 40)
     drain(newsletter_queue)
-    Letter.objects.update(for_crises=True)
+    Newsletter.objects.update(is_for_crises=True)
     Contact.objects.update(kind=Contact.Kind.READER)
-    Campaign.objects.update(state="sending", rest_at=None)
+    Campaign.objects.update(state="sending", remaining_start_at=None)
     for delivery in campaign.deliveries.all():
         record_delivery_bounce(delivery=delivery.pk, kind="gone", status="5.1.1")
-    assert not Campaign.objects.get().held_because
+    assert not Campaign.objects.get().pause_reason
 
 
 def test_scheduled_mailing_is_sent_on_time(scheduled, sink):
     assert (start_due_campaigns(), drain(newsletter_queue)) == (0, 0)
-    with time_machine.travel(scheduled.leaves_at + timedelta(minutes=1)):
+    with time_machine.travel(scheduled.scheduled_at + timedelta(minutes=1)):
         assert (start_due_campaigns(), drain(newsletter_queue)) == (1, 1)
     date_header = email.message_from_bytes(sink.taken[0])["Date"]
-    assert parsedate_to_datetime(date_header) == scheduled.leaves_at.replace(microsecond=0)
+    assert parsedate_to_datetime(date_header) == scheduled.scheduled_at.replace(microsecond=0)
 
 
 def test_mailing_of_unpublished_issue_is_not_sent(issue, scheduled, sink):
     issue.unpublish()
     with pytest.raises(BusinessRuleError, match="n’est plus publié"):
         approved(scheduled)
-    with time_machine.travel(scheduled.leaves_at + timedelta(minutes=1)):
+    with time_machine.travel(scheduled.scheduled_at + timedelta(minutes=1)):
         assert (start_due_campaigns(), drain(newsletter_queue)) == (1, 0)
     scheduled.refresh_from_db()
-    assert "n’est plus publié" in scheduled.held_because
+    assert "n’est plus publié" in scheduled.pause_reason
     with pytest.raises(BusinessRuleError, match="Publiez-le de nouveau"):
-        apply_campaign_action(campaign=scheduled, what=CampaignAction.RESUME)
+        apply_campaign_action(campaign=scheduled, action=CampaignAction.RESUME)
 
 
 def test_remaining_time_is_estimated_from_recent_rate(mailing, sink):
@@ -212,7 +215,7 @@ def test_remaining_time_is_estimated_from_recent_rate(mailing, sink):
 
 
 def test_mailing_cancelled_before_schedule_counts_as_never_sent(manager, scheduled, issue, press):
-    assert list(Campaign.objects.begun()) == []
-    apply_campaign_action(campaign=scheduled, what=CampaignAction.CANCEL)
+    assert list(Campaign.objects.started()) == []
+    apply_campaign_action(campaign=scheduled, action=CampaignAction.CANCEL)
     assert count_previous_recipients(prepare_campaign(issue=issue, segments=[press])) == 0
-    assert scheduled.subject not in manager.get(reverse("letters_results")).text
+    assert scheduled.subject not in manager.get(reverse("newsletter_results")).text

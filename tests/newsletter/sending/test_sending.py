@@ -19,10 +19,10 @@ from cms.mail.models import Message
 from cms.mail.sender import Sender, drain
 from cms.mail.transports import ServerUnreachableError
 from cms.privacy.retention import get_retention_rules
-from newsletter.audiences.models import Segment, Wish
+from newsletter.audiences.models import Segment, SubscriptionPreference
 from newsletter.audiences.services.preferences import record_preference
 from newsletter.audiences.services.suppression_list import suppress
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from newsletter.sending.mail_queue import newsletter_queue
 from newsletter.sending.models import Campaign, Delivery
 from newsletter.sending.rules import CampaignAction
@@ -90,8 +90,13 @@ def test_each_recipient_gets_one_personalized_message(campaign, sink):
     assert max(len(line) for line in sink.taken[0].split(b"\r\n")) <= 200
 
 
-def test_opt_out_between_preparation_and_sending_prevents_delivery(campaign, sink, readers, letter):
-    record_preference(who=readers[0], letter=letter, wants=False, source=Wish.Source.ONE_CLICK)
+def test_opt_out_between_preparation_and_sending_prevents_delivery(campaign, sink, readers, newsletter):
+    record_preference(
+        subscriber=readers[0],
+        newsletter=newsletter,
+        is_subscribed=False,
+        source=SubscriptionPreference.Source.ONE_CLICK,
+    )
     suppress(address="pro1@exemple.invalid", reason="gone")
     send(campaign)
     by_recipient = states(campaign)
@@ -103,9 +108,14 @@ def test_opt_out_between_preparation_and_sending_prevents_delivery(campaign, sin
     assert len(sink.taken) == 3
 
 
-def test_opt_out_during_preparation_prevents_delivery(issue, segment, sink, readers, letter, monkeypatch):
+def test_opt_out_during_preparation_prevents_delivery(issue, segment, sink, readers, newsletter, monkeypatch):
     def leaving(domains):
-        record_preference(who=readers[0], letter=letter, wants=False, source=Wish.Source.ONE_CLICK)
+        record_preference(
+            subscriber=readers[0],
+            newsletter=newsletter,
+            is_subscribed=False,
+            source=SubscriptionPreference.Source.ONE_CLICK,
+        )
         return []
 
     monkeypatch.setattr(preparing, "select_first_batch", leaving)
@@ -115,15 +125,15 @@ def test_opt_out_during_preparation_prevents_delivery(issue, segment, sink, read
 
 
 def test_headers_preserve_accents(issue, segment, sink):
-    issue.letter.name = "Lettre du réseau régional de cancérologie d’Occitanie et de ses partenaires"
-    issue.letter.reply_to = "lettre@réseau-santé.example"
-    issue.letter.save()
+    issue.newsletter.name = "Lettre du réseau régional de cancérologie d’Occitanie et de ses partenaires"
+    issue.newsletter.reply_to = "lettre@réseau-santé.example"
+    issue.newsletter.save()
     send(prepare_campaign(issue=issue, segments=[segment]))
     headers, _, _ = sink.taken[0].partition(b"\r\n\r\n")
     assert b"\n" not in headers.replace(b"\r\n", b"")
     message = email.message_from_bytes(sink.taken[0], policy=policy.default)
     assert message["Reply-To"] == "lettre@xn--rseau-sant-b7aj.example"
-    assert message["List-Id"].startswith(issue.letter.name)
+    assert message["List-Id"].startswith(issue.newsletter.name)
 
 
 def test_database_failure_during_sending_loses_no_message(campaign, sink, monkeypatch):
@@ -137,20 +147,25 @@ def test_database_failure_during_sending_loses_no_message(campaign, sink, monkey
     assert len(sink.taken) == 5
 
 
-def test_retention_rule_also_anonymizes_excluded_recipients(campaign, sink, readers, letter):
-    record_preference(who=readers[0], letter=letter, wants=False, source=Wish.Source.ONE_CLICK)
+def test_retention_rule_also_anonymizes_excluded_recipients(campaign, sink, readers, newsletter):
+    record_preference(
+        subscriber=readers[0],
+        newsletter=newsletter,
+        is_subscribed=False,
+        source=SubscriptionPreference.Source.ONE_CLICK,
+    )
     send(campaign)
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "sending.deliveries")
     rule.carry_out(rule.due(timezone.now() + timedelta(days=1)))
-    assert set(Delivery.objects.values_list("address", "address_hash", "why")) == {("", "", "")}
+    assert set(Delivery.objects.values_list("address", "address_hash", "reason")) == {("", "", "")}
 
 
 def test_paused_or_cancelled_mailing_sends_nothing(campaign, sink):
     approved(campaign)
-    apply_campaign_action(campaign=campaign, what=CampaignAction.PAUSE)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.PAUSE)
     assert drain(newsletter_queue) == 0
-    apply_campaign_action(campaign=campaign, what=CampaignAction.RESUME)
-    apply_campaign_action(campaign=campaign, what=CampaignAction.CANCEL)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.RESUME)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.CANCEL)
     assert drain(newsletter_queue) == 0
     assert set(states(campaign).values()) == {"cancelled"}
     assert sink.taken == []
@@ -160,14 +175,14 @@ def test_message_deferred_after_cancellation_stays_cancelled(campaign, sink):
     approved(campaign)
     [delivery] = newsletter_queue.claim("somebody", 1)
     newsletter_queue.intend("somebody", [delivery.pk])
-    apply_campaign_action(campaign=campaign, what=CampaignAction.CANCEL)
+    apply_campaign_action(campaign=campaign, action=CampaignAction.CANCEL)
     newsletter_queue.fail("somebody", delivery.pk, 451, "later")
     assert set(states(campaign).values()) == {"cancelled"}
 
 
 def test_approval_is_rejected_if_content_changed(campaign):
     with pytest.raises(BusinessRuleError, match="relisez"):
-        apply_campaign_action(campaign=campaign, what=CampaignAction.APPROVE, seen="0" * 64)
+        apply_campaign_action(campaign=campaign, action=CampaignAction.APPROVE, fingerprint="0" * 64)
 
 
 def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
@@ -248,7 +263,7 @@ def test_issue_with_unfinished_mailing_cannot_be_prepared_again(issue, segment, 
 def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, sink):
     edit = reverse("wagtailadmin_pages:edit", args=[issue.pk])
     assert "Préparer l’envoi" in manager.get(edit).text
-    test_url = reverse("letter_trial", args=[issue.pk])
+    test_url = reverse("issue_send_test", args=[issue.pk])
     assert "n’est pas une adresse" in manager.post(test_url, {"to": "la directrice"}).text
     manager.post(test_url, {"to": "moi@exemple.invalid, directrice@exemple.invalid"})
     test_emails = Message.objects.filter(kind="sending.trial")
@@ -257,7 +272,7 @@ def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, 
         "directrice@exemple.invalid",
     }
     assert test_emails[0].subject.startswith("[Essai]")
-    prepare_url = reverse("letter_prepare", args=[issue.pk])
+    prepare_url = reverse("issue_prepare_campaign", args=[issue.pk])
     assert "Tout est en ordre" in manager.get(prepare_url).text
     response = manager.post(prepare_url, {"segments": [segment.pk]}, follow=True)
     campaign = Campaign.objects.get()
@@ -265,7 +280,7 @@ def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, 
     approve = reverse("campaign:envoyer", args=[campaign.pk])
     assert "5 personnes reçoivent" in manager.get(approve).text.replace("5 p", "5 p")
     assert "personnes du réseau (5)." in manager.get(approve).text
-    manager.post(approve, {"seen": campaign.fingerprint})
+    manager.post(approve, {"fingerprint": campaign.fingerprint})
     drain(newsletter_queue)
     assert "<strong>5</strong> sur 5" in manager.get(reverse("campaign:progress", args=[campaign.pk])).text
     assert "Envoyé" in manager.get(campaign.get_backoffice_url()).text
@@ -275,7 +290,7 @@ def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, 
 def test_staff_resolve_uncertain_messages(manager, campaign, sink):
     sink.says("dot", "take, drop")
     send(campaign)
-    manager.post(reverse("campaign:regler", args=[campaign.pk]), {"again": "non"})
+    manager.post(reverse("campaign:regler", args=[campaign.pk]), {"resend": "non"})
     campaign.refresh_from_db()
     assert (campaign.state, set(states(campaign).values())) == ("sent", {"accepted"})
 
@@ -308,11 +323,16 @@ def test_name_cannot_inject_header_or_html(issue, sink):
     person = factories.person(
         first_name="Éva\r\nBcc: voleur@exemple.invalid", last_name="<b>Noël</b>", email="eva@exemple.invalid"
     )
-    record_preference(who=person, letter=issue.letter, wants=True, source=Wish.Source.SPACE)
+    record_preference(
+        subscriber=person,
+        newsletter=issue.newsletter,
+        is_subscribed=True,
+        source=SubscriptionPreference.Source.SPACE,
+    )
     IssuePage.objects.filter(pk=issue.pk).update(subject="Pour [[nom]]")
     issue.refresh_from_db()
     send(prepare_campaign(issue=issue))
-    [message] = [email.message_from_bytes(one, policy=policy.default) for one in sink.taken]
+    [message] = [email.message_from_bytes(data, policy=policy.default) for data in sink.taken]
     assert message["Bcc"] is None
     assert "Bcc: voleur" in message["Subject"]
     assert "&lt;b&gt;Noël&lt;/b&gt;" in message.get_body(("html",)).get_content()
@@ -326,14 +346,19 @@ def test_addresses_are_deduplicated_case_insensitively(issue, sink):
         "a@hôpital.invalid",
     ):
         person = factories.person(email=address)
-        record_preference(who=person, letter=issue.letter, wants=True, source=Wish.Source.SPACE)
+        record_preference(
+            subscriber=person,
+            newsletter=issue.newsletter,
+            is_subscribed=True,
+            source=SubscriptionPreference.Source.SPACE,
+        )
     campaign = prepare_campaign(issue=issue)
     send(campaign)
     assert sorted(line[9:-1].lower() for line in sink.said if line.lower().startswith("rcpt")) == [
         "a@xn--hpital-ixa.invalid",
         "anne@exemple.invalid",
     ]
-    assert sorted(campaign.deliveries.filter(state="excluded").values_list("why", flat=True)) == [
+    assert sorted(campaign.deliveries.filter(state="excluded").values_list("reason", flat=True)) == [
         "a la même adresse qu’un autre destinataire",
         "a une adresse que les serveurs de messagerie refusent",
     ]

@@ -18,7 +18,7 @@ class FundingRegisterPage(RoutablePageMixin, BasePage):
     intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
 
     template = "charter/register_page.html"
-    shared_query = ("annee", "financeur", "page")
+    cacheable_query_params = ("annee", "financeur", "page")
     max_count = 1
     subpage_types = []
     content_panels = [*BasePage.content_panels, "intro"]

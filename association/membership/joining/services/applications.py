@@ -71,7 +71,7 @@ def apply_online(
 
     Raises:
         BusinessRuleError: The mailbox was sent too many links in the last 24 hours, or the site has received
-            settings.APPLICATIONS_AN_HOUR applications in the last hour.
+            settings.MAX_APPLICATIONS_PER_HOUR applications in the last hour.
     """
     now = timezone.now()
     address = canonical_email(values["contact_email"])
@@ -85,7 +85,7 @@ def apply_online(
             "l’une d’elles, ou écrivez au réseau."
         )
     last_hour = Application.objects.filter(created_at__gte=now - timedelta(hours=1))
-    if not first_of_visitor and last_hour.count() >= settings.APPLICATIONS_AN_HOUR:
+    if not first_of_visitor and last_hour.count() >= settings.MAX_APPLICATIONS_PER_HOUR:
         raise BusinessRuleError(
             "Le réseau reçoit trop de demandes en ce moment : la vôtre n’est pas enregistrée. "
             "Renvoyez-la dans une heure, ou écrivez au réseau."

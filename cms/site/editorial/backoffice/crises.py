@@ -75,7 +75,9 @@ class CrisisInspectView(RecordInspectView):
     def get_sections(self):
         return [
             *super().get_sections(),
-            FieldsSection("Écrit aux contacts", crisis_kit.collect_from_parts("facts", self.object)),
+            FieldsSection(
+                "Écrit aux contacts", crisis_kit.collect_from_parts("get_summary_rows", self.object)
+            ),
         ]
 
     @property

@@ -104,17 +104,17 @@ class AnnouncementMixin:
 
     def consequences(self):
         return (
-            crisis_kit.collect_from_parts("prepare", self.get_crisis(), self.announcement)
+            crisis_kit.collect_from_parts("describe_announcement", self.get_crisis(), self.announcement)
             if self.announcement
             else []
         )
 
     def get_context_data(self, **kwargs):
-        context = super().get_context_data(**kwargs) | {"said": self.announcement}
+        context = super().get_context_data(**kwargs) | {"announcement": self.announcement}
         if self.announcement:
-            context["seen"] = self.get_crisis().mark
+            context["seen"] = self.get_crisis().version
             context["previews"] = crisis_kit.collect_from_parts(
-                "previews", self.get_crisis(), self.announcement
+                "get_previews", self.get_crisis(), self.announcement
             )
             # The raw POST values are sent again, because the rich text widget does not submit the format that
             # it is given.
@@ -140,7 +140,7 @@ class AnnounceCrisisView(AnnouncementMixin, ActionView):
         return super().get(request, *args, **kwargs)
 
     def perform(self, data):
-        return services.create_and_start_crisis(said=self.announcement, user=self.request.user)
+        return services.create_and_start_crisis(announcement=self.announcement, user=self.request.user)
 
 
 class CrisisTransitionView(TransitionView):
@@ -162,7 +162,9 @@ class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
     serious = True
 
     def perform(self, data):
-        return services.start_crisis(crisis=self.object, said=self.announcement, user=self.request.user)
+        return services.start_crisis(
+            crisis=self.object, announcement=self.announcement, user=self.request.user
+        )
 
 
 class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
@@ -173,7 +175,7 @@ class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
     def perform(self, data):
         seen = self.request.POST["seen"]
         return services.update_crisis(
-            crisis=self.object, said=self.announcement, seen=seen, user=self.request.user
+            crisis=self.object, announcement=self.announcement, seen_version=seen, user=self.request.user
         )
 
 
@@ -184,7 +186,7 @@ class EndCrisisView(CrisisTransitionView):
 
     def consequences(self):
         return [
-            *crisis_kit.collect_from_parts("prepare_end", self.object),
+            *crisis_kit.collect_from_parts("describe_end", self.object),
             "Pour dire à tous que c’est fini, faites d’abord une mise à jour.",
         ]
 

@@ -13,9 +13,9 @@ from cms.site.editorial.services import set_publishing_rules
 
 
 class PublishingRulesForm(forms.Form):
-    read_by = forms.ChoiceField(
+    reviewed_by = forms.ChoiceField(
         label="Une personne peut-elle publier seule ?",
-        choices=PublishingRules.Reading,
+        choices=PublishingRules.Reviewer,
         widget=forms.RadioSelect,
     )
 
@@ -29,7 +29,7 @@ class PublishingRulesView(ActionView):
     done_message = "c’est enregistré, et vaut dès maintenant."
 
     def get_initial(self):
-        return {"read_by": PublishingRules.load().read_by or PublishingRules.Reading.ANOTHER}
+        return {"reviewed_by": PublishingRules.load().reviewed_by or PublishingRules.Reviewer.ANOTHER}
 
     def consequences(self):
         """Describe the setting and name the users that it affects."""

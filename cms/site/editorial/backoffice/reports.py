@@ -159,7 +159,7 @@ class ImagesReport(EditorsReport):
 
 
 def filter_dead_links(links: QuerySet[PageLink]) -> QuerySet[PageLink]:
-    return links.filter(Q(outside=None) | Q(outside__dead=True))
+    return links.filter(Q(external_url=None) | Q(external_url__is_dead=True))
 
 
 class LinkFilterSet(WagtailFilterSet):
@@ -193,15 +193,15 @@ class DeadLinksReport(EditorsReport):
             get_url=lambda link: get_page_edit_url(link.page),
         ),
         Column("target", label="Mène vers", accessor=format_link_target),
-        Column("finding", label="Constat"),
+        Column("problem_display", label="Constat"),
         Column("kind", label="Nature", accessor="get_kind_display"),
         Column("found_at", label="Relevé le", accessor=lambda link: format_local_date(link.found_at)),
     ]
-    list_export = ["page.title", "target", "finding", "get_kind_display", "found_at"]
+    list_export = ["page.title", "target", "problem_display", "get_kind_display", "found_at"]
     export_headings = {
         "page.title": "Page",
         "target": "Mène vers",
-        "finding": "Constat",
+        "problem_display": "Constat",
         "get_kind_display": "Nature",
         "found_at": "Relevé le",
     }
@@ -210,7 +210,7 @@ class DeadLinksReport(EditorsReport):
         policy = policy_registry.get_by_type(Page)
         pages = policy.instances_user_has_any_permission_for(self.request.user, self.any_permission_required)
         links = filter_dead_links(PageLink.objects.filter(page__in=pages.order_by().values("pk")))
-        self.queryset = links.select_related("page", "outside").order_by("page__title", "pk")
+        self.queryset = links.select_related("page", "external_url").order_by("page__title", "pk")
         return self.queryset
 
 

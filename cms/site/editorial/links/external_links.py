@@ -32,7 +32,9 @@ INVALID_URL_MESSAGE = "Cette adresse n’est pas celle d’un site."
 TIMEOUT_MESSAGE = "Le site ne répond pas à temps."
 #: IPv6 networks whose last 32 bits are an IPv4 address: NAT64 (RFC 6052), IPv4-compatible and
 #: IPv4-translated.
-IPV4_EMBEDDING_NETWORKS = [ipaddress.ip_network(one) for one in ("64:ff9b::/96", "::/96", "::ffff:0:0:0/96")]
+IPV4_EMBEDDING_NETWORKS = [
+    ipaddress.ip_network(cidr) for cidr in ("64:ff9b::/96", "::/96", "::ffff:0:0:0/96")
+]
 LOCAL_NAT64 = ipaddress.ip_network("64:ff9b:1::/48")  # RFC 8215
 
 
@@ -75,13 +77,13 @@ def fetch_content(url: str, max_bytes: int) -> tuple[str, bytes]:
 
 
 @dataclass(frozen=True)
-class Answer:
+class FetchResponse:
     status: int
     location: str | None
     content: bytes
 
 
-def _follow_redirects(url: str, send: Callable[[str, float], Answer]) -> tuple[str, Answer]:
+def _follow_redirects(url: str, send: Callable[[str, float], FetchResponse]) -> tuple[str, FetchResponse]:
     """Follow redirects and return the final URL and response. send(url, deadline) makes one request."""
     deadline = time.monotonic() + MAX_FETCH_SECONDS
     for _ in range(MAX_REDIRECTS + 1):
@@ -99,7 +101,7 @@ def _resolve_redirect(url: str, location: str) -> str:
         raise UnreachableURLError("L’adresse renvoie à une autre, qui n’est pas celle d’un site.") from None
 
 
-def _send_request(url: str, method: str, deadline: float, max_bytes: int | None = None) -> Answer:
+def _send_request(url: str, method: str, deadline: float, max_bytes: int | None = None) -> FetchResponse:
     """Send one request, which is aborted at the deadline (a time.monotonic() value).
 
     The body is read only if max_bytes is given. One extra byte is read, to detect a body that is too large.
@@ -117,7 +119,7 @@ def _send_request(url: str, method: str, deadline: float, max_bytes: int | None 
                 time.monotonic() >= deadline
             ):  # A connection cut at the deadline looks like a normal end of body.
                 raise TimeoutError
-            return Answer(response.status, response.getheader("Location"), content)
+            return FetchResponse(response.status, response.getheader("Location"), content)
     except TimeoutError as error:
         raise UnreachableURLError(TIMEOUT_MESSAGE) from error
     except (OSError, HTTPException, ValueError) as error:

@@ -35,22 +35,22 @@ class _RichTextLinkParser(HTMLParser):
 
     def __init__(self):
         super().__init__()
-        self.found = []
+        self.links = []
 
     def handle_starttag(self, tag, attrs):
         attrs = dict(attrs)
         if tag != "a":
             return
         if attrs.get("linktype") in ("page", "document") and (attrs.get("id") or "").isdecimal():
-            self.found.append(ExtractedLink(attrs["linktype"], int(attrs["id"])))
+            self.links.append(ExtractedLink(attrs["linktype"], int(attrs["id"])))
         elif attrs.get("href"):
-            self.found.append(ExtractedLink("url", attrs["href"].strip()))
+            self.links.append(ExtractedLink("url", attrs["href"].strip()))
 
 
 def extract_rich_text_links(html: str | None) -> list[ExtractedLink]:
     parser = _RichTextLinkParser()
     parser.feed(html or "")
-    return parser.found
+    return parser.links
 
 
 def extract_page_links(page: Page) -> list[ExtractedLink]:

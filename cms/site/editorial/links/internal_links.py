@@ -55,7 +55,7 @@ class InternalLinkChecker:
             return False
         return parts.hostname in self.hosts if parts.netloc else url.startswith("/")
 
-    def problem(self, kind: str, target: str | int) -> tuple[str, str]:
+    def check_link(self, kind: str, target: str | int) -> tuple[str, str]:
         """Return a label for the link's target and a French error message, which is "" if the link works."""
         if kind in ("page", "form"):
             if target not in self.pages:

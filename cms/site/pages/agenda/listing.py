@@ -38,7 +38,7 @@ class AgendaFilters:
         self.past = parameters.get("quand", "") == "passes"
 
     @property
-    def narrowed(self) -> bool:
+    def is_filtered(self) -> bool:
         return bool(self.audience or self.theme)
 
     @property

@@ -8,12 +8,14 @@ from cms.site.pages.public_documents import in_restricted_collection
 
 
 class OpenDocumentChooserBlock(DocumentChooserBlock):
-    """A document chooser that annotates documents with `reserved` (see cms.site.pages.public_documents).
+    """A document chooser that annotates documents with `is_restricted` (see cms.site.pages.public_documents).
 
     A restricted document stays in the block's value, so it is shown again if its collection becomes public.
     """
 
     def bulk_to_python(self, values):
         """Return a separate instance per value, in order, with None if it was deleted, as Wagtail does."""
-        documents = self.model_class.objects.annotate(reserved=in_restricted_collection()).in_bulk(values)
+        documents = self.model_class.objects.annotate(is_restricted=in_restricted_collection()).in_bulk(
+            values
+        )
         return [copy(documents[pk]) if pk in documents else None for pk in values]

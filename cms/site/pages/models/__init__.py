@@ -1,7 +1,7 @@
 """The Wagtail page types and settings of the public site.
 
 Page types, including those of other apps, subclass BasePage, IntroducedPage or ThemedPage. NetworkSettings
-holds the network's identity, SiteFrameSettings the menu and footer, and AlertBanner the site-wide banner.
+holds the network's identity, MenuAndFooterSettings the menu and footer, and AlertBanner the site-wide banner.
 """
 
 from cms.site.pages.models.alert import AlertBanner
@@ -11,7 +11,7 @@ from cms.site.pages.models.form import FormField, FormPage
 from cms.site.pages.models.generated_pages import PersonalDataPage, SiteMapPage
 from cms.site.pages.models.home import HomePage
 from cms.site.pages.models.listings import FaqPage, LinksPage, PressPage, TeamPage
-from cms.site.pages.models.menu_and_footer import SiteFrameSettings
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from cms.site.pages.models.news import NewsIndexPage, NewsPage
 from cms.site.pages.models.news_category import NewsCategory
 from cms.site.pages.models.settings import NetworkSettings
@@ -35,7 +35,7 @@ __all__ = [
     "NewsPage",
     "PersonalDataPage",
     "PressPage",
-    "SiteFrameSettings",
+    "MenuAndFooterSettings",
     "SiteMapPage",
     "StandardPage",
     "TeamPage",

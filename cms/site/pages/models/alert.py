@@ -65,7 +65,7 @@ class AlertBanner(LayoutSettings):
         if errors:
             raise ValidationError(errors)
 
-    def runs(self, now: datetime) -> bool:
+    def is_visible_at(self, now: datetime) -> bool:
         """Return whether the banner is enabled, has a text and is within its dates at this time."""
         return self.active and bool(self.text) and rules.is_in_period(now, self.starts_at, self.ends_at)
 
@@ -80,15 +80,15 @@ class AlertBanner(LayoutSettings):
     def get_link_url(
         self,
         request: HttpRequest | None = None,
-        opened: Callable[[list[Page]], Collection[int]] = get_public_page_ids,
+        get_public_ids: Callable[[list[Page]], Collection[int]] = get_public_page_ids,
     ) -> str:
         """Return the URL of the banner's link, or an empty string if its page is not public.
 
         Args:
-            opened: Returns the primary keys of the public pages among those given. A caller that
+            get_public_ids: Returns the primary keys of the public pages among those given. A caller that
                 already knows them can pass its own function to save a query.
         """
         page = self.link_page
         if not page:
             return self.link_url
-        return page.get_url(request) or "" if page.pk in opened([page]) else ""
+        return page.get_url(request) or "" if page.pk in get_public_ids([page]) else ""

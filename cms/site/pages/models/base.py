@@ -52,7 +52,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
     #: The fields whose text is indexed by the site search. Never list a field that is not public.
     searched_fields = DEFAULT_SEARCHED_FIELDS
     #: The query parameters that a URL may have and still be stored in the page cache. None disables caching.
-    shared_query = ()
+    cacheable_query_params = ()
 
     #: The relations that the API shows. They are prefetched once for all the pages of a response.
     api_related = ()
@@ -104,7 +104,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
         """Prefetch the related objects that the API shows, for several pages of this type."""
         models.prefetch_related_objects(pages, *cls.api_related)
 
-    def unfinished(self) -> list[str]:
+    def get_publication_blockers(self) -> list[str]:
         """Return French messages about the placeholders to resolve before the page can be published."""
         return get_placeholder_errors(get_searchable_text(self, self.searched_fields))
 
@@ -118,7 +118,7 @@ class BasePage(EditableWhenScheduledMixin, Page):
         Raises:
             PublishPagePermissionError: The revision has unresolved placeholders.
         """
-        if user and not skip_permission_checks and revision.as_object().unfinished():
+        if user and not skip_permission_checks and revision.as_object().get_publication_blockers():
             raise PublishPagePermissionError("This page still has something to complete.")
         return super().publish(revision, user=user, skip_permission_checks=skip_permission_checks, **options)
 

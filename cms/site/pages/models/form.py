@@ -62,7 +62,7 @@ class FormPage(FormMixin, IntroducedPage):
     """
 
     button = models.CharField("texte du bouton", max_length=40, default="Envoyer")
-    thanks = models.TextField(
+    thank_you_text = models.TextField(
         "confirmation",
         max_length=400,
         default="Votre message est bien arrivé. Nous vous répondons dès que possible.",
@@ -87,7 +87,7 @@ class FormPage(FormMixin, IntroducedPage):
         *IntroducedPage.content_panels,
         InlinePanel("form_fields", label="champ", heading="Champs"),
         "button",
-        "thanks",
+        "thank_you_text",
         "to_address",
         "body",
     ]
@@ -120,7 +120,12 @@ class FormPage(FormMixin, IntroducedPage):
         status: int = 200,
         **extra_context: str,
     ) -> TemplateResponse:
-        context = self.get_context(request) | {"form": form, "guard": guard, "said": "", **extra_context}
+        context = self.get_context(request) | {
+            "form": form,
+            "guard": guard,
+            "error_message": "",
+            **extra_context,
+        }
         return TemplateResponse(request, self.get_template(request), context, status=status)
 
     def render_embedded_form(self, request: HttpRequest) -> TemplateResponse:
@@ -129,7 +134,7 @@ class FormPage(FormMixin, IntroducedPage):
         context = self.get_context(request) | {
             "form": self.get_form(page=self, user=request.user, auto_id=id_format),
             "guard": self.guard(auto_id=id_format),
-            "said": "",
+            "error_message": "",
         }
         return TemplateResponse(request, "pages/includes/public_form.html", context)
 
@@ -137,16 +142,16 @@ class FormPage(FormMixin, IntroducedPage):
         """Validate and save a submission. Bots and duplicates get the confirmation, but are not saved."""
         guard = self.guard(request.POST)
         verdict = guard.verdict()
-        if verdict is SpamVerdict.TRAPPED:
+        if verdict is SpamVerdict.BOT:
             return self.redirect_to_confirmation()
         if is_rate_limited(request, "public_form", key=get_ip_key(request)):
             return too_many_requests(request)
         form = self.get_form(request.POST, page=self, user=request.user)
         if not form.is_valid():
             return self.render_form(request, form, guard)
-        if verdict is SpamVerdict.AGAIN:
-            return self.render_form(request, form, guard.renewed(), said=RESUBMIT_MESSAGE)
-        if guard.take():
+        if verdict is SpamVerdict.RESUBMIT:
+            return self.render_form(request, form, guard.with_new_timestamp(), error_message=RESUBMIT_MESSAGE)
+        if guard.mark_processed():
             self.save_and_notify(form, guard)
         return self.redirect_to_confirmation()
 
@@ -187,4 +192,4 @@ class FormPage(FormMixin, IntroducedPage):
         return HttpResponseRedirect(f"{self.get_url()}?merci")
 
     def get_preview_context(self, request, mode_name):
-        return super().get_preview_context(request, mode_name) | {"guard": self.guard(), "said": ""}
+        return super().get_preview_context(request, mode_name) | {"guard": self.guard(), "error_message": ""}

@@ -44,11 +44,11 @@ class PersonalDataPage(IntroducedPage):
     def get_context(self, request, *args, **kwargs):
         return super().get_context(request, *args, **kwargs) | {
             "sections": privacy_sections.get_sections(),
-            "kept": self.kept(),
+            "policies_by_purpose": self.get_policies_by_purpose(),
         }
 
     @staticmethod
-    def kept() -> list[tuple[str, list[TablePolicy]]]:
+    def get_policies_by_purpose() -> list[tuple[str, list[TablePolicy]]]:
         """Return the personal-data declarations of all tables, grouped by purpose."""
         purposes = {}
         for declaration in table_policies.get_table_policies():

@@ -24,13 +24,13 @@ class LayoutSettings(BaseGenericSetting):
         super().save(*args, **kwargs)
 
     @classmethod
-    def of(cls, network: NetworkSettings) -> Self:
+    def for_network(cls, network: NetworkSettings) -> Self:
         """Return the network's settings, or unsaved defaults if there are none. This never writes."""
         return getattr(network, cls.__name__.lower(), None) or cls()
 
 
 @register_setting(icon="list-ul")
-class SiteFrameSettings(LayoutSettings):
+class MenuAndFooterSettings(LayoutSettings):
     menu = BodyField(
         MENU_BLOCKS,
         verbose_name="menu principal",

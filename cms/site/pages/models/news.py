@@ -42,7 +42,7 @@ class NewsQuerySet(PageQuerySet):
 class NewsIndexPage(IntroducedPage):
     """The news index. Its feeds are flux.rss and flux.json under its URL (cms/site/pages/feeds.py)."""
 
-    shared_query = ("annee", "page")
+    cacheable_query_params = ("annee", "page")
     template = "pages/news_index_page.html"
     api_fields = ["introduction"]
     max_count = 1

@@ -15,7 +15,7 @@ from cms.site.pages import rules
 from cms.site.pages.fields import optional_foreign_key
 
 #: The relations that the header and footer of every page need, loaded with select_related().
-LAYOUT_RELATIONS = ("logo", "siteframesettings", "alertbanner__link_page")
+LAYOUT_RELATIONS = ("logo", "menuandfootersettings", "alertbanner__link_page")
 
 
 @register_setting(icon="home")

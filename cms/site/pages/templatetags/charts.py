@@ -179,8 +179,8 @@ def _get_segments(
 
 def _get_labelled_indexes(labels: Sequence[str]) -> list[int]:
     """Return the indexes of the points labelled on the x-axis: evenly spaced, first and last included."""
-    count, longest = len(labels), max(map(len, labels), default=0)
-    label_count = min(count, MAX_AXIS_LABELS, max(MAX_AXIS_CHARACTERS // max(longest, 1), 2))
+    count, max_length = len(labels), max(map(len, labels), default=0)
+    label_count = min(count, MAX_AXIS_LABELS, max(MAX_AXIS_CHARACTERS // max(max_length, 1), 2))
     return sorted(
         {round(position * (count - 1) / max(label_count - 1, 1)) for position in range(label_count)}
     )

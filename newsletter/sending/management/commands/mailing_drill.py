@@ -11,7 +11,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import connection
 from django.test.utils import setup_databases, teardown_databases
 
-from newsletter.sending.drill import letters
+from newsletter.sending.drill import campaign as drill_campaign
 from newsletter.sending.drill.exercise import CrashDrill
 
 
@@ -38,7 +38,7 @@ class Command(BaseCommand):
             raise CommandError("Des lettres ont été perdues, doublées, ou trop sont incertaines.")
 
     def exercise(self, folder, recipients, kills, senders):
-        letters.start_drill_campaign(recipients)
+        drill_campaign.start_drill_campaign(recipients)
         environment = os.environ | {"DATABASE_URL": get_database_url(), "DATA_DIR": str(folder)}
         with CrashDrill(folder, environment) as exercise:
             return exercise.run(kills=kills, senders=senders or (1 if connection.vendor == "sqlite" else 3))

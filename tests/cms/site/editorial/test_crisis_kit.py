@@ -21,22 +21,22 @@ from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 pytestmark = pytest.mark.django_db
 
 
-class Letter(CrisisPart):
+class EmailPart(CrisisPart):
     """A fake newsletter plugged into the crisis kit, which records its calls or raises `failure`."""
 
     def __init__(self):
         self.done, self.failure = [], None
 
-    def prepare(self, crisis, said):
+    def describe_announcement(self, crisis, announcement):
         return ["La lettre de crise part à 412 abonnés."]
 
-    def prepare_end(self, crisis):
+    def describe_end(self, crisis):
         return ["La lettre de crise s’arrête."]
 
-    def announce(self, crisis, said, user):
+    def announce(self, crisis, announcement, user):
         if self.failure:
             raise self.failure
-        self.done.append(said.title)
+        self.done.append(announcement.title)
 
     def switch_off(self, crisis):
         if self.failure:
@@ -45,9 +45,9 @@ class Letter(CrisisPart):
 
 
 @pytest.fixture
-def letter(monkeypatch):
+def email_part(monkeypatch):
     monkeypatch.setattr(crisis_kit, "_parts", list(crisis_kit._parts))
-    return crisis_kit.register(Letter())
+    return crisis_kit.register(EmailPart())
 
 
 @pytest.fixture
@@ -55,7 +55,7 @@ def crisis(site):
     return create_prepared_crisis(crisis_page(site, 1, live=False))
 
 
-def test_start_publishes_page_shows_banner_and_calls_other_apps(client, crisis, letter):
+def test_start_publishes_page_shows_banner_and_calls_other_apps(client, crisis, email_part):
     user = UserFactory()
     assert client.get(crisis.page.get_url()).status_code == 404
     start_crisis(crisis=crisis, user=user)
@@ -64,12 +64,12 @@ def test_start_publishes_page_shows_banner_and_calls_other_apps(client, crisis, 
         assert "Les soins continuent." in page
         assert 'href="/epidemie/"' in page
     assert "Consigne 0" in client.get("/epidemie/").text
-    assert letter.done == ["Épidémie"]
+    assert email_part.done == ["Épidémie"]
     entry = AuditEntry.objects.get(action="editorial.switch_on")
     assert entry.user == user
 
 
-def test_end_removes_banner_and_keeps_page_with_notice(client, crisis, letter):
+def test_end_removes_banner_and_keeps_page_with_notice(client, crisis, email_part):
     start_crisis(crisis=crisis, user=None)
     assert "n’est plus mise à jour" not in client.get("/epidemie/").text
     end_crisis(crisis=crisis, user=None)
@@ -77,12 +77,12 @@ def test_end_removes_banner_and_keeps_page_with_notice(client, crisis, letter):
     page = client.get("/epidemie/").text
     assert "Cette page n’est plus mise à jour depuis le" in page
     assert "Consigne 0" in page
-    assert letter.done == ["Épidémie", "off"]
+    assert email_part.done == ["Épidémie", "off"]
 
 
 @pytest.mark.parametrize("failure", [BusinessRuleError("Pas de lettre."), RuntimeError("panne")])
-def test_failed_start_is_rolled_back(client, crisis, letter, failure):
-    letter.failure = failure
+def test_failed_start_is_rolled_back(client, crisis, email_part, failure):
+    email_part.failure = failure
     with pytest.raises(type(failure)):
         start_crisis(crisis=crisis, user=None)
     crisis.refresh_from_db()
@@ -92,9 +92,9 @@ def test_failed_start_is_rolled_back(client, crisis, letter, failure):
     assert not AuditEntry.objects.filter(action="editorial.switch_on").exists()
 
 
-def test_failed_end_is_rolled_back(crisis, letter):
+def test_failed_end_is_rolled_back(crisis, email_part):
     start_crisis(crisis=crisis, user=None)
-    letter.failure = RuntimeError("panne")
+    email_part.failure = RuntimeError("panne")
     with pytest.raises(RuntimeError):
         end_crisis(crisis=crisis, user=None)
     assert get_crisis_banner().title == "Épidémie"
@@ -220,7 +220,7 @@ def test_crisis_is_started_updated_and_ended_in_admin(officer, client, site):
         "title": "Panne informatique",
         "message": "Tout est rétabli.",
         "text": rich_text_payload("Merci."),
-        "seen": crisis.mark,
+        "seen": crisis.version,
     }
     officer.post(f"/admin/crisis/mettre-a-jour/{crisis.pk}/", update_data)
     page = client.get("/panne-informatique/").text
@@ -240,15 +240,15 @@ def test_crisis_update_does_not_publish_colleagues_draft(site, crisis):
     page.introduction = "Chapeau à relire."
     page.save_revision()
     announcement = Announcement("Épidémie", "Du nouveau.", "<p>Masques obligatoires.</p>")
-    update_crisis(crisis=crisis, said=announcement, seen=crisis.mark, user=None)
+    update_crisis(crisis=crisis, announcement=announcement, seen_version=crisis.version, user=None)
     page.refresh_from_db()
     draft = page.get_latest_revision_as_object()
     assert (page.introduction, page.text) == ("Ce qui change.", "<p>Masques obligatoires.</p>")
     assert (draft.introduction, draft.text) == ("Chapeau à relire.", "<p>Masques obligatoires.</p>")
 
 
-def test_business_rule_error_is_displayed(officer, crisis, letter):
-    letter.failure = BusinessRuleError("La lettre de crise n’est pas écrite.")
+def test_business_rule_error_is_displayed(officer, crisis, email_part):
+    email_part.failure = BusinessRuleError("La lettre de crise n’est pas écrite.")
     response = officer.post(f"/admin/crisis/declencher/{crisis.pk}/", WRITTEN | {"seen": "1"})
     assert "La lettre de crise n’est pas écrite." in response.text
     assert get_crisis_banner() is None

@@ -9,7 +9,7 @@ from wagtail.contrib.redirects.models import Redirect
 from cms.backoffice.roles import Role
 from cms.site.editorial.links import external_links
 from cms.site.editorial.links.external_links import is_public
-from cms.site.editorial.models import CrisisItem, OutsideAddress, PageLink
+from cms.site.editorial.models import CrisisItem, ExternalURL, PageLink
 from cms.site.editorial.rules import FAILURES_BEFORE_DEAD
 from cms.site.editorial.services import check_external_urls, collect_page_links
 from cms.site.pages.models import FormPage, LinksPage, StandardPage
@@ -41,7 +41,7 @@ def link(target, words="ici"):
 
 
 def get_broken_links():
-    return {(page_link.target, page_link.problem) for page_link in PageLink.objects.filter(outside=None)}
+    return {(page_link.target, page_link.problem) for page_link in PageLink.objects.filter(external_url=None)}
 
 
 def test_external_urls_are_recorded_with_their_page(site):
@@ -54,7 +54,8 @@ def test_external_urls_are_recorded_with_their_page(site):
     write(site, button, html=html)
     collect_page_links()
     recorded_links = {
-        (page_link.outside.url, page_link.page.title) for page_link in PageLink.objects.exclude(outside=None)
+        (page_link.external_url.url, page_link.page.title)
+        for page_link in PageLink.objects.exclude(external_url=None)
     }
     assert {
         ("https://exemple.invalid/0", "Liens utiles"),
@@ -86,7 +87,7 @@ def test_a_link_to_a_page_unpublished_or_deleted_is_dead(site):
 
 
 @pytest.mark.parametrize(
-    ("go", "told"),
+    ("go", "expected_problem"),
     [
         (FormPage.unpublish, "Cette page n’est plus publiée."),
         (FormPage.delete, "Cette page a été supprimée."),
@@ -94,14 +95,14 @@ def test_a_link_to_a_page_unpublished_or_deleted_is_dead(site):
     ],
     ids=["unpublished", "deleted", "reserved"],
 )
-def test_form_block_that_renders_nothing_is_reported(site, go, told):
+def test_form_block_that_renders_nothing_is_reported(site, go, expected_problem):
     form = add(site.home, FormPage(title="Nous écrire", slug="nous-ecrire"))
     write(site, ("form", {"title": "", "form": form}))
     collect_page_links()
     assert get_broken_links() == set()
     go(form)
     collect_page_links()
-    assert {problem for _, problem in get_broken_links()} == {told}
+    assert {problem for _, problem in get_broken_links()} == {expected_problem}
 
 
 def test_link_to_moved_page_is_not_broken(site):
@@ -135,7 +136,7 @@ def test_blocks_and_child_rows_are_scanned(site):
         "Ce document a été supprimé.",
         "Aucune page du site n’est à cette adresse.",
     }
-    urls = set(OutsideAddress.objects.values_list("url", flat=True))
+    urls = set(ExternalURL.objects.values_list("url", flat=True))
     assert {"https://frise.invalid/", "https://ars.invalid/x"} <= urls
 
 
@@ -192,15 +193,15 @@ def test_external_checks_require_setting(site, monkeypatch):
 def test_url_is_dead_after_failing_on_three_days(site, outside, staff, client):
     with serve_external_site(morte=404, vive=200) as server:
         write(site, html=link(f"{server.url}/morte") + link(f"{server.url}/vive"))
-        OutsideAddress.objects.all().delete()
+        ExternalURL.objects.all().delete()
         collect_page_links()
-        OutsideAddress.objects.exclude(host="127.0.0.1").delete()
+        ExternalURL.objects.exclude(host="127.0.0.1").delete()
         client.force_login(staff(Role.EDITOR_IN_CHIEF))
         for _ in range(FAILURES_BEFORE_DEAD):
             assert "/morte" not in client.get("/admin/reports/liens-morts/").text
             assert check_external_urls(pause=0) > 0
             assert check_external_urls(pause=0) == 0, "not twice the same day"
-            OutsideAddress.objects.filter(failures__gt=0).update(due_at=timezone.now())
+            ExternalURL.objects.filter(failures__gt=0).update(due_at=timezone.now())
         text = client.get("/admin/reports/liens-morts/").text
         assert "/morte" in text
         assert "La page n’existe plus (réponse 404)." in text
@@ -222,7 +223,7 @@ def test_requests_are_limited_to_one_per_second_per_site(site, outside, monkeypa
     monkeypatch.setattr(external_links, "fetch_status", lambda url: 200)
     write(site, html="".join(link(f"https://{host}.invalid/{n}") for host in "ab" for n in range(3)))
     collect_page_links()
-    OutsideAddress.objects.exclude(host__in=["a.invalid", "b.invalid"]).delete()
+    ExternalURL.objects.exclude(host__in=["a.invalid", "b.invalid"]).delete()
     assert check_external_urls() == 6
     assert 2 <= sum(waits) <= 4.1
 
@@ -243,12 +244,12 @@ def test_crash_on_one_url_does_not_block_the_next(site, outside, monkeypatch):
     monkeypatch.setattr(external_links, "fetch_status", ask)
     write(site, html=link("https://a.invalid/piege") + link("https://b.invalid/vive"))
     collect_page_links()
-    OutsideAddress.objects.exclude(host__in=["a.invalid", "b.invalid"]).delete()
-    OutsideAddress.objects.filter(host="a.invalid").update(due_at=timezone.now() - timedelta(days=1))
+    ExternalURL.objects.exclude(host__in=["a.invalid", "b.invalid"]).delete()
+    ExternalURL.objects.filter(host="a.invalid").update(due_at=timezone.now() - timedelta(days=1))
     with pytest.raises(SystemError):
         check_external_urls(pause=0)
     assert check_external_urls(pause=0) == 1
-    assert OutsideAddress.objects.get(host="b.invalid").checked_at
+    assert ExternalURL.objects.get(host="b.invalid").checked_at
 
 
 def test_scan_of_twenty_pages_stays_within_query_budget(site, django_assert_max_num_queries):

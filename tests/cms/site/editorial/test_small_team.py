@@ -48,14 +48,14 @@ def test_publishing_without_approval_can_be_enabled_and_disabled(client, staff, 
     assert not publishes(client, draft)
 
     client.force_login(administrator)
-    client.post(settings_url, {"read_by": "nobody"})
+    client.post(settings_url, {"reviewed_by": "nobody"})
     assert get_first_steps(administrator)["Dire qui publie"]
     client.force_login(officer)
     assert "Pages sans responsable" in client.get("/admin/").text, "what nobody else sees to"
     assert publishes(client, draft)
 
     client.force_login(administrator)
-    client.post(settings_url, {"read_by": "another"})
+    client.post(settings_url, {"reviewed_by": "another"})
     client.force_login(officer)
     assert "action-publish" not in client.get(reverse("wagtailadmin_pages:edit", args=[draft.pk])).text
 

@@ -110,7 +110,7 @@ def test_submission_emails_approver_but_not_superuser(client, officer, editor, d
     assert "Anaïs Mazars vous demande" in message.text
     assert f"http://testserver/admin/pages/{draft.pk}/edit/" in message.text
     assert "Une journée pour tous" in message.html
-    assert "<style>" in message.html, "the frame of every letter"
+    assert "<style>" in message.html, "the frame of every e-mail"
     assert mailed("machine@reseau.invalid") == []
 
 

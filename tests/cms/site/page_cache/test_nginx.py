@@ -32,7 +32,7 @@ MISSIONS = "/le-reseau/missions/"
 
 
 @pytest.fixture(scope="module")
-def doors(django_db_setup, django_db_blocker):
+def endpoints(django_db_setup, django_db_blocker):
     """Run the servers for the whole module and yield `(folder, nginx port, gunicorn port)`."""
     with (
         tempfile.TemporaryDirectory(dir="/tmp") as folder,
@@ -43,18 +43,18 @@ def doors(django_db_setup, django_db_blocker):
 
 
 @pytest.fixture
-def pages_dir(doors, settings):
+def pages_dir(endpoints, settings):
     """Share the servers' page cache directory, so that the test's writes invalidate their cache."""
-    settings.PAGES_DIR = doors[0] / "pages"
+    settings.PAGES_DIR = endpoints[0] / "pages"
     versions.get_store.cache_clear()
     yield settings.PAGES_DIR
     versions.get_store.cache_clear()
 
 
 @pytest.fixture
-def visit(doors, site):
+def visit(endpoints, site):
     """Return a function that requests a path through nginx and returns `(response, text)`."""
-    return lambda path, **more: get(doors[1], path, **more)
+    return lambda path, **more: get(endpoints[1], path, **more)
 
 
 def is_served_by_nginx(answer):
@@ -159,13 +159,13 @@ def test_private_pages_errors_and_forms_are_not_cached(visit, site, pages_dir):
     assert all("/localhost/actualites/" in path for path in cached_files), cached_files
 
 
-def test_nginx_and_django_responses_match(visit, doors):
+def test_nginx_and_django_responses_match(visit, endpoints):
     wait_until_cached(visit, NEWS)
     nginx_response, text = visit(NEWS)
-    django_response, django_text = get(doors[2], NEWS)
+    django_response, django_text = get(endpoints[2], NEWS)
     assert text == django_text
 
-    def said(response):
+    def get_headers(response):
         ignored_headers = {
             "date",
             "server",
@@ -183,7 +183,9 @@ def test_nginx_and_django_responses_match(visit, doors):
         policy = headers.get("content-security-policy", "")
         return headers | {"content-security-policy": sorted(policy.split("; "))}
 
-    assert said(nginx_response) == said(django_response) | {"vary": said(nginx_response)["vary"]}
+    assert get_headers(nginx_response) == get_headers(django_response) | {
+        "vary": get_headers(nginx_response)["vary"]
+    }
     assert nginx_response.headers.get_all("Vary") == ["Accept-Encoding", django_response.headers["Vary"]]
     head_response, head_body = visit(NEWS, method="HEAD")
     assert (head_response.status, head_body, head_response.headers["Content-Length"]) == (
@@ -223,7 +225,7 @@ def test_static_url_never_reaches_django(visit):
     assert is_served_by_nginx(response)
 
 
-def test_access_log_omits_url_tokens(visit, doors):
+def test_access_log_omits_url_tokens(visit, endpoints):
     secret = "WzE0LDJd:1vQk2x:ZaJ6VUq8hT0c"
     headers = {"Referer": f"http://localhost/seances/{secret}/"}
     for path in (
@@ -233,7 +235,7 @@ def test_access_log_omits_url_tokens(visit, doors):
         "/actualites/?page=2",
     ):
         visit(path, **headers)
-    log = doors[0] / "maillage.access.log"
+    log = endpoints[0] / "maillage.access.log"
     deadline = time.monotonic() + 10
     while "/actualites/?*** HTTP" not in log.read_text():  # nginx logs after it has responded.
         assert time.monotonic() < deadline, log.read_text()
@@ -241,27 +243,27 @@ def test_access_log_omits_url_tokens(visit, doors):
     log_text = log.read_text()
     assert "GET /seances/*** HTTP" in log_text
     assert "/compte/login/?*** HTTP" in log_text
-    for log_file in doors[0].glob("*.log"):
+    for log_file in endpoints[0].glob("*.log"):
         assert secret not in log_file.read_text()
 
 
-def test_alternate_url_spellings_do_not_leak_token_to_log(visit, doors):
+def test_alternate_url_spellings_do_not_leak_token_to_log(visit, endpoints):
     secret = "WzE1LDNd:ZbK7WV"
     visit(f"/%73eances/{secret}/")
     visit(f"/compte/login/?next=%2Fseances%2F{secret}%2F")
     visit(f"/{'a' * 3000}/")
     visit("/adherents/?page=3")
-    log = doors[0] / "maillage.access.log"
+    log = endpoints[0] / "maillage.access.log"
     while "/adherents/?*** HTTP" not in log.read_text():
         time.sleep(0.05)
     assert max(map(len, log.read_text().splitlines())) < 500
-    for log_file in doors[0].glob("*.log"):
+    for log_file in endpoints[0].glob("*.log"):
         assert secret not in log_file.read_text()
 
 
-def test_nginx_serves_public_documents(visit, site, doors, settings):
+def test_nginx_serves_public_documents(visit, site, endpoints, settings):
     """If Django served them, nginx would buffer a copy of a video on disk for each slow client."""
-    settings.MEDIA_ROOT = doors[0] / "media"
+    settings.MEDIA_ROOT = endpoints[0] / "media"
     content = bytes(range(100)) * 1000
     film, internal = document(name="film.mp4", content=content), document(reserved=True)
     response, text = visit(film.url)
@@ -301,27 +303,28 @@ def status(link):
     return link.recv(1000).decode().split(" ")[1]
 
 
-def test_unexpected_uploads_cannot_fill_disk(doors, site):
+def test_unexpected_uploads_cannot_fill_disk(endpoints, site):
     for path in ("/admin/documents/add/", "/admin/imports/people/nouveau/", "/admin/images/add/"):
-        with start_upload(doors[1], path, 20_000_000) as connection:
+        with start_upload(endpoints[1], path, 20_000_000) as connection:
             assert status(connection) == "302", path
-        with start_upload(doors[1], path, 20_000_000, method="GET") as connection:
+        with start_upload(endpoints[1], path, 20_000_000, method="GET") as connection:
             assert status(connection) == "302", path
-    with start_upload(doors[1], "/adherer/", 2_000_000) as connection:
+    with start_upload(endpoints[1], "/adherer/", 2_000_000) as connection:
         assert status(connection) == "413"
     with ExitStack() as stack:
         for _ in range(50):
-            stack.enter_context(start_upload(doors[1], "/adherer/signer/abc/", 20_000_000))
+            stack.enter_context(start_upload(endpoints[1], "/adherer/signer/abc/", 20_000_000))
         assert (
-            status(stack.enter_context(start_upload(doors[1], "/adherer/signer/abc/", 20_000_000))) == "429"
+            status(stack.enter_context(start_upload(endpoints[1], "/adherer/signer/abc/", 20_000_000)))
+            == "429"
         )
 
 
-def test_large_staff_upload_reaches_django(doors, site, staff):
+def test_large_staff_upload_reaches_django(endpoints, site, staff):
     client = Client()
     client.force_login(staff(Role.COMMUNICATION_OFFICER))
     cookie = f"sessionid={client.cookies['sessionid'].value}"
-    with start_upload(doors[1], "/admin/documents/add/", 30_000_000, cookie) as connection:
+    with start_upload(endpoints[1], "/admin/documents/add/", 30_000_000, cookie) as connection:
         connection.sendall(bytes(30_000_000))
         assert status(connection) == "403"  # Django answered: the CSRF token is missing.
 
@@ -333,8 +336,8 @@ def test_static_responses_have_security_headers(visit):
         assert response.headers["X-Content-Type-Options"] == "nosniff"
 
 
-def test_https_configuration_passes_nginx_syntax_check(doors, tmp_path):
-    folder = doors[0]
+def test_https_configuration_passes_nginx_syntax_check(endpoints, tmp_path):
+    folder = endpoints[0]
     subject = "/CN=localhost"
     command = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "1", "-subj", subject]
     keys = ["-keyout", str(tmp_path / "privkey.pem"), "-out", str(tmp_path / "fullchain.pem")]

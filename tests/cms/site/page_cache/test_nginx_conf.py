@@ -79,7 +79,7 @@ def test_forwarded_ip_address_is_trusted_only_from_tls_proxy(settings, tmp_path,
 
 
 @contextmanager
-def nginx_in_front_of(upstream, folder, edit=str):
+def nginx_proxy(upstream, folder, edit=str):
     """Run nginx with the shipped configuration, changed by `edit`, and yield its port."""
     port = free_port()
     text = render_nginx_config(
@@ -98,7 +98,7 @@ def nginx_in_front_of(upstream, folder, edit=str):
 def test_300_simultaneous_requests_from_one_ip_address_all_reach_the_site(tmp_path, localhost, path):
     with (
         socket.create_server(("127.0.0.1", 0), backlog=300) as site,
-        nginx_in_front_of(site.getsockname()[1], tmp_path) as port,
+        nginx_proxy(site.getsockname()[1], tmp_path) as port,
         ExitStack() as connections,
     ):
         site.settimeout(10)
@@ -116,7 +116,7 @@ def test_nginx_serves_french_502_and_429_pages(tmp_path, localhost, path):
     def allow_two_requests(text):
         return re.sub(r"burst=\d+", "burst=1", re.sub(r"rate=\d+r/s", "rate=1r/m", text))
 
-    with nginx_in_front_of(free_port(), tmp_path, allow_two_requests) as port:
+    with nginx_proxy(free_port(), tmp_path, allow_two_requests) as port:
         pages = [get(port, path) for _ in range(3)]
     assert [response.status for response, _ in pages] == [502, 502, 429]
     assert "<h1>Le site est momentanément indisponible</h1>" in pages[0][1]

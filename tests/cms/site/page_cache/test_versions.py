@@ -29,9 +29,9 @@ def moved(transactional_db):
     """
     versions.invalidate()
 
-    def run(act):
+    def run(action):
         before = versions.current()
-        act()
+        action()
         after = versions.current()
         assert None not in (before, after)
         return before != after
@@ -178,10 +178,10 @@ def expire_pending_writes(pages_dir):
 
 def test_restart_invalidates_cache(moved):
     store = versions.get_store()
-    store.arrive("start 1")
-    assert moved(lambda: store.arrive("start 2"))
-    assert not moved(lambda: store.arrive("start 2"))  # Gunicorn replaced a worker.
-    assert moved(lambda: store.arrive(""))  # A manual start has no identifier.
+    store.register_start("start 1")
+    assert moved(lambda: store.register_start("start 2"))
+    assert not moved(lambda: store.register_start("start 2"))  # Gunicorn replaced a worker.
+    assert moved(lambda: store.register_start(""))  # A manual start has no identifier.
 
 
 def test_cache_directory_can_be_emptied_at_any_time(moved, tmp_path):

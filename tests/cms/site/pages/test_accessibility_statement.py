@@ -10,7 +10,7 @@ pytestmark = pytest.mark.django_db
 
 OUTSIDE = ("video", {"title": "Le dépistage", "film": None, "captions": None, "poster": None,
                      "url": "https://videos.exemple.invalid/1", "transcript": ""})  # fmt: skip
-TOLD = ("video", OUTSIDE[1] | {"transcript": "<p>Une infirmière parle.</p>"})
+TRANSCRIBED_VIDEO = ("video", OUTSIDE[1] | {"transcript": "<p>Une infirmière parle.</p>"})
 
 
 @pytest.fixture
@@ -61,7 +61,7 @@ def test_statement_counts_known_content_issues(site, draft):
         image.save()
     picture("Décrite")
     publish(site.home, StandardPage(title="Films", slug="films", body=[OUTSIDE, OUTSIDE]))
-    publish(site.home, StandardPage(title="Film raconté", slug="raconte", body=[TOLD]))
+    publish(site.home, StandardPage(title="Film raconté", slug="raconte", body=[TRANSCRIBED_VIDEO]))
     add_news(site, 1, body=[OUTSIDE])
     NewsPage.objects.update(live=False)  # Draft pages are not counted.
     statement = draft()

@@ -13,7 +13,7 @@ from tests.public_site import publish, reserve
 
 
 @pytest.fixture
-def alike(site):
+def aliased(site):
     """Return the site with a page, an alias of it, an alias of that alias, and an aliased news item."""
     page = publish(site.about, StandardPage(title="Le vanadium", slug="vanadium", introduction="Secret."))
     second = page.create_alias(parent=site.home, update_slug="autre-vanadium")
@@ -53,42 +53,44 @@ def get_leaking_urls(client):
 
 
 @pytest.mark.search_index
-def test_public_page_is_served_at_all_aliases(client, alike):
+def test_public_page_is_served_at_all_aliases(client, aliased):
     assert len(get_leaking_urls(client)) == 11
-    for page in alike.aliases:
+    for page in aliased.aliases:
         assert client.get(page.get_url()).status_code == 200
 
 
 @pytest.mark.parametrize("where", ["the page", "the section it is in"])
 @pytest.mark.search_index
-def test_page_restricted_later_is_hidden_everywhere(client, alike, where, django_capture_on_commit_callbacks):
+def test_page_restricted_later_is_hidden_everywhere(
+    client, aliased, where, django_capture_on_commit_callbacks
+):
     with django_capture_on_commit_callbacks(execute=True):
-        for page in alike.sources:
+        for page in aliased.sources:
             reserve(page if where == "the page" else page.get_parent())
     assert not get_leaking_urls(client)
-    for page in alike.aliases:
+    for page in aliased.aliases:
         assert client.get(page.get_url()).status_code == 302, page.slug
         assert client.get(f"/api/v2/pages/{page.pk}/").status_code == 404
         assert client.get("/api/v2/pages/find/", {"html_path": page.get_url()}).status_code == 404
 
 
 @pytest.mark.search_index
-def test_alias_descendants_inherit_restriction(client, alike, django_capture_on_commit_callbacks):
-    home = Page.objects.get(pk=alike.home.pk).specific
-    section = alike.about.create_alias(parent=home, update_slug="autre-reseau", recursive=True)
+def test_alias_descendants_inherit_restriction(client, aliased, django_capture_on_commit_callbacks):
+    home = Page.objects.get(pk=aliased.home.pk).specific
+    section = aliased.about.create_alias(parent=home, update_slug="autre-reseau", recursive=True)
     child = section.get_children().get(slug="missions").specific
     assert client.get(child.get_url()).status_code == 200
     with django_capture_on_commit_callbacks(execute=True):
-        reserve(alike.about)
+        reserve(aliased.about)
     assert client.get(child.get_url()).status_code == 302
     assert "Ce que nous faisons" not in client.get("/recherche/?q=missions").text
     assert "autre-reseau" not in client.get("/sitemap.xml").text
 
 
 @pytest.mark.search_index
-def test_lifting_restriction_restores_aliases(client, alike, django_capture_on_commit_callbacks):
+def test_lifting_restriction_restores_aliases(client, aliased, django_capture_on_commit_callbacks):
     with django_capture_on_commit_callbacks(execute=True):
-        restrictions = [reserve(page) for page in alike.sources]
+        restrictions = [reserve(page) for page in aliased.sources]
     assert not get_leaking_urls(client)
     with django_capture_on_commit_callbacks(execute=True):
         for restriction in restrictions:
@@ -96,25 +98,25 @@ def test_lifting_restriction_restores_aliases(client, alike, django_capture_on_c
     assert len(get_leaking_urls(client)) == 11
 
 
-def test_restricted_alias_visits_are_not_counted(alike):
-    reserve(alike.sources[0])
-    count_lines([f"p {page.pk} 2026-03-02".encode() for page in (*alike.aliases, alike.home)])
+def test_restricted_alias_visits_are_not_counted(aliased):
+    reserve(aliased.sources[0])
+    count_lines([f"p {page.pk} 2026-03-02".encode() for page in (*aliased.aliases, aliased.home)])
     counted = set(PageVisits.objects.values_list("page", flat=True))
-    assert counted == {alike.aliases[2].pk, alike.home.pk}
+    assert counted == {aliased.aliases[2].pk, aliased.home.pk}
 
 
-def test_alias_cycle_terminates(client, alike):
-    second, third, _ = alike.aliases
+def test_alias_cycle_terminates(client, aliased):
+    second, third, _ = aliased.aliases
     Page.objects.filter(pk=second.pk).update(alias_of=third)
     reserve(second)
     assert client.get(third.get_url()).status_code == 302
     assert "encore-vanadium" not in client.get("/sitemap.xml").text
 
 
-def test_resolving_aliases_takes_one_query(alike, django_assert_num_queries):
-    reserve(alike.sources[0])
-    second, third, _ = alike.aliases
+def test_resolving_aliases_takes_one_query(aliased, django_assert_num_queries):
+    reserve(aliased.sources[0])
+    second, third, _ = aliased.aliases
     with django_assert_num_queries(1):
-        assert third.get_view_restrictions().get().page_id == alike.sources[0].pk
+        assert third.get_view_restrictions().get().page_id == aliased.sources[0].pk
     with django_assert_num_queries(1):
-        assert get_public_page_ids([second, third, alike.home]) == {alike.home.pk}
+        assert get_public_page_ids([second, third, aliased.home]) == {aliased.home.pk}

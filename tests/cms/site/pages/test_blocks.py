@@ -11,7 +11,7 @@ from wagtail.rich_text import RichText
 from cms.site.pages.blocks import BODY_BLOCKS
 from cms.site.pages.fields import BodyField
 from cms.site.pages.models import StandardPage
-from cms.site.pages.models.menu_and_footer import SiteFrameSettings
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from knowledge.blocks import CONTACT_BLOCKS, DRUG_SHEET_BLOCKS
 from tests.body_blocks import BARE, BUILDERS, FULL
 from tests.public_site import add, document, make_territory, picture, publish, reserve
@@ -221,7 +221,7 @@ def test_sample_page_contains_every_block_type():
 
 LISTS = [
     (field.name, name, block)
-    for model in get_page_models() + [SiteFrameSettings]
+    for model in get_page_models() + [MenuAndFooterSettings]
     for field in model._meta.get_fields()
     if isinstance(field, StreamField)
     for name, block in field.stream_block.child_blocks.items()

@@ -141,7 +141,7 @@ def test_early_or_late_submission_redisplays_form_with_input(client, form, age):
 
 def test_timestamp_from_another_form_is_rejected(client, form):
     other = SpamGuardForm(page_key=form.pk + 1).make_timestamp()
-    assert SpamGuardForm({"passage": other}, page_key=form.pk).verdict() is SpamVerdict.AGAIN
+    assert SpamGuardForm({"passage": other}, page_key=form.pk).verdict() is SpamVerdict.RESUBMIT
 
 
 def test_double_submit_is_ignored(client, form):
@@ -192,17 +192,17 @@ def test_ipv4_visitors_are_counted_individually(address):
 
 @given(st.text(max_size=60), st.integers(1, 9))
 def test_forged_timestamp_is_rejected(text, key):
-    assert SpamGuardForm({"passage": text}, page_key=key).verdict() is SpamVerdict.AGAIN
+    assert SpamGuardForm({"passage": text}, page_key=key).verdict() is SpamVerdict.RESUBMIT
 
 
 def test_timestamp_is_rejected_when_too_recent_or_over_a_day_old():
     created_at = signing.time.time()
     timestamp = SpamGuardForm(page_key=1).make_timestamp()
     for age, verdict in (
-        (1, SpamVerdict.AGAIN),
+        (1, SpamVerdict.RESUBMIT),
         (10, SpamVerdict.PASSED),
         (DAY_SECONDS - 60, SpamVerdict.PASSED),
-        (DAY_SECONDS + 60, SpamVerdict.AGAIN),
+        (DAY_SECONDS + 60, SpamVerdict.RESUBMIT),
     ):
         with patch("django.core.signing.time.time", return_value=created_at + age):
             assert SpamGuardForm({"passage": timestamp}, page_key=1).verdict() is verdict

@@ -9,7 +9,7 @@ from wagtail.actions.publish_page_revision import PublishPagePermissionError
 from wagtail.models import Page, get_page_models
 
 from cms.site.pages.models import StandardPage
-from newsletter.letters.models import IssuePage
+from newsletter.issues.models import IssuePage
 from tests.every_page import whole_site
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -27,15 +27,15 @@ def test_publish_is_default_action_and_messages_explain_draft_status(editor, sit
         "owner": "", "body": streamfield([]), "comments": inline_formset([]),
     }  # fmt: skip
 
-    def said(url, **action):
+    def get_messages_after(url, **action):
         response = editor.post(url, nested_form_data(form) | action)
         return str(list(get_messages(response.wsgi_request))[-1])
 
-    assert "le site ne le montre pas" in said(url)
+    assert "le site ne le montre pas" in get_messages_after(url)
     edit_url = get_edit_url(StandardPage.objects.get(slug="change"))
-    assert "a été publiée" in said(edit_url, **{"action-publish": "1"})
+    assert "a été publiée" in get_messages_after(edit_url, **{"action-publish": "1"})
     form["title"] = "Le réseau a changé"
-    assert "Le site montre encore la version publiée" in said(edit_url)
+    assert "Le site montre encore la version publiée" in get_messages_after(edit_url)
 
 
 def test_news_can_be_created_from_their_listing(editor, site):

@@ -9,7 +9,7 @@ from association.membership.directory.models import MembersPage
 from cms.site.pages import models as pages
 from cms.site.pages.models import BasePage
 from knowledge import models as knowledge
-from newsletter.letters.models import IssuePage, Letter
+from newsletter.issues.models import IssuePage, Newsletter
 from tests.public_site import add, add_news, publish, soon
 
 TYPES = sorted(
@@ -21,7 +21,7 @@ THERE = (pages.HomePage, pages.NewsIndexPage, MembersPage)
 ASKED_FOR = {
     pages.EventPage: lambda: {"starts_at": soon(), "ends_at": soon(hour=17)},
     knowledge.DrugSheetPage: lambda: {"variant": "patients"},
-    IssuePage: lambda: {"letter": Letter.objects.get_or_create(name="Lettre", slug="lettre")[0]},
+    IssuePage: lambda: {"newsletter": Newsletter.objects.get_or_create(name="Lettre", slug="lettre")[0]},
 }
 #: Page types without an audience label. The home page is for everyone, and a drug sheet's variant gives its
 #: audience.

@@ -50,10 +50,10 @@ def test_non_numbers_are_rejected(text):
 
 
 @pytest.mark.parametrize(
-    ("count", "said"), [(0, "0 membre suffit"), (1, "1 membre suffit"), (2, "2 membres suffisent")]
+    ("count", "expected"), [(0, "0 membre suffit"), (1, "1 membre suffit"), (2, "2 membres suffisent")]
 )
-def test_zero_is_singular_in_french(count, said):
-    assert f"{count} membre{plural(count)} suffi{plural(count, 't,sent')}" == said
+def test_zero_is_singular_in_french(count, expected):
+    assert f"{count} membre{plural(count)} suffi{plural(count, 't,sent')}" == expected
 
 
 @given(st.lists(NUMBERS, min_size=1, max_size=30))

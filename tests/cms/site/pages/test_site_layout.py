@@ -9,7 +9,7 @@ from wagtail.blocks.struct_block import StructBlockValidationError
 
 from cms.site.pages import banners
 from cms.site.pages.models import AlertBanner, NetworkSettings, StandardPage
-from cms.site.pages.models.menu_and_footer import SiteFrameSettings
+from cms.site.pages.models.menu_and_footer import MenuAndFooterSettings
 from tests.public_site import add, reserve
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 
@@ -23,7 +23,7 @@ def entry(label, page=None, links=()):
 
 
 def frame(**fields):
-    settings = SiteFrameSettings.load()
+    settings = MenuAndFooterSettings.load()
     for name, value in fields.items():
         setattr(settings, name, value)
     settings.save()
@@ -75,7 +75,7 @@ def test_menu_and_footer_omit_inaccessible_pages(client, site):
 
 
 def test_menu_entry_without_target_is_rejected():
-    block = SiteFrameSettings.menu.field.stream_block.child_blocks["entry"]
+    block = MenuAndFooterSettings.menu.field.stream_block.child_blocks["entry"]
     with pytest.raises(StructBlockValidationError) as excinfo:
         block.clean(block.normalize({"label": "Vide", "page": None, "links": []}))
     assert "Choisissez une page" in excinfo.value.block_errors["page"].messages[0]
@@ -214,7 +214,7 @@ def test_layout_renders_before_settings_are_saved(client, site):
     NetworkSettings.objects.all().delete()
     page = client.get("/").text
     assert "Réseau régional de cancérologie" in page
-    assert not SiteFrameSettings.objects.exists()
+    assert not MenuAndFooterSettings.objects.exists()
 
 
 def test_preview_offers_phone_tablet_and_desktop_sizes(editor, site):

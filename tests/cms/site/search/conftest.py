@@ -26,7 +26,7 @@ def now(django_capture_on_commit_callbacks):
 
 
 @pytest.fixture
-def found(client):
+def search_titles(client):
     """Return a function that searches and returns the titles on the first page of results, in order."""
 
     def ask(**query):

@@ -58,28 +58,28 @@ def test_one_theme_gathers_guidelines_drugs_and_documents(client, library, diges
     assert choices(response, "themes")[digestive.name] == 4
 
 
-def test_audience_facet_finds_its_content(found, library):
-    assert found(q="traitement", theme="digestif", public="patients") == [
+def test_audience_facet_finds_its_content(search_titles, library):
+    assert search_titles(q="traitement", theme="digestif", public="patients") == [
         "Traitement du côlon",
         "Traitement par démotinib, pour vous",
         "Traitement à domicile",
     ]
-    assert found(q="traitement", theme="digestif", public="professionals") == [
+    assert search_titles(q="traitement", theme="digestif", public="professionals") == [
         "Traitement du côlon",
         "Traitement par démotinib, prescrire",
     ]
 
 
-def test_facets_combine(found, library):
-    assert found(type="documents", theme="digestif", public="patients") == ["Traitement à domicile"]
-    assert found(type=["medicaments", "documents"], theme="thorax") == ["Traitement par autramab"]
-    assert found(q="traitement", type="documents", theme="thorax") == []
+def test_facets_combine(search_titles, library):
+    assert search_titles(type="documents", theme="digestif", public="patients") == ["Traitement à domicile"]
+    assert search_titles(type=["medicaments", "documents"], theme="thorax") == ["Traitement par autramab"]
+    assert search_titles(q="traitement", type="documents", theme="thorax") == []
 
 
-def test_document_is_indexed_with_library_metadata_and_date(client, found, leaflet, index):
+def test_document_is_indexed_with_library_metadata_and_date(client, search_titles, leaflet, index):
     index()
     for query in ("zirconium", "ligue", "retour chez soi", "dépliant", "notice"):
-        assert found(q=query) == ["Traitement à domicile"], query
+        assert search_titles(q=query) == ["Traitement à domicile"], query
     page = client.get("/recherche/?q=retour").text
     assert "26 mars 2026" in page
     assert "Organiser le <mark>retour</mark> chez soi." in page
@@ -125,14 +125,14 @@ def test_drug_sheets_follow_drug_indications(sheets, now):
     assert set(entry("Démotinib, pour vous").themes) == {"thorax", "digestif"}
 
 
-def test_library_record_does_not_expose_private_document(found, digestive, index):
+def test_library_record_does_not_expose_private_document(search_titles, digestive, index):
     secret = Resource.objects.create(
         document=document("Document canari", "secret.pdf", reserved=True), description="kryptonite"
     )
     secret.themes.add(digestive)
     index()
-    assert found(q="kryptonite") == []
-    assert found(type="documents", theme="digestif") == []
+    assert search_titles(q="kryptonite") == []
+    assert search_titles(type="documents", theme="digestif") == []
 
 
 def test_library_records_query_count_is_constant(django_assert_max_num_queries, digestive, index):

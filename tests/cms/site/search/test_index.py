@@ -23,7 +23,7 @@ pytestmark = pytest.mark.both_databases
 
 
 def get_word_counts():
-    return dict(SearchWord.objects.values_list("word", "entries"))
+    return dict(SearchWord.objects.values_list("word", "entry_count"))
 
 
 def test_reindex_is_idempotent(site, index):
@@ -68,9 +68,9 @@ def test_wrong_word_counts_are_repaired(site, index):
     add_news(site, 2)
     index()
     expected = get_word_counts()
-    SearchWord.objects.filter(word="nouvelle").update(entries=40)
+    SearchWord.objects.filter(word="nouvelle").update(entry_count=40)
     SearchWord.objects.filter(word="resume").delete()
-    SearchWord.objects.create(word="fantome", shown="fantôme", entries=3)
+    SearchWord.objects.create(word="fantome", display="fantôme", entry_count=3)
     assert vocabulary.recount() == 3
     assert get_word_counts() == expected
 
@@ -83,7 +83,7 @@ def test_entries_without_source_are_removed(shelf, index):
     assert get_word_counts() == {}
 
 
-def test_renamed_theme_finds_pages_by_new_name(site, index, found):
+def test_renamed_theme_finds_pages_by_new_name(site, index, search_titles):
     theme = Theme.objects.first()
     item = add_news(site, 1)
     item.themes.set([theme])
@@ -91,13 +91,13 @@ def test_renamed_theme_finds_pages_by_new_name(site, index, found):
     theme.name = "Zirconium"
     theme.save()
     index()
-    assert found(q="zirconium") == ["Nouvelle 0"]
+    assert search_titles(q="zirconium") == ["Nouvelle 0"]
 
 
 def test_suggestions_keep_accents(shelf):
     shelf.put("Dépistage")
     shelf.store()
-    assert SearchWord.objects.get(word="depistage").shown == "dépistage"
+    assert SearchWord.objects.get(word="depistage").display == "dépistage"
 
 
 TEXTS = st.lists(

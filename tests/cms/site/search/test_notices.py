@@ -39,14 +39,14 @@ def test_guideline_is_dated_by_its_validation(site, client, index):
     assert entry("Cancer du côlon").notice == ""
 
 
-def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, found, now):
+def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, search_titles, now):
     with now():
         current, withdrawn = guideline(site, "Cancer du côlon"), published(site, title="Cancer du côlon")
     assert {row.notice for row in SearchEntry.objects.filter(title="Cancer du côlon")} == {""}
     with now():
         withdraw(standing=withdrawn, reason="Contredit par une étude.")
-    found = [result["entry"] for result in client.get("/recherche/?q=colon").context["results"]]
-    assert [row.url for row in found] == [current.page.url, withdrawn.page.url]
+    entries = [result["entry"] for result in client.get("/recherche/?q=colon").context["results"]]
+    assert [row.url for row in entries] == [current.page.url, withdrawn.page.url]
     page = client.get("/recherche/?q=colon").text
     assert page.count('<span class="tag tag--madder">Retiré</span>') == 1
     suggestions = client.get("/recherche/suggestions/?q=cancer").json()["suggestions"]

@@ -12,7 +12,7 @@ from tests.queries import count_page_queries
 pytestmark = pytest.mark.both_databases
 
 #: Eight queries, plus one for the banner, which is not cached in a test that never commits.
-MOST_QUERIES = 9
+MAX_QUERIES = 9
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def library(site, shelf, themes):
 
 
 def choices(response, facet):
-    return {choice.label: choice.count for choice in getattr(response.context["findings"], facet)}
+    return {choice.label: choice.count for choice in getattr(response.context["search_results"], facet)}
 
 
 def test_facets_show_result_counts(client, library, themes):
@@ -47,9 +47,9 @@ def test_facets_show_result_counts(client, library, themes):
     assert choices(response, "themes") == {themes[0].name: 2, themes[1].name: 2}
 
 
-def test_each_facet_filters_results(found, library, themes):
+def test_each_facet_filters_results(search_titles, library, themes):
     def letters(**query):
-        return "".join(sorted(title[-1] for title in found(q="traitement", **query)))
+        return "".join(sorted(title[-1] for title in search_titles(q="traitement", **query)))
 
     assert letters() == "ABCD"
     assert letters(type="pages") == "BC"
@@ -66,8 +66,8 @@ def test_selected_facet_keeps_counts_of_other_values(client, library):
     assert 'value="pages" checked' in response.text
 
 
-def test_facet_without_query_lists_all_its_entries(found, library):
-    assert found(type="referentiels") == ["Traitement A"]
+def test_facet_without_query_lists_all_its_entries(search_titles, library):
+    assert search_titles(type="referentiels") == ["Traitement A"]
 
 
 def test_empty_filtered_results_offer_to_clear_filters(client, library):
@@ -169,7 +169,7 @@ def test_search_meets_query_budget_for_any_result_count(client, library, themes,
     for number in range(20):
         library.put(f"Traitement {number}", "Un texte.", themes=(themes[0].pk,))
     library.store()
-    assert max(initial_count, count_page_queries(client, address)) <= MOST_QUERIES
+    assert max(initial_count, count_page_queries(client, address)) <= MAX_QUERIES
 
 
 def test_suggestions_match_title_prefix(client, site, index):
@@ -197,7 +197,11 @@ def test_entry_of_unregistered_kind_is_hidden(client, shelf):
     assert client.get("/recherche/suggestions/?q=fiche").json() == {"suggestions": []}
 
 
-def test_title_is_found_in_any_unicode_normalization(site, shelf, found):
+def test_title_is_found_in_any_unicode_normalization(site, shelf, search_titles):
     shelf.put("Te\u0301le\u0301radio\u00adlogie")
     shelf.store()
-    assert found(q="Téléradiologie") == found(q="Te\u0301le\u0301radiologie") == ["Téléradiologie"]
+    assert (
+        search_titles(q="Téléradiologie")
+        == search_titles(q="Te\u0301le\u0301radiologie")
+        == ["Téléradiologie"]
+    )

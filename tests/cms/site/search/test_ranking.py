@@ -6,7 +6,7 @@ import pytest
 
 from cms.site.search.models import SearchEntry
 from cms.site.search.ranking import run_search
-from cms.site.search.views import Question
+from cms.site.search.views import SearchParameters
 from tests.cms.site.search.making import GUIDELINES, NEWS
 
 pytestmark = pytest.mark.both_databases
@@ -40,8 +40,8 @@ def library(shelf):
         ("hopital EVRY !", "Préparer une consultation"),
     ],
 )
-def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library, found, asked, title):
-    assert found(q=asked) == [title]
+def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library, search_titles, asked, title):
+    assert search_titles(q=asked) == [title]
 
 
 @pytest.mark.parametrize(
@@ -55,37 +55,37 @@ def test_accents_plurals_prefixes_and_apostrophes_are_ignored(library, found, as
         ("chimiothérapie orale", "Un traitement par voie orale"),
     ],
 )
-def test_everyday_words_find_results(shelf, found, asked, title):
+def test_everyday_words_find_results(shelf, search_titles, asked, title):
     shelf.put("Instances", "Une assemblée, un conseil, un bureau.")
     shelf.put("Financement des formations", "Combien, et pour quoi.")
     shelf.put("Se faire aider", "Un lieu d’écoute à Rodez.")
     shelf.put("Un traitement par voie orale")
     shelf.put("Le président reçoit une subvention", kind=NEWS)
     shelf.store()
-    assert title in found(q=asked)[:2]
+    assert title in search_titles(q=asked)[:2]
 
 
-def test_valid_word_absent_from_site_is_not_corrected(shelf, client, found):
+def test_valid_word_absent_from_site_is_not_corrected(shelf, client, search_titles):
     shelf.put("Présentation du réseau")
     shelf.put("Fertilité et cancer")
     shelf.store()
-    assert found(q="préservation de la fertilité") == ["Fertilité et cancer"]
+    assert search_titles(q="préservation de la fertilité") == ["Fertilité et cancer"]
     page = client.get("/recherche/", {"q": "préservation de la fertilité"}).text
     assert "Rien sur le site ne parle de «&nbsp;préservation&nbsp;»" in page
-    assert found(q="présentasion") == ["Présentation du réseau"]
-    assert found(q="préservations") == []
+    assert search_titles(q="présentasion") == ["Présentation du réseau"]
+    assert search_titles(q="préservations") == []
 
 
 @pytest.mark.parametrize("asked", ["mamographie", "mammograhpie", "mammografie", "mamographies"])
-def test_typo_is_corrected_and_correction_is_shown(library, client, found, asked):
-    assert found(q=asked) == ["Dépistage organisé"]
+def test_typo_is_corrected_and_correction_is_shown(library, client, search_titles, asked):
+    assert search_titles(q=asked) == ["Dépistage organisé"]
     page = client.get("/recherche/", {"q": f"{asked}"}).text
     assert f"Aucun pour «&nbsp;{asked}&nbsp;»" in page
     assert "pour «&nbsp;mammographie&nbsp;»" in page
 
 
-def test_title_match_outranks_text_match_and_guideline_outranks_news(library, found):
-    assert found(q="cancer du sein") == [
+def test_title_match_outranks_text_match_and_guideline_outranks_news(library, search_titles):
+    assert search_titles(q="cancer du sein") == [
         "Cancer du sein",
         "Le cancer du sein en chiffres",
         "Soins de support",
@@ -94,7 +94,7 @@ def test_title_match_outranks_text_match_and_guideline_outranks_news(library, fo
 
 def get_result_kinds(asked):
     entries = SearchEntry.objects.in_bulk()
-    return [entries[pk].kind for pk in run_search(Question(asked)).ids]
+    return [entries[pk].kind for pk in run_search(SearchParameters(asked)).ids]
 
 
 def test_ties_are_ordered_by_kind(shelf):
@@ -105,27 +105,27 @@ def test_ties_are_ordered_by_kind(shelf):
     assert get_result_kinds("chirurgie") == ["referentiels", "pages", "actualites"]
 
 
-def test_the_latest_news_come_first(shelf, found):
+def test_the_latest_news_come_first(shelf, search_titles):
     shelf.put("Congrès 2024", kind=NEWS, date=date(2024, 5, 1))
     shelf.put("Congrès 2026", kind=NEWS, date=date(2026, 5, 1))
     shelf.put("Congrès 2025", kind=NEWS, date=date(2025, 5, 1))
     shelf.store()
-    assert found(q="congres") == ["Congrès 2026", "Congrès 2025", "Congrès 2024"]
+    assert search_titles(q="congres") == ["Congrès 2026", "Congrès 2025", "Congrès 2024"]
 
 
-def test_unknown_word_is_reported_and_others_are_searched(library, client, found):
-    assert found(q="mammographie xylophone") == ["Dépistage organisé"]
+def test_unknown_word_is_reported_and_others_are_searched(library, client, search_titles):
+    assert search_titles(q="mammographie xylophone") == ["Dépistage organisé"]
     page = client.get("/recherche/?q=mammographie+xylophone").text
     assert "Rien sur le site ne parle de «&nbsp;xylophone&nbsp;»" in page
 
 
-def test_search_falls_back_to_any_word_when_no_entry_has_all(library, client, found):
-    assert sorted(found(q="mammographie oncogeriatrie")) == ["Dépistage organisé", "Oncogériatrie"]
+def test_search_falls_back_to_any_word_when_no_entry_has_all(library, client, search_titles):
+    assert sorted(search_titles(q="mammographie oncogeriatrie")) == ["Dépistage organisé", "Oncogériatrie"]
     page = client.get("/recherche/?q=mammographie+oncogeriatrie").text
     assert "Rien ne contient tous ces mots à la fois" in page
 
 
-def test_rare_word_close_to_common_one_suggests_it(shelf, client, found):
+def test_rare_word_close_to_common_one_suggests_it(shelf, client, search_titles):
     for number in range(12):
         shelf.put(f"Radiothérapie {number}")
     shelf.put("Radiothérapeie", "Une faute dans un titre.")
@@ -135,16 +135,16 @@ def test_rare_word_close_to_common_one_suggests_it(shelf, client, found):
     assert 'href="?q=radioth%C3%A9rapie"' in page
 
 
-def test_keywords_match_without_being_displayed(shelf, client, found):
+def test_keywords_match_without_being_displayed(shelf, client, search_titles):
     shelf.put("Compte rendu", "Un texte.", keywords="sarcome")
     shelf.store()
-    assert found(q="sarcome") == ["Compte rendu"]
+    assert search_titles(q="sarcome") == ["Compte rendu"]
     assert "sarcome" not in client.get("/recherche/?q=sarcomes").text.replace("sarcomes", "")
 
 
-def test_numbers_and_short_words_are_found(shelf, found):
+def test_numbers_and_short_words_are_found(shelf, search_titles):
     shelf.put("Protocole 5-FU", "Version 12")
     shelf.store()
-    assert found(q="5 fu") == ["Protocole 5-FU"]
-    assert found(q="protocole 12") == ["Protocole 5-FU"]
-    assert found(q="protocole 13") != []
+    assert search_titles(q="5 fu") == ["Protocole 5-FU"]
+    assert search_titles(q="protocole 12") == ["Protocole 5-FU"]
+    assert search_titles(q="protocole 13") != []

@@ -27,7 +27,7 @@ UNSEARCHED = {
     ("pages.NewsPage", "image_credit"): "whoever took the picture",
     ("pages.FormPage", "form_fields"): "what a form asks says nothing of its own",
     ("pages.FormPage", "button"): "the word of a button",
-    ("pages.FormPage", "thanks"): "read once the form is sent",
+    ("pages.FormPage", "thank_you_text"): "read once the form is sent",
     ("pages.PressPage", "contact_phone"): NO_NUMBER,
     (
         "knowledge.GuidelinePage",
@@ -41,7 +41,7 @@ UNSEARCHED = {
     ("knowledge.DrugSheetPage", "guidelines"): "pages it leads to: each is found by its own words",
 }
 COMMON = {field.name for field in (*Page._meta.get_fields(), *BasePage._meta.get_fields())}
-COMMON_ROWS = {each.related_name for each in get_all_child_relations(Page)}
+COMMON_ROWS = {relation.related_name for relation in get_all_child_relations(Page)}
 
 
 def get_text_field_names(model):
@@ -73,7 +73,7 @@ def test_excluded_fields_exist_and_are_not_indexed(label, name):
     assert name not in model.searched_fields
 
 
-def test_question_and_answer_find_faq_page(site, index, found):
+def test_question_and_answer_find_faq_page(site, index, search_titles):
     pairs = [{"question": "Faut-il une ordonnance ?", "answer": "<p>Non, aucun justificatif.</p>"}]
     publish(
         site.home,
@@ -82,10 +82,10 @@ def test_question_and_answer_find_faq_page(site, index, found):
         ),
     )
     index()
-    assert found(q="ordonnance") == found(q="justificatif") == ["Questions"]
+    assert search_titles(q="ordonnance") == search_titles(q="justificatif") == ["Questions"]
 
 
-def test_crisis_item_finds_crisis_page(site, index, found):
+def test_crisis_item_finds_crisis_page(site, index, search_titles):
     page = crisis_page(site)
     page.contacts = [("contact", {"label": "Reporter une séance", "phone": "0536490000"})]
     page.items.add(
@@ -99,17 +99,17 @@ def test_crisis_item_finds_crisis_page(site, index, found):
     page.save_revision().publish()
     index()
     for query in ("tri organiser", "zirconium", "circuit séparé", "reporter séance"):
-        assert found(q=query) == ["Épidémie"], query
+        assert search_titles(q=query) == ["Épidémie"], query
 
 
-def test_crisis_page_is_indexed_under_item_themes(site, index, found):
+def test_crisis_page_is_indexed_under_item_themes(site, index, search_titles):
     page = crisis_page(site, 2)
     index()
     for item in page.items.all():
-        assert found(q="consigne", theme=item.theme.slug) == ["Épidémie"]
+        assert search_titles(q="consigne", theme=item.theme.slug) == ["Épidémie"]
 
 
-def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index, found):
+def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index, search_titles):
     link = {
         "label": "Registre national",
         "url": "https://exemple.invalid/",
@@ -128,31 +128,31 @@ def test_links_people_and_releases_are_indexed_without_phone_numbers(site, index
     )
     publish(site.home, PressPage(title="Presse", slug="p", releases=[("release", release)]))
     index()
-    assert found(q="registre national") == found(q="mercure") == ["Liens"]
-    assert found(q="attachée") == found(q="iris") == ["Équipe"]
-    assert found(q="revel") == found(q="centre ouvre") == ["Presse"]
-    assert found(q="0536490099") == []
+    assert search_titles(q="registre national") == search_titles(q="mercure") == ["Liens"]
+    assert search_titles(q="attachée") == search_titles(q="iris") == ["Équipe"]
+    assert search_titles(q="revel") == search_titles(q="centre ouvre") == ["Presse"]
+    assert search_titles(q="0536490099") == []
 
 
-def test_event_is_found_by_place_and_organizer(site, client, index, found):
+def test_event_is_found_by_place_and_organizer(site, client, index, search_titles):
     agenda = add(site.home, EventIndexPage(title="Agenda", slug="agenda"))
     day = datetime(2031, 7, 1, 8, 0, tzinfo=UTC)
     place = {"place": "Salle des fêtes de Revel", "organiser": "Ligue d’essai"}
     add_event(agenda, starts_at=day, ends_at=day, cancelled=True, **place)
     index()
-    assert found(q="revel", type="rendez-vous") == found(q="ligue") == ["Journée régionale"]
+    assert search_titles(q="revel", type="rendez-vous") == search_titles(q="ligue") == ["Journée régionale"]
     page = client.get("/recherche/?q=revel").text
     assert "Rendez-vous, <time" in page
     assert "1er juillet 2031" in page
     assert "Annulé</span>" in page
 
 
-def test_guideline_is_indexed_without_author_names(site, index, found):
+def test_guideline_is_indexed_without_author_names(site, index, search_titles):
     tree = ("tree", {"title": "Bilan", "image": None, "text": "<p>Si obstruction, opérer.</p>"})
     source = {"title": "Thésaurus", "level": "national", "publisher": "INCa", "year": 2024, "url": ""}
     published(site, title="Cancer du côlon", trees=[tree], sources=[("source", source)])
     index()
     queries = ["récidive", "recours régional", "obstruction", "thésaurus inca", "délai", "relectures"]
     for query in queries:
-        assert found(q=query) == ["Cancer du côlon"], query
+        assert search_titles(q=query) == ["Cancer du côlon"], query
     assert not SearchWord.objects.filter(word="oncologue").exists()

@@ -84,7 +84,7 @@ def test_counting_a_document_writes_nothing_to_the_database(leaflet):
 
 def test_app_can_count_its_own_files(leaflet, monkeypatch):
     monkeypatch.setattr(downloads, "_kinds", dict(downloads._kinds))
-    register_kind(DownloadKind("drug-sheets", "Fiche médicament", shown=lambda keys: {}))
+    register_kind(DownloadKind("drug-sheets", "Fiche médicament", get_titles=lambda keys: {}))
     request = RequestFactory().get("/", headers={"User-Agent": FIREFOX})
     request.user = type("Nobody", (), {"is_authenticated": False})()
     assert count_download(request, "drug-sheets", 12)
@@ -95,6 +95,6 @@ def test_duplicate_malformed_or_unknown_download_kind_is_rejected(monkeypatch):
     monkeypatch.setattr(downloads, "_kinds", dict(downloads._kinds))
     for code in ("documents", "Deux mots", ""):
         with pytest.raises(ImproperlyConfigured):
-            register_kind(DownloadKind(code, "Document", shown=dict))
+            register_kind(DownloadKind(code, "Document", get_titles=dict))
     with pytest.raises(LookupError):
         count_download(RequestFactory().get("/"), "inconnu", 1)

@@ -6,7 +6,7 @@ import time
 import pytest
 from django.utils import timezone
 
-from cms.site.traffic.models import Buffer, PageVisits
+from cms.site.traffic.models import BufferFile, PageVisits
 from tests import scratch
 from tests.public_site import make_site
 from tests.scratch import ALIAS
@@ -119,4 +119,4 @@ def test_visits_from_killed_writer_are_counted(drill):
     file.write_bytes(content)
     drill.race(drill.read())
     assert drill.counted() == content.count(b"\n")
-    assert Buffer.objects.using(ALIAS).get().counted <= 6000
+    assert BufferFile.objects.using(ALIAS).get().read_offset <= 6000

@@ -8,7 +8,7 @@ from cms.core.models import AuditEntry
 from cms.imports.confirmation import confirm
 from cms.imports.formats import get_format
 from cms.imports.undo import undo
-from cms.site.traffic.models import EarlierFigure
+from cms.site.traffic.models import HistoricalFigure
 from cms.site.traffic.yearly_figures import get_yearly_series
 from tests.cms.imports.files import states, texts, upload
 from tests.factories import UserFactory
@@ -30,7 +30,7 @@ def user(db):
 def test_manual_figure_is_logged_and_its_duplicate_rejected(officer):
     fields = {"measure": "downloads", "year": 2015, "month": 0, "value": 389622, "source": "Oncomip"}
     officer.post(reverse("chiffres-anterieurs:add"), fields)
-    figure = EarlierFigure.objects.get()
+    figure = HistoricalFigure.objects.get()
     assert str(figure) == "Téléchargements, 2015"
     assert AuditEntry.objects.for_instance(figure).exists()
     listing = officer.get(reverse("chiffres-anterieurs:index")).text
@@ -38,14 +38,14 @@ def test_manual_figure_is_logged_and_its_duplicate_rejected(officer):
     assert "2015" in listing
     duplicate_response = officer.post(reverse("chiffres-anterieurs:add"), fields)
     assert "déjà saisi pour cette période" in duplicate_response.text
-    assert EarlierFigure.objects.count() == 1
+    assert HistoricalFigure.objects.count() == 1
 
 
 def test_invalid_figure_is_rejected(officer):
     fields = {"measure": "documents", "year": 2015, "month": 3, "value": 5, "source": "Oncomip"}
     for overrides in ({}, {"year": 15, "month": 0}, {"value": -1, "month": 0}, {"source": "", "month": 0}):
         assert officer.post(reverse("chiffres-anterieurs:add"), fields | overrides).status_code == 200
-    assert not EarlierFigure.objects.exists()
+    assert not HistoricalFigure.objects.exists()
 
 
 @pytest.mark.parametrize("name", ["serie.csv", "serie.xlsx"])
@@ -57,22 +57,22 @@ def test_series_2010_to_2015_is_imported_and_growth_shown(user, name):
     assert (series.first.count, series.last.count) == (2543, 12438)
     assert series.last.since_first_display == "+389,1 %"
     undo(batch=batch, user=user)
-    assert not EarlierFigure.objects.exists()
+    assert not HistoricalFigure.objects.exists()
 
 
 def test_yearly_change_needs_two_consecutive_whole_years():
     for year, month in ((2012, 0), (2013, 3), (2014, 0), (2015, 0)):
-        EarlierFigure.objects.create(measure="visits", year=year, month=month, value=100, source="Outil")
+        HistoricalFigure.objects.create(measure="visits", year=year, month=month, value=100, source="Outil")
     (series,) = get_yearly_series()
     assert [year.since_previous for year in series.years] == [None, None, None, 0]
     assert series.years[1].label == "2013 (1 mois sur 12)"
 
 
 def test_figure_is_matched_by_measure_and_period(user):
-    existing_figure = EarlierFigure.objects.create(
+    existing_figure = HistoricalFigure.objects.create(
         measure="visits", year=2014, month=3, value=100, source="Ancien outil"
     )
-    unchanged_figure = EarlierFigure.objects.create(
+    unchanged_figure = HistoricalFigure.objects.create(
         measure="visits", year=2014, month=4, value=7, source="Ancien outil"
     )
     batch = upload(
@@ -88,11 +88,11 @@ def test_figure_is_matched_by_measure_and_period(user):
     confirm(batch=batch, user=user)
     existing_figure.refresh_from_db()
     assert (existing_figure.value, existing_figure.source) == (1250, "Rapport")
-    assert EarlierFigure.objects.get(year=2014, month=0).value == 9000
+    assert HistoricalFigure.objects.get(year=2014, month=0).value == 9000
     undo(batch=batch, user=user)
     existing_figure.refresh_from_db()
     assert (existing_figure.value, existing_figure.source) == (100, "Ancien outil")
-    assert set(EarlierFigure.objects.all()) == {existing_figure, unchanged_figure}
+    assert set(HistoricalFigure.objects.all()) == {existing_figure, unchanged_figure}
 
 
 @pytest.mark.parametrize(("cells", "why"), [

@@ -9,7 +9,7 @@ import pytest
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from cms.site.traffic.models import Downloads, EarlierFigure, MonthlyVisitors, PageVisits
+from cms.site.traffic.models import Downloads, HistoricalFigure, MonthlyVisitors, PageVisits
 from tests.cms.backoffice.forms import shown
 from tests.public_site import add_news, document
 from tests.queries import count_page_queries
@@ -36,9 +36,9 @@ def read_site(site):
     Downloads.objects.create(kind="documents", object_id=999_999, month=this_month, count=2)
     Downloads.objects.create(kind="documents", object_id=leaflet.pk, month=date(2024, 2, 1), count=7)
     for month, estimate in ((1, 20000), (2, 22000)):
-        MonthlyVisitors.objects.create(month=date(2024, month, 1), estimate=estimate, closed=True)
+        MonthlyVisitors.objects.create(month=date(2024, month, 1), estimate=estimate, is_closed=True)
     for year, value in ((2010, 2543), (2015, 12438)):
-        EarlierFigure.objects.create(measure="visitors", year=year, value=value, source="Oncomip")
+        HistoricalFigure.objects.create(measure="visitors", year=year, value=value, source="Oncomip")
     return site
 
 
@@ -82,11 +82,11 @@ def test_yearly_growth_spans_entered_and_counted_years(officer, read_site):
 def test_entered_months_add_up_to_yearly_figure(officer, site):
     for measure, values in (("visits", (100, 150)), ("visitors", (10, 21))):
         for month, value in enumerate(values, start=1):
-            EarlierFigure.objects.create(
+            HistoricalFigure.objects.create(
                 measure=measure, year=2009, month=month, value=value, source="Ancien outil"
             )
-    EarlierFigure.objects.create(measure="visits", year=2008, value=99, source="Rapport")
-    EarlierFigure.objects.create(measure="visits", year=2008, month=5, value=7, source="Rapport")
+    HistoricalFigure.objects.create(measure="visits", year=2008, value=99, source="Rapport")
+    HistoricalFigure.objects.create(measure="visits", year=2008, month=5, value=7, source="Rapport")
     rows = read_csv(officer.get(REPORT, {"tableau": "annees", "export": "csv"}))
     figures = {(row[0], row[1]): row[2] for row in rows[1:]}
     assert figures[("Visites", "2009 (2 mois sur 12)")] == "250"
@@ -118,8 +118,10 @@ def test_historical_months_are_charted_with_source(officer, site):
         ("visitors", 2015, 0, 12000),
         ("visitors", 2024, 2, 1),
     ):
-        EarlierFigure.objects.create(measure=measure, year=year, month=month, value=value, source="Oncomip")
-    MonthlyVisitors.objects.create(month=date(2024, 2, 1), estimate=22000, closed=True)
+        HistoricalFigure.objects.create(
+            measure=measure, year=year, month=month, value=value, source="Oncomip"
+        )
+    MonthlyVisitors.objects.create(month=date(2024, 2, 1), estimate=22000, is_closed=True)
     assert '<option value="2015">2015</option>' in officer.get(REPORT).text
     page = officer.get(REPORT, {"periode": "2015"}).text
     assert chart(page, "Visiteurs différents par mois") == ["mars 2015 : 12 438", "avril 2015 : 11 900"]

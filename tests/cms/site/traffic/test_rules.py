@@ -29,13 +29,15 @@ def seen(numbers):
 
 
 @given(hashes, hashes)
-def test_merged_sketches_equal_sketch_of_union(one, other):
-    whole = seen(one + other)
+def test_merged_sketches_equal_sketch_of_union(first, other):
+    whole = seen(first + other)
     assert (
-        rules.merge_sketches(seen(one), seen(other)) == rules.merge_sketches(seen(other), seen(one)) == whole
+        rules.merge_sketches(seen(first), seen(other))
+        == rules.merge_sketches(seen(other), seen(first))
+        == whole
     )
-    assert rules.merge_sketches(whole, seen(one)) == whole
-    assert seen(sorted(one + other) * 2) == whole
+    assert rules.merge_sketches(whole, seen(first)) == whole
+    assert seen(sorted(first + other) * 2) == whole
 
 
 @given(st.integers(0, 2**64 - 1))

@@ -55,7 +55,7 @@ def test_closing_month_destroys_secret_and_sketch(site, visit):
         load_traffic_counts()
         load_traffic_counts()
     march = MonthlyVisitors.objects.get(month="2026-03-01")
-    assert (march.estimate, march.closed, bytes(march.sketch)) == (1, True, b"")
+    assert (march.estimate, march.is_closed, bytes(march.sketch)) == (1, True, b"")
     assert [path.name for path in buffer.get_directory().glob("*.sketch")] == ["2026-04.sketch"]
     with time_machine.travel("2026-05-05 09:00+02:00", tick=False):
         load_traffic_counts()
@@ -65,7 +65,7 @@ def test_closing_month_destroys_secret_and_sketch(site, visit):
 
 
 def test_a_closed_month_is_not_opened_again(db):
-    MonthlyVisitors.objects.create(month="2026-03-01", estimate=12438, closed=True)
+    MonthlyVisitors.objects.create(month="2026-03-01", estimate=12438, is_closed=True)
     (buffer.get_directory() / "2026-03.sketch").write_bytes(rules.EMPTY_SKETCH)
     (buffer.get_directory() / "n’importe.sketch").write_bytes(b"x")
     with time_machine.travel("2026-04-05 09:00+02:00", tick=False):

@@ -12,7 +12,7 @@ import django
 django.setup()
 
 from cms.site.traffic import buffer_reading  # noqa: E402
-from cms.site.traffic.models import Buffer  # noqa: E402
+from cms.site.traffic.models import BufferFile  # noqa: E402
 from tests.cms.site.traffic.drill import at_the_line  # noqa: E402
 
 buffer_reading.CHUNK_BYTES = 400
@@ -26,14 +26,14 @@ def slowly(lines):
 
 def count_without_lock(path, *, pause):
     """Count the next lines, then save the offset, with no lock between the two steps."""
-    progress, _ = Buffer.objects.get_or_create(name=path.name)
+    progress, _ = BufferFile.objects.get_or_create(name=path.name)
     with path.open("rb") as file:
-        file.seek(progress.counted)
+        file.seek(progress.read_offset)
         chunk = file.read(buffer_reading.CHUNK_BYTES)
     complete_lines = chunk[: chunk.rfind(b"\n") + 1]
     counted(complete_lines.splitlines())
     time.sleep(pause)
-    Buffer.objects.filter(name=path.name).update(counted=progress.counted + len(complete_lines))
+    BufferFile.objects.filter(name=path.name).update(read_offset=progress.read_offset + len(complete_lines))
     return complete_lines.count(b"\n")
 
 

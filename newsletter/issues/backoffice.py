@@ -1,0 +1,416 @@
+"""Back-office screens for newsletters and their issues."""
+
+from __future__ import annotations
+
+from datetime import datetime, time
+from typing import TYPE_CHECKING
+
+from django import forms
+from django.http import Http404
+from django.shortcuts import redirect
+from django.urls import path, reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
+from django.utils.html import format_html
+from wagtail import hooks
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.widgets.button import HeaderButton
+from wagtail.models import Page
+
+from cms.backoffice.fields import NamePanel, SlugPanel, parse_plausible_date
+from cms.backoffice.transitions import ActionView
+from cms.backoffice.views.inspection import RecordInspectView, TableSection
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.errors import BusinessRuleError
+from cms.core.french import french_date
+from cms.core.primary_keys import parse_pk
+from newsletter.audiences.services.recipients import REASON_SUBSCRIBED, get_candidates
+from newsletter.issues import services
+from newsletter.issues.models import IssuePage, Newsletter, NewsletterIndexPage
+from newsletter.sending.services.past_campaigns import get_latest_campaign_per_audience
+from training.catalogue.models import Course
+
+if TYPE_CHECKING:
+    from newsletter.sending.models import Campaign
+
+
+def get_issue_edit_url(issue: IssuePage) -> str:
+    return reverse("wagtailadmin_pages:edit", args=[issue.pk])
+
+
+class IssueActionView(ActionView):
+    """Base view for an action on an issue, which is opened from the page editor and returns to it."""
+
+    @cached_property
+    def issue(self) -> IssuePage:
+        issue = IssuePage.objects.filter(pk=self.kwargs["pk"]).select_related("newsletter").first()
+        if issue is None:
+            raise Http404
+        return issue
+
+    def get_page_subtitle(self):
+        return str(self.issue)
+
+    def back_url(self):
+        return get_issue_edit_url(self.issue)
+
+    def get_detail_url(self, record):
+        return self.back_url()
+
+    def get_breadcrumbs_items(self):
+        return [*self.breadcrumbs_items, {"url": self.back_url(), "label": str(self.issue)}, *self.trail()]
+
+
+PANELS = [
+    MultiFieldPanel(
+        [
+            NamePanel("name"),
+            SlugPanel(help_text=Newsletter._meta.get_field("slug").help_text),
+            FieldPanel("description"),
+        ],
+        heading="La lettre",
+    ),
+    MultiFieldPanel(
+        [
+            FieldRowPanel([FieldPanel("cadence"), FieldPanel("sending_hours")]),
+            FieldPanel("legal_basis"),
+            FieldPanel("group"),
+            FieldPanel("has_public_form"),
+            FieldPanel("in_use"),
+            FieldPanel(
+                "is_for_crises",
+                help_text="Celle qu’envoie « Annoncer une crise », à tous les contacts du réseau "
+                "sauf qui l’a refusée, elle ou toutes les lettres. Elle s’arrête avec la crise.",
+            ),
+        ],
+        heading="À qui",
+    ),
+    MultiFieldPanel(
+        [FieldRowPanel([FieldPanel("sender_name"), FieldPanel("reply_to")]), FieldPanel("picture")],
+        heading="De qui, et sous quelle image",
+    ),
+]
+DETAIL_FIELDS = [
+    "cadence",
+    "sending_hours",
+    "legal_basis",
+    "group",
+    "sender_name",
+    "reply_to",
+    "has_public_form",
+]
+
+
+def count_subscribers(newsletter: Newsletter) -> int:
+    """Count the subscribers who would receive the newsletter now."""
+    return sum(
+        recipient.reason == REASON_SUBSCRIBED and not recipient.exclusion_reason
+        for recipient in get_candidates(newsletter)
+    )
+
+
+def describe_issue_template(newsletter: Newsletter) -> str:
+    """List the blocks that a new issue starts with, as in « Texte, Pages du site, Agenda »."""
+    return ", ".join(str(block.block.label) for block in newsletter.issue_template)
+
+
+class NewsletterInspectView(RecordInspectView):
+    def get_summary(self):
+        return f"{self.object.get_cadence_display()}. {self.object.description}"
+
+    @property
+    def header_buttons(self):
+        buttons, url = list(super().header_buttons), get_new_issue_url()
+        if url and self.object.in_use:
+            url = f"{url}?lettre={self.object.pk}"
+            buttons.append(HeaderButton("Écrire un numéro", url=url, icon_name="plus"))
+        return buttons
+
+    def get_sections(self):
+        issues = self.object.issues.order_by("-number")[:20]
+        return [
+            self.facts(
+                "La lettre",
+                [("Abonnés", count_subscribers), *DETAIL_FIELDS, ("Modèle", describe_issue_template)],
+            ),
+            TableSection(
+                "Numéros",
+                ["N°", "Titre", "Publié"],
+                [
+                    [str(issue.number or ""), _format_edit_link(issue), _format_publication_date(issue)]
+                    for issue in issues
+                ],
+                "Aucun pour l’instant.",
+            ),
+        ]
+
+
+def _format_edit_link(issue: IssuePage) -> str:
+    return format_html('<a href="{}">{}</a>', get_issue_edit_url(issue), issue.title)
+
+
+def _format_publication_date(issue: IssuePage) -> str:
+    return french_date(issue.first_published_at) if issue.live and issue.first_published_at else "Brouillon"
+
+
+def get_new_issue_url() -> str | None:
+    """Return the URL of the view that creates an issue, or None if the site has no newsletter index page."""
+    return reverse("issue_create") if NewsletterIndexPage.objects.exists() else None
+
+
+class NewsletterViewSet(RecordViewSet):
+    model = Newsletter
+    icon = "mail"
+    menu_label = "Lettres"
+    menu_order = 100
+    add_label = "Créer une lettre"
+    panels = PANELS
+    inspect_view_class = NewsletterInspectView
+    search_fields = ("name", "description")
+    ordering = ("name",)
+    list_display = [
+        "name",
+        Column("get_cadence_display", label="Rythme", sort_key="cadence"),
+        Column("get_legal_basis_display", label="Destinataires", sort_key="legal_basis", classname="bo-wide"),
+        StatusTagColumn(
+            "in_use",
+            label="État",
+            accessor=lambda newsletter: "En service" if newsletter.in_use else "Arrêtée",
+            primary=lambda newsletter: newsletter.in_use,
+        ),
+    ]
+    export = [
+        ("Lettre", "name"),
+        ("Ce qu’on y trouve", "description"),
+        ("Rythme", "get_cadence_display"),
+        ("Destinataires", "get_legal_basis_display"),
+        ("Répondre à", "reply_to"),
+        ("En service", "in_use"),
+    ]
+
+
+newsletters = NewsletterViewSet()
+
+
+# « Quoi de neuf » lists the content that readers have not received yet, and adds the ticked items to a draft.
+
+
+class NewContentField(forms.ModelMultipleChoiceField):
+    """Checkbox list of pages or courses to add to an issue.
+
+    Attributes:
+        pending_issues: By object ID, another issue that features it and that these readers have not received.
+    """
+
+    widget = forms.CheckboxSelectMultiple
+    pending_issues = {}
+
+    def label_from_instance(self, row):
+        issue = self.pending_issues.get(row.pk)
+        return f"{row}, déjà dans « {issue} », qu’ils n’ont pas reçu" if issue else str(row)
+
+
+class NewContentForm(forms.Form):
+    """Form that selects new content. Everything starts ticked, except what is already in another draft."""
+
+    pages = NewContentField(label="Pages du site", queryset=Page.objects.none(), required=False)
+    courses = NewContentField(label="Formations", queryset=Course.objects.none(), required=False)
+
+    def __init__(self, *args, new_content, **kwargs):
+        super().__init__(*args, **kwargs)
+        for name, model in (("pages", Page), ("courses", Course)):
+            rows, field = getattr(new_content, name), self.fields[name]
+            field.pending_issues = new_content.pending_issues[name]
+            field.queryset = model.objects.filter(pk__in=[row.pk for row in rows])
+            drafts = {key for key, issue in field.pending_issues.items() if issue.first_published_at is None}
+            field.initial = [row.pk for row in rows if row.pk not in drafts]
+            if not rows:
+                del self.fields[name]
+
+
+class NewContentView(IssueActionView):
+    """View that adds recently published content to the draft of an issue.
+
+    In the query string, `lecteurs` is the ID of a past campaign to the same audience, and `depuis` is the
+    start date (2026-11-20).
+    """
+
+    model = IssuePage
+    label, icon = "Ajouter ce qui est nouveau", "plus"
+    form_class = NewContentForm
+    template_name = "backoffice/issues/new_content.html"
+    done_message = "c’est dans le brouillon."
+
+    def dispatch(self, request, *args, **kwargs):
+        if not self.issue.permissions_for_user(request.user).can_edit():
+            raise Http404
+        return super().dispatch(request, *args, **kwargs)
+
+    def user_has_permission(self, permission):
+        return True  # dispatch() has checked the page permission.
+
+    @cached_property
+    def audiences(self) -> list[Campaign]:
+        return get_latest_campaign_per_audience(self.issue.newsletter)
+
+    @cached_property
+    def readers(self) -> Campaign | None:
+        campaign_id = parse_pk(self.request.GET.get("lecteurs", ""))
+        return next(
+            (campaign for campaign in self.audiences if campaign.pk == campaign_id),
+            next(iter(self.audiences), None),
+        )
+
+    @cached_property
+    def new_content(self):
+        day = parse_plausible_date(self.request.GET.get("depuis", ""))
+        since = day and timezone.make_aware(datetime.combine(day, time()))
+        return services.find_new_content(self.issue, readers=self.readers, since=since)
+
+    def consequences(self):
+        day = french_date(self.new_content.since)
+        if not self.new_content.pages and not self.new_content.courses:
+            return [f"Rien de nouveau n’a paru depuis le {day}. Vous pouvez remonter plus loin."]
+        return [f"Paru depuis le {day}, et que ces lecteurs n’ont pas encore reçu dans cette lettre."]
+
+    def get_form_kwargs(self):
+        return super().get_form_kwargs() | {"new_content": self.new_content}
+
+    def get_context_data(self, **kwargs):
+        return super().get_context_data(**kwargs) | {
+            "audiences": self.audiences,
+            "readers": self.readers,
+            "since": timezone.localdate(self.new_content.since),
+        }
+
+    def perform(self, data):
+        services.add_content(
+            issue=self.issue,
+            pages=list(data.get("pages", ())),
+            courses=list(data.get("courses", ())),
+            user=self.request.user,
+        )
+        return self.issue
+
+
+@hooks.register("register_admin_urls")
+def register_url():
+    return [path("lettres/<int:pk>/nouveautes/", NewContentView.as_view(), name="issue_new_content")]
+
+
+# The views below create an issue, duplicate one, or save one as the template of its newsletter.
+
+MAX_TITLE_LENGTH = IssuePage._meta.get_field("title").max_length
+RESTRICTION_WARNING = "Ce numéro est réservé ; ceux qui reprendront ses textes ne le seront pas."
+
+
+class IssueTitleForm(forms.Form):
+    title = forms.CharField(
+        label="Titre du nouveau numéro",
+        max_length=MAX_TITLE_LENGTH,
+        help_text="C’est aussi l’objet de l’e-mail, si vous n’en donnez pas d’autre.",
+    )
+
+
+class CreateIssueForm(IssueTitleForm):
+    newsletter = forms.ModelChoiceField(label="Lettre", queryset=Newsletter.objects.filter(in_use=True))
+    field_order = ["newsletter", "title"]
+
+
+class CanAddIssueMixin:
+    """Mixin that restricts a view to users who may add a page below the newsletter index page."""
+
+    model = IssuePage
+    done_message = "c’est un brouillon."
+
+    def dispatch(self, request, *args, **kwargs):
+        index_page = NewsletterIndexPage.objects.first()
+        if index_page is None or not index_page.permissions_for_user(request.user).can_add_subpage():
+            raise Http404
+        return super().dispatch(request, *args, **kwargs)
+
+    def user_has_permission(self, permission):
+        return True  # dispatch() has checked the page permission.
+
+
+class CreateIssueView(CanAddIssueMixin, ActionView):
+    """View that creates a draft issue. `?lettre=<pk>` preselects the newsletter."""
+
+    label, icon = "Écrire un numéro", "plus"
+    form_class = CreateIssueForm
+    outcome = (
+        "Un brouillon s’ouvre, avec le modèle de la lettre si elle en a un. Vous y ajoutez en un clic ce que "
+        "le site a publié.",
+    )
+
+    def get_initial(self):
+        return {"newsletter": self.request.GET.get("lettre")}
+
+    def back_url(self):
+        return reverse("newsletter:index")
+
+    def get_breadcrumbs_items(self):
+        return [*self.breadcrumbs_items, {"url": self.back_url(), "label": "Lettres"}, *self.trail()]
+
+    def get_detail_url(self, record):
+        return get_issue_edit_url(record)
+
+    def perform(self, data):
+        return services.create_issue(**data, user=self.request.user)
+
+
+class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
+    label, icon = "Dupliquer", "copy"
+    form_class = IssueTitleForm
+    outcome = (
+        "Un brouillon reprend les textes, l’image et les parties de ce numéro, sous le numéro suivant.",
+        "L’accroche reste à écrire : elle dit ce que ce numéro-là a de neuf.",
+    )
+
+    def get_detail_url(self, record):
+        return get_issue_edit_url(record)
+
+    def perform(self, data):
+        return services.duplicate_issue(issue=self.issue, title=data["title"], user=self.request.user)
+
+
+class SaveAsTemplateView(IssueActionView):
+    """View that saves an issue as the template for the next issues of its newsletter."""
+
+    model = Newsletter
+    permission_required = "change"
+    label, icon = "En faire le modèle", "clipboard-list"
+    done_message = "les prochains numéros commenceront ainsi."
+
+    def consequences(self):
+        newsletter = self.issue.newsletter
+        return [
+            f"Chaque nouveau numéro de « {newsletter} » commencera comme ce brouillon : mêmes "
+            "textes, mêmes parties, même image.",
+            "Les pages du site et les formations n’y restent pas : « Quoi de neuf » mettra "
+            "les nouvelles à leur place.",
+            *(["Le modèle d’avant est remplacé."] if newsletter.issue_template else []),
+            *([RESTRICTION_WARNING] if self.issue.view_restrictions.exists() else []),
+        ]
+
+    def perform(self, data):
+        if not self.issue.get_latest_revision_as_object().body:
+            raise BusinessRuleError("Ce numéro est vide : il ne peut pas servir de modèle.")
+        services.save_as_template(issue=self.issue, user=self.request.user)
+        return self.issue
+
+
+@hooks.register("before_create_page")
+def redirect_to_create_issue(request, parent, page_class):
+    """Replace Wagtail's page creation form, so that every new issue starts from its newsletter's template."""
+    return redirect("issue_create") if page_class is IssuePage and request.method == "GET" else None
+
+
+@hooks.register("register_admin_urls")
+def register_urls():
+    return [
+        path("lettres/nouveau/", CreateIssueView.as_view(), name="issue_create"),
+        path("lettres/<int:pk>/copie/", DuplicateIssueView.as_view(), name="issue_duplicate"),
+        path("lettres/<int:pk>/modele/", SaveAsTemplateView.as_view(), name="issue_save_as_template"),
+    ]

@@ -1,0 +1,93 @@
+"""Rendering of an issue as an e-mail: HTML compiled from MJML for old mail clients, and plain text.
+
+Merge tags in [[double brackets]] are left in place until sending, so the result is the same for everybody.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from html import escape
+from typing import TYPE_CHECKING
+
+import mrml
+from django.conf import settings
+from django.template.loader import render_to_string
+
+from cms.core.absolute_urls import absolute_url
+from cms.mail import identity
+from cms.mail.plain_text import html_to_plain_text
+from cms.site.pages.models import NetworkSettings
+from newsletter.issues.issue_content import build_issue_sections
+from newsletter.issues.merge_tags import fill_merge_tags
+
+if TYPE_CHECKING:
+    from newsletter.issues.models import IssuePage
+
+
+#: `fonts` is empty so that the e-mail loads no font from a third party.
+RENDER_OPTIONS = mrml.RenderOptions(disable_comments=False, fonts={})
+
+
+@dataclass(frozen=True)
+class EmailContent:
+    """The subject, preheader, HTML body and plain-text body of an e-mail."""
+
+    subject: str
+    preheader: str
+    html: str
+    text: str
+
+
+def render_issue_email(issue: IssuePage, now: datetime | None = None) -> EmailContent:
+    """Render an issue as an e-mail, with its merge tags unfilled.
+
+    Raises:
+        ValueError: The MJML does not compile, which no input from an editor should cause.
+    """
+    context = {
+        "issue": issue,
+        "newsletter": issue.newsletter,
+        "subject": issue.subject or issue.title,
+        "preheader": issue.preheader,
+        "parts": [part for part in build_issue_sections(issue.body, now) if not part.is_empty],
+        "address": absolute_url(issue.get_url() or "/") if issue.pk else settings.SITE_URL,
+        "identity": identity.current(),
+        "logo": NetworkSettings.current().logo,
+        "site": settings.SITE_URL,
+        "demo": settings.DEMO,
+    }
+    try:
+        html = mrml.to_html(
+            render_to_string("issues/email.mjml", context), render_options=RENDER_OPTIONS
+        ).content
+    except OSError as error:
+        raise ValueError(str(error)) from error
+    text = html_to_plain_text(render_to_string("issues/email_text.html", context))
+    return EmailContent(context["subject"], context["preheader"], html, text)
+
+
+def personalize_email(content: EmailContent, values: Mapping[str, str]) -> EmailContent:
+    """Return the e-mail with its merge tags replaced by one recipient's values."""
+    return EmailContent(
+        fill_merge_tags(content.subject, values),
+        fill_merge_tags(content.preheader, values),
+        fill_merge_tags(content.html, values, transform=escape),
+        fill_merge_tags(content.text, values),
+    )
+
+
+def personalize_with_sample(
+    content: EmailContent, overrides: Mapping[str, str] | tuple[()] = ()
+) -> EmailContent:
+    """Return the e-mail as a fictitious recipient would receive it. `overrides` replaces sample values."""
+    sample_values = {
+        "salutation": "Bonjour Dr Camille Exemple,",
+        "nom": "Dr Camille Exemple",
+        "organisation": "Centre hospitalier d’exemple",
+        "pourquoi": "vous êtes abonné à cette lettre",
+        "preferences": f"{settings.SITE_URL}/",
+        "desabonnement": f"{settings.SITE_URL}/",
+    }
+    return personalize_email(content, sample_values | dict(overrides))

@@ -1,0 +1,295 @@
+"""Models for newsletters, their index page and their issues."""
+
+from __future__ import annotations
+
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.core.exceptions import ValidationError
+from django.db import models, transaction
+from django.db.models import QuerySet
+from django.http import Http404
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils import timezone
+from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel
+from wagtail.contrib.routable_page.models import RoutablePageMixin, path
+from wagtail.fields import RichTextField
+
+from association.groups.models import WorkingGroup
+from cms.backoffice.roles import sync_roles
+from cms.mail.preview import make_preview_response
+from cms.site.pages.fields import BodyField, optional_foreign_key
+from cms.site.pages.models import BasePage
+from cms.site.pages.navigation import filter_public_pages
+from cms.site.pages.pagination import paginate
+from newsletter.issues.blocks import ISSUE_BLOCKS
+from newsletter.issues.editor_actions import EditorActionsPanel
+from newsletter.issues.issue_content import build_issue_sections
+from newsletter.issues.issue_form import IssueForm
+from newsletter.issues.merge_tags import fill_merge_tags
+
+
+class Newsletter(models.Model):
+    """A newsletter: its topic, sender, frequency and audience."""
+
+    class Cadence(models.TextChoices):
+        WEEKLY = "weekly", "Chaque semaine"
+        FORTNIGHTLY = "fortnightly", "Toutes les deux semaines"
+        MONTHLY = "monthly", "Chaque mois"
+        QUARTERLY = "quarterly", "Chaque trimestre"
+        AS_NEEDED = "as_needed", "Quand il le faut"
+
+    class LegalBasis(models.TextChoices):
+        """The legal basis for sending.
+
+        Under CPCE L34-5, a professional may be e-mailed about their work, and may opt out each time.
+        """
+
+        MISSION = "mission", "Les professionnels concernés, qui peuvent s’y opposer"
+        CONSENT = "consent", "Les abonnés, et qui accepte les lettres du réseau"
+
+    class SendingHours(models.TextChoices):
+        ANY = "any", "À toute heure"
+        OFFICE = "office", "Du lundi au vendredi, entre 8 h et 19 h"
+
+    name = models.CharField("nom", max_length=120, unique=True)
+    slug = models.SlugField(
+        "adresse",
+        max_length=60,
+        unique=True,
+        help_text="Dans les archives et dans les en-têtes des messages : elle ne change plus.",
+    )
+    description = models.CharField(
+        "ce qu’on y trouve", max_length=300, help_text="Lu par qui hésite à s’abonner."
+    )
+    cadence = models.CharField("rythme", max_length=12, choices=Cadence, default=Cadence.MONTHLY)
+    legal_basis = models.CharField(
+        "destinataires", max_length=10, choices=LegalBasis, default=LegalBasis.CONSENT
+    )
+    sending_hours = models.CharField(
+        "heures de départ", max_length=10, choices=SendingHours, default=SendingHours.ANY
+    )
+    sender_name = models.CharField("signée", max_length=80, blank=True, help_text="Vide : le réseau.")
+    reply_to = models.EmailField("répondre à", help_text="Une adresse que quelqu’un lit.")
+    group = models.ForeignKey(
+        WorkingGroup,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="newsletters",
+        verbose_name="lettre du groupe",
+    )
+    has_public_form = models.BooleanField("on peut s’abonner sur le site", default=True)
+    in_use = models.BooleanField("en service", default=True)
+    is_for_crises = models.BooleanField(
+        "lettre de crise",
+        default=False,
+        help_text="Elle se met en service avec le dispositif de crise du site, et s’arrête avec lui.",
+    )
+    picture = optional_foreign_key(
+        "wagtailimages.Image",
+        "image d’ouverture",
+        help_text="En haut de chaque numéro qui n’a pas la sienne.",
+    )
+    #: The template: the blocks that each new issue starts with (see services.py).
+    issue_template = BodyField(ISSUE_BLOCKS, verbose_name="modèle", blank=True, editable=False)
+
+    class Meta:
+        verbose_name = "lettre"
+        verbose_name_plural = "lettres"
+        ordering = ["name"]
+        default_permissions = ("add", "change", "view")
+
+    def __str__(self):
+        return self.name
+
+    @property
+    def is_closed(self) -> bool:
+        """Whether only the network chooses the recipients, who can opt out but cannot subscribe."""
+        return not (self.has_public_form or self.is_for_crises)
+
+    @property
+    def list_id(self) -> str:
+        """The identifier for the List-Id header (RFC 2919), which must never change."""
+        return f"{self.slug}.lettres.{urlsplit(settings.SITE_URL).hostname}"
+
+    @property
+    def subscribe_url(self) -> str:
+        """The URL of the public subscription form, or an empty string if the public cannot subscribe."""
+        open_to_public = self.has_public_form and self.in_use
+        return reverse("newsletter_subscribe", args=[self.slug]) if open_to_public else ""
+
+    def get_backoffice_url(self):
+        return reverse("newsletter:inspect", args=[self.pk])
+
+
+PER_PAGE = 20
+LATEST_ISSUE_COUNT = 3
+
+
+class NewsletterIndexPage(RoutablePageMixin, BasePage):
+    """Index page of the newsletters and their past issues. Its feed is at flux.rss below its URL."""
+
+    intro = RichTextField("introduction", blank=True, features=["bold", "italic", "link"])
+
+    template = "issues/newsletter_index_page.html"
+    cacheable_query_params = ("page",)
+    max_count = 1
+    subpage_types = ["letters.IssuePage"]
+    add_label = "Écrire un numéro"
+    content_panels = [*BasePage.content_panels, FieldPanel("intro")]
+
+    class Meta:
+        verbose_name = "page des lettres d’information"
+
+    def save(self, *args, **kwargs):
+        """Save the page and, if it is new, sync the roles so that newsletter managers can add issues."""
+        is_new = self._state.adding
+        super().save(*args, **kwargs)
+        if is_new:
+            transaction.on_commit(sync_roles)
+
+    def issues(self) -> QuerySet:
+        """Return the live, public issues below this page, newest first."""
+        issues = filter_public_pages(IssuePage.objects.child_of(self)).defer_streamfields()
+        return issues.select_related("newsletter").order_by("-first_published_at", "-pk")
+
+    @path("", name="list")
+    def list_newsletters(self, request):
+        newsletters = Newsletter.objects.filter(in_use=True)
+        latest = {}
+        for issue in self.issues()[: PER_PAGE * 5]:
+            latest.setdefault(issue.newsletter_id, []).append(issue)
+        rows = [
+            (newsletter, latest.get(newsletter.pk, [])[:LATEST_ISSUE_COUNT]) for newsletter in newsletters
+        ]
+        return self.render(request, context_overrides={"newsletters": rows})
+
+    @path("archives/<slug:slug>/", name="archive")
+    def archive(self, request, slug):
+        """List all the issues of a newsletter, newest first."""
+        newsletter = Newsletter.objects.filter(slug=slug).first()
+        if newsletter is None:
+            raise Http404
+        return self.render(
+            request,
+            template="issues/archive.html",
+            context_overrides={
+                "newsletter": newsletter,
+                "page_obj": paginate(
+                    self.issues().filter(newsletter=newsletter), request.GET.get("page"), PER_PAGE
+                ),
+                "breadcrumbs": [*self.breadcrumbs(request), (newsletter.name, "")],
+            },
+        )
+
+
+class IssuePage(BasePage):
+    """An issue of a newsletter, which is a page of the site and the source of the e-mail."""
+
+    newsletter = models.ForeignKey(Newsletter, models.PROTECT, related_name="issues", verbose_name="lettre")
+    number = models.PositiveIntegerField("numéro", null=True, blank=True, help_text="Vide : le suivant.")
+    subject = models.CharField(
+        "objet de l’e-mail", max_length=150, blank=True, help_text="Vide : le titre de la page."
+    )
+    preheader = models.CharField(
+        "accroche",
+        max_length=150,
+        blank=True,
+        help_text="Lue à côté de l’objet, avant d’ouvrir : ce que l’objet ne dit pas.",
+    )
+    picture = optional_foreign_key(
+        "wagtailimages.Image", "image d’ouverture", help_text="Vide : celle de la lettre, ou aucune."
+    )
+    body = BodyField(ISSUE_BLOCKS, verbose_name="contenu", blank=True)
+
+    base_form_class = IssueForm
+    exclude_fields_in_copy = ["number"]
+    may_have_alias = False  # An alias would have the same number.
+
+    template = "issues/issue_page.html"
+    parent_page_types = ["letters.NewsletterIndexPage"]
+    subpage_types = []
+    listed_in_site_map = False
+    searched_fields = ("subject", "preheader", "body")
+    content_panels = [
+        *BasePage.content_panels,
+        EditorActionsPanel(),
+        FieldRowPanel([FieldPanel("newsletter"), FieldPanel("number")]),
+        MultiFieldPanel(
+            [FieldPanel("subject"), FieldPanel("preheader")], heading="Dans la boîte de réception"
+        ),
+        FieldPanel("picture"),
+        FieldPanel("body"),
+    ]
+
+    class Meta:
+        verbose_name = "numéro d’une lettre"
+        verbose_name_plural = "numéros des lettres"
+        constraints = [
+            models.UniqueConstraint(
+                fields=["newsletter", "number"],
+                name="issue_number_once_per_newsletter",
+                violation_error_message="Cette lettre a déjà un numéro de ce rang.",
+            )
+        ]
+
+    @property
+    def metadata_description(self):
+        return fill_merge_tags(self.search_description or self.preheader, {})
+
+    @property
+    def metadata_image(self):
+        return self.share_image or self.opening_picture
+
+    @property
+    def opening_picture(self):
+        return self.picture or self.newsletter.picture
+
+    @property
+    def search_date(self):
+        return self.first_published_at and timezone.localdate(self.first_published_at)
+
+    def search_text(self) -> str:
+        """Return the text to index, with its merge tags replaced by their defaults, as on the site."""
+        return fill_merge_tags(super().search_text(), {})
+
+    @property
+    def preview_modes(self):
+        return [("", "Sur le site"), ("email", "E-mail"), ("text", "E-mail en texte seul")]
+
+    def save(self, *args, **kwargs):
+        self.assign_number()
+        return super().save(*args, **kwargs)
+
+    def clean(self):
+        super().clean()
+        self.assign_number()
+        if self.number == 0:
+            raise ValidationError({"number": "Le premier numéro est le 1."})
+
+    def assign_number(self) -> None:
+        """Fill in an empty number with the one already saved, or else with the newsletter's next number.
+
+        The saved number is reused because the editor's autosave submits the empty field again each time.
+        """
+        if self.number is None and self.newsletter_id:
+            taken = IssuePage.objects.filter(newsletter=self.newsletter_id).exclude(number=None)
+            numbers = dict(taken.values_list("pk", "number"))
+            self.number = numbers.get(self.pk) or max(numbers.values(), default=0) + 1
+
+    def get_context(self, request, *args, **kwargs):
+        """Add the sections as of the first publication, so that an archived issue keeps its dates."""
+        day = None if getattr(request, "is_preview", False) else self.first_published_at
+        return super().get_context(request, *args, **kwargs) | {"parts": build_issue_sections(self.body, day)}
+
+    def serve_preview(self, request, mode_name):
+        if mode_name not in ("email", "text"):
+            return super().serve_preview(request, mode_name)
+        from newsletter.issues.email import personalize_with_sample, render_issue_email
+
+        content = personalize_with_sample(render_issue_email(self))
+        if mode_name == "text":
+            return render(request, "issues/text_preview.html", {"content": content})
+        return make_preview_response(content)

@@ -1,0 +1,21 @@
+"""Role permissions for newsletters."""
+
+from cms.backoffice.roles import Role, grant, grant_on_subtree
+from newsletter.issues.models import NewsletterIndexPage
+
+# The network administrator is not listed, because that role has the permissions of all the others.
+grant(
+    Role.NEWSLETTER_MANAGER,
+    "letters.add_newsletter",
+    "letters.change_newsletter",
+    "letters.view_newsletter",
+    "wagtailimages.choose_image",
+    "wagtaildocs.choose_document",
+)
+grant_on_subtree(
+    Role.NEWSLETTER_MANAGER,
+    NewsletterIndexPage,
+    *(f"wagtailcore.{verb}_page" for verb in ("add", "change", "publish", "lock", "unlock")),
+)
+grant(Role.COMMUNICATION_OFFICER, "letters.view_newsletter")
+grant(Role.EDITOR_IN_CHIEF, "letters.view_newsletter")

@@ -1,6 +1,0 @@
-"""Newsletters (`Letter`) and their issues (`IssuePage`).
-
-An issue is both a page of the site and an e-mail, rendered from the same blocks. Personal text is written as
-a merge tag, such as `[[salutation]]`, which is filled in at sending time. `services` creates issues, `email`
-renders them, and `preflight` checks them before they are sent.
-"""

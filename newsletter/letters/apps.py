@@ -1,7 +1,0 @@
-from django.apps import AppConfig
-
-
-class LettersConfig(AppConfig):
-    name = "newsletter.letters"
-    label = "letters"
-    verbose_name = "Lettres d’information"

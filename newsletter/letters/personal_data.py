@@ -1,5 +1,0 @@
-"""Personal data declaration for newsletters, which hold none."""
-
-from cms.privacy.table_policies import declare_no_personal_data
-
-declare_no_personal_data("letters", Letter="what a letter is about; its reply address is a service's")

@@ -1,0 +1,56 @@
+"""The rule that suppresses an address after a hard bounce, a complaint or repeated soft bounces."""
+
+from django.db import transaction
+from django.utils import timezone
+
+from cms.mail.bounce_reports import MAX_SOFT_BOUNCES, BounceKind
+from newsletter.audiences.models import Suppression
+from newsletter.audiences.services.suppression_list import suppress
+from newsletter.sending.models import Bounce, Delivery
+from newsletter.sending.services import safeguards
+
+SUPPRESSION_REASONS = {
+    BounceKind.GONE: Suppression.Reason.HARD_BOUNCE,
+    BounceKind.COMPLAINT: Suppression.Reason.COMPLAINT,
+}
+
+
+@transaction.atomic
+def record_delivery_bounce(*, delivery: int, kind: BounceKind, status: str = "") -> Bounce | None:
+    """Record a bounce or a complaint for a delivery ID. A duplicate report is stored only once.
+
+    The address is suppressed after a hard bounce, a complaint, or too many consecutive soft bounces. The
+    campaign is paused if too many of its e-mails have failed.
+
+    Returns:
+        The bounce, or None if the delivery no longer exists.
+    """
+    row = Delivery.objects.select_for_update(of=("self",)).filter(pk=delivery).first()
+    if row is None:
+        return None
+    bounce, created = Bounce.objects.get_or_create(
+        delivery=row, kind=kind, status=status[:20], defaults={"at": timezone.now()}
+    )
+    if not created or not row.address:
+        return bounce
+    safeguards.pause_failing_campaigns([row.campaign_id])
+    if kind in SUPPRESSION_REASONS:
+        suppress(
+            address=row.address,
+            reason=SUPPRESSION_REASONS[kind],
+            evidence=f"Retour d’une lettre {status}".strip(),
+        )
+    elif kind == BounceKind.FULL and _has_repeated_soft_bounces(row):
+        evidence = f"{MAX_SOFT_BOUNCES} lettres de suite revenues"
+        suppress(address=row.address, reason=Suppression.Reason.HARD_BOUNCE, evidence=evidence)
+    return bounce
+
+
+def _has_repeated_soft_bounces(delivery: Delivery) -> bool:
+    """Return whether the last MAX_SOFT_BOUNCES e-mails to this address all soft-bounced."""
+    last = Delivery.objects.filter(
+        address_hash=delivery.address_hash, state=Delivery.State.ACCEPTED
+    ).order_by("-pk")
+    ids = list(last.values_list("pk", flat=True)[:MAX_SOFT_BOUNCES])
+    bounced = Bounce.objects.filter(delivery__in=ids, kind=BounceKind.FULL).values("delivery").distinct()
+    return len(ids) == MAX_SOFT_BOUNCES and bounced.count() == MAX_SOFT_BOUNCES

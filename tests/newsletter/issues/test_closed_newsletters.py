@@ -1,0 +1,116 @@
+"""Tests that a newsletter closed to subscription goes only to recipients chosen by the network."""
+
+import pytest
+from django.urls import reverse
+
+from association.merging.services.merging import merge
+from association.people.models import PersonEmail
+from newsletter.audiences.models import Contact, Segment, SubscriptionPreference
+from newsletter.audiences.services import links
+from newsletter.audiences.services.preferences import record_preference
+from newsletter.audiences.services.recipients import UNCONFIRMED, get_recipients
+from tests import factories
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def closed(newsletter):
+    newsletter.has_public_form = False
+    newsletter.save()
+    return newsletter
+
+
+def naming(criterion, record, join="and"):
+    return Segment(lines=[{"join": join, "is": criterion, "of": [str(record.pk)]}])
+
+
+def outcome(newsletter, *segments):
+    """Return the exclusion reason of each recipient, or "oui" for those included."""
+    return [recipient.exclusion_reason or "oui" for recipient in get_recipients(newsletter, *segments)]
+
+
+@pytest.mark.parametrize("to_confirm", ["identity", "work"])
+def test_self_declared_post_qualifies_only_for_open_newsletter(newsletter, to_confirm):
+    person = factories.person(email="paul@exemple.invalid", to_confirm=to_confirm)
+    segment = naming("organisation", factories.affiliation(person).organisation)
+    everybody_else = naming("group", factories.working_group(), join="except")
+    assert outcome(newsletter, segment) == ["oui"]
+    newsletter.has_public_form = False
+    assert outcome(newsletter, segment) == outcome(newsletter, everybody_else) == [UNCONFIRMED]
+
+
+def test_pending_confirmation_does_not_remove_group_newsletter(closed):
+    group = factories.working_group()
+    factories.group_role(group, factories.person(email="eva@chu.invalid", to_confirm="work"), "member")
+    assert outcome(closed, naming("group", group)) == ["oui"]
+
+
+def tick_again(client, subscriber, newsletter):
+    """Uncheck every newsletter on the preferences page, then check this one again."""
+    link = reverse("newsletter_preferences", args=[links.make_recipient_token(subscriber, newsletter)])
+    client.post(link)
+    client.post(link, {"newsletters": [newsletter.pk]})
+    assert SubscriptionPreference.objects.first().is_subscribed
+
+
+def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
+    person = factories.person(email="eva@chu.invalid")
+    segment = naming("organisation", factories.affiliation(person).organisation)
+    tick_again(client, person, closed)
+    assert outcome(closed, segment) == ["oui"]
+    assert outcome(closed) == outcome(closed, naming("newsletter", closed)) == []
+
+
+def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(client, site, closed):
+    person = factories.person(email="eva@chu.invalid")
+    for is_subscribed, expected in ((True, ["oui"]), (False, [])):
+        record_preference(
+            subscriber=person,
+            newsletter=closed,
+            is_subscribed=is_subscribed,
+            source=SubscriptionPreference.Source.STAFF,
+        )
+        tick_again(client, person, closed)
+        assert outcome(closed) == outcome(closed, naming("newsletter", closed)) == expected
+
+
+def test_staff_can_remove_person_who_just_unsubscribed(client, site, closed):
+    person = factories.person(email="eva@chu.invalid")
+    for is_subscribed, source in ((True, "staff"), (False, "link"), (False, "staff"), (True, "link")):
+        record_preference(subscriber=person, newsletter=closed, is_subscribed=is_subscribed, source=source)
+    assert outcome(closed) == []
+
+
+def test_link_sent_to_unverified_address_expires_after_merge(newsletter):
+    unverified, verified = factories.person(), factories.person(email="eva@chu.invalid")
+    PersonEmail.objects.create(
+        person=unverified, address="autre@chu.invalid", source=PersonEmail.FROM_TRAINING
+    )
+    token = links.make_recipient_token(unverified, newsletter)
+    assert links.load_recipient_token(token) == (unverified, newsletter)
+    merge(model="people.Person", kept_id=unverified.pk, absorbed_id=verified.pk, user=None)
+    assert links.load_recipient_token(token) is None
+
+
+def test_contact_link_expires_when_address_changes(newsletter):
+    contact = Contact.objects.create(address="moi@reseau.invalid", source="Congrès")
+    token = links.make_recipient_token(contact, newsletter)
+    assert links.load_recipient_token(token) == (contact, newsletter)
+    Contact.objects.update(address="jeanne@exemple.invalid")
+    assert (
+        links.load_recipient_token(token) is None
+        and links.load_recipient_token(token, to_unsubscribe=True) is None
+    )
+
+
+def test_global_opt_out_recorded_by_staff_removes_from_closed_newsletter(client, site, closed):
+    person = factories.person(email="eva@chu.invalid")
+    record_preference(
+        subscriber=person, newsletter=closed, is_subscribed=True, source=SubscriptionPreference.Source.STAFF
+    )
+    record_preference(
+        subscriber=person, newsletter=None, is_subscribed=False, source=SubscriptionPreference.Source.STAFF
+    )
+    tick_again(client, person, closed)
+    assert outcome(closed) == []
