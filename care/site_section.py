@@ -8,7 +8,8 @@ register(
         BoardsPage,
         title="Trouver une RCP",
         slug="rcp",
-        description="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend encore un dossier.",
+        description="L’annuaire des RCP validées, leurs prochaines séances, et celle qui prend "
+        "encore un dossier.",
         order=12,
     )
 )

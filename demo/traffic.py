@@ -69,4 +69,4 @@ def _downloads(months):
 def _visitors(months):
     for rank, month in enumerate(months):
         estimate = 13_100 + 160 * rank + seeded_random(f"visiteurs {month:%m}").randint(0, 900)
-        yield MonthlyVisitors(month=month, estimate=estimate, closed=True)
+        yield MonthlyVisitors(month=month, estimate=estimate, is_closed=True)

@@ -8,8 +8,8 @@ register(
         ObservatoryPage,
         title="Observatoire",
         slug="observatoire",
-        description="L’activité des RCP, publiée d’elle-même chaque quinzaine, les synthèses des sentinelles, les "
-        "rapports d’activité.",
+        description="L’activité des RCP, publiée d’elle-même chaque quinzaine, les synthèses des "
+        "sentinelles, les rapports d’activité.",
         order=15,
     )
 )

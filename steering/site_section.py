@@ -8,8 +8,8 @@ register(
         ProjectsPage,
         title="Projets",
         slug="projets",
-        description="Les projets, études et évaluations que le réseau rend publics, ses unités et ses réseaux "
-        "liés.",
+        description="Les projets, études et évaluations que le réseau rend publics, ses unités et "
+        "ses réseaux liés.",
         order=16,
     )
 )

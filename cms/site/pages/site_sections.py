@@ -2,7 +2,7 @@
 
 An app registers its own in its site_section.py:
 
-    site_sections.register(SiteSection(FaqPage, title="Questions fréquentes", slug="questions", description="…"))
+    site_sections.register(SiteSection(FaqPage, title="FAQ", slug="questions", description="…"))
 
 The back-office screen « Rubriques du site » shows which ones exist and creates the others.
 """

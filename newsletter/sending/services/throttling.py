@@ -26,7 +26,8 @@ def lock_next_deliveries(limit: int) -> list[int]:
     due = Delivery.objects.filter(
         Q(not_before=None) | Q(not_before__lte=Now()), _get_sendable_filter(), state=State.QUEUED
     ).order_by("pk")
-    rate_limits = list(RateLimit.objects.select_for_update().annotate(database_now=Now()).order_by("pk"))
+    with_time = RateLimit.objects.annotate(database_now=Now())  # type: ignore[no-redef]
+    rate_limits = list(with_time.select_for_update().order_by("pk"))
     for rate_limit in rate_limits:
         if not rate_limit.domain_list:
             limit = _get_capacity(rate_limit, limit)

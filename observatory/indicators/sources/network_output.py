@@ -130,7 +130,7 @@ def count_traffic(measure: str, year: Year) -> int | None:
 
 def get_traffic_coverage(measure: str, year: Year) -> Coverage:
     """Say which months a finished year lacks, as in the year when counting began."""
-    lacks = year.once(_get_traffic_totals)[measure].lacks if year.is_over else ""
+    lacks = year.once(_get_traffic_totals)[measure].partial_note if year.is_over else ""
     return Coverage(capfirst(lacks), lacks, has_gaps=bool(lacks))
 
 
@@ -144,7 +144,7 @@ def count_drug_sheets(year: Year) -> int:
 
 def count_newsletter_issues(year: Year) -> int:
     return (
-        Campaign.objects.begun()
+        Campaign.objects.started()
         .filter(approved_at__date__range=year.period)
         .values("issue")
         .distinct()

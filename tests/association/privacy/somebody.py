@@ -98,7 +98,7 @@ ERASED_BY_THE_TABLE = {
     "knowledge.GuidelineAuthor": ("function",),
     "outbox.Message": ("address", "subject", "text", "html"),
     "registration.Registration": ("answers", "needs", "diet"),
-    "sending.Delivery": ("address", "values", "why"),
+    "sending.Delivery": ("address", "values", "reason"),
 }
 
 

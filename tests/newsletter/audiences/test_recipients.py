@@ -329,7 +329,7 @@ def typed(*lines, **fields):
     """
     data = {"name": "Essai", "lignes-TOTAL_FORMS": len(lines), "lignes-INITIAL_FORMS": 0} | fields
     for index, (join, criterion, of, *drawn) in enumerate(lines):
-        parts = {"join": join, "criterion": criterion, "of": of, "drawn": drawn or criterion}
+        parts = {"join": join, "criterion": criterion, "of": of, "rendered_criterion": drawn or criterion}
         data |= {f"lignes-{index}-{name}": part for name, part in parts.items()}
     return data
 

@@ -209,7 +209,7 @@ def test_remaining_time_is_estimated_from_recent_rate(mailing, sink):
     now = timezone.now()
     pks = list(campaign.deliveries.values_list("pk", flat=True))
     Delivery.objects.filter(pk__in=pks[:10]).update(state="accepted", settled_at=now - timedelta(hours=9))
-    assert get_campaign_progress(campaign).left is None
+    assert get_campaign_progress(campaign).time_left is None
     Delivery.objects.filter(pk__in=pks[10:20]).update(state="accepted", settled_at=now - timedelta(minutes=1))
     assert get_campaign_progress(campaign, now).minutes_left == 2
 
