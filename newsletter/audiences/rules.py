@@ -115,6 +115,6 @@ def resolve_preference(
         for_all: The same for newsletters in general.
     """
     all_refused_at = for_all[0] if for_all and not for_all[1] else None
-    if for_newsletter and not (all_refused_at and all_refused_at >= for_newsletter[0]):
+    if for_newsletter and not (all_refused_at is not None and all_refused_at >= for_newsletter[0]):
         return for_newsletter[1]
-    return False if all_refused_at else None
+    return None if all_refused_at is None else False

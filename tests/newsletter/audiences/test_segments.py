@@ -116,9 +116,9 @@ def test_condition_tree_is_described_in_text():
     description = evaluate_tree(
         build_condition_tree([ONCOLOGISTS, GARD]),
         lambda code, values: code,
-        every=" et ".join,
-        some=" ou ".join,
-        opposite=lambda part: f"sauf ({part})",
+        match_all=" et ".join,
+        match_any=" ou ".join,
+        negate=lambda part: f"sauf ({part})",
     )
     assert description == "specialty et department et sauf ()"
 

@@ -59,7 +59,7 @@ def test_rechecking_lifts_opt_out_without_subscribing(client, site, closed):
     segment = naming("organisation", factories.affiliation(person).organisation)
     tick_again(client, person, closed)
     assert outcome(closed, segment) == ["oui"]
-    assert outcome(closed) == outcome(closed, naming("newsletter", closed)) == []
+    assert outcome(closed) == outcome(closed, naming("letter", closed)) == []
 
 
 def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(client, site, closed):
@@ -72,7 +72,7 @@ def test_person_added_by_staff_can_resubscribe_until_staff_remove_them(client, s
             source=SubscriptionPreference.Source.STAFF,
         )
         tick_again(client, person, closed)
-        assert outcome(closed) == outcome(closed, naming("newsletter", closed)) == expected
+        assert outcome(closed) == outcome(closed, naming("letter", closed)) == expected
 
 
 def test_staff_can_remove_person_who_just_unsubscribed(client, site, closed):

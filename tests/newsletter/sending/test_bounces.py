@@ -245,13 +245,11 @@ def test_brevo_soft_bounce_that_reads_like_a_dead_mailbox_suppresses_nothing(sen
 
 def test_message_carries_identifier_echoed_by_relay(sent, by_brevo):
     composer = Composer(sent.campaign)
-    assert f'X-Mailin-custom: {{"newsletter": "{sent.pk}"}}\r\n'.encode() in composer.message(
-        sent, sent.address
-    )
+    assert f'X-Mailin-custom: {{"letter": "{sent.pk}"}}\r\n'.encode() in composer.message(sent, sent.address)
     assert b"X-Mailin-custom" not in composer.message(sent, sent.address, copy=True)
 
 
-@pytest.mark.parametrize("custom", ["{}", "[1]", '{"newsletter": "x"}'])
+@pytest.mark.parametrize("custom", ["{}", "[1]", '{"letter": "x"}'])
 def test_event_for_another_message_changes_no_delivery(sent, client, by_brevo, custom):
     assert brevo(client, "spam", **{"X-Mailin-custom": custom}).status_code == 200
     assert not Bounce.objects.exists()

@@ -89,8 +89,8 @@ def test_throttling_provider_is_paused(mailing, sink, settings):
 
 
 def test_first_batch_is_sent_before_the_rest(mailing, sink, monkeypatch):
-    monkeypatch.setattr("newsletter.sending.rules.LARGE", 20)
-    monkeypatch.setattr("newsletter.sending.rules.ONE_IN", 10)
+    monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
+    monkeypatch.setattr("newsletter.sending.rules.FIRST_BATCH_STEP", 10)
     campaign = mailing(*["chu.invalid"] * 30)
     assert drain(newsletter_queue) == 3
     campaign.refresh_from_db()
@@ -101,8 +101,8 @@ def test_first_batch_is_sent_before_the_rest(mailing, sink, monkeypatch):
 
 
 def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, monkeypatch):
-    monkeypatch.setattr("newsletter.sending.rules.LARGE", 20)
-    monkeypatch.setattr("newsletter.sending.rules.ONE_IN", 10)
+    monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
+    monkeypatch.setattr("newsletter.sending.rules.FIRST_BATCH_STEP", 10)
     campaign = mailing(*["chu.invalid"] * 30)
     sink.says("rcpt", "450 greylisted")
     drain(newsletter_queue)
@@ -111,7 +111,7 @@ def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, mon
 
 
 def test_staff_can_skip_first_batch_wait(mailing, sink, monkeypatch):
-    monkeypatch.setattr("newsletter.sending.rules.LARGE", 20)
+    monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
     campaign = mailing(*["chu.invalid"] * 60)
     drain(newsletter_queue)
     send_to_all_now(campaign=campaign)
