@@ -12,10 +12,12 @@ as lines, read from the top:
 « ou » starts an alternative group of conditions. « sauf » excludes people from all the groups.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
+from typing import TypeVar
 
 AND, OR, EXCEPT = "and", "or", "except"
+Result = TypeVar("Result")
 
 
 def build_condition_tree(lines: Iterable[dict]) -> dict:
@@ -27,7 +29,8 @@ def build_condition_tree(lines: Iterable[dict]) -> dict:
     Args:
         lines: Dicts of the form `{"join": AND, OR or EXCEPT, "is": criterion, "of": [values]}`.
     """
-    alternatives, exclusions = [], []
+    alternatives: list[dict] = []
+    exclusions = []
     for line in lines:
         condition = {"is": line["is"], "of": list(line["of"])}
         if line["join"] == EXCEPT:
@@ -38,25 +41,31 @@ def build_condition_tree(lines: Iterable[dict]) -> dict:
             alternatives[-1]["all"].append(condition)
     if not alternatives and not exclusions:
         return {"any": []}
-    everybody = {"all": []}
+    everybody: dict = {"all": []}
     return {"all": [{"any": alternatives} if alternatives else everybody, {"not": {"any": exclusions}}]}
 
 
-def evaluate_tree(tree, condition, every, some, opposite):
+def evaluate_tree(
+    tree: dict,
+    condition: Callable[[str, list[str]], Result],
+    match_all: Callable[[list[Result]], Result],
+    match_any: Callable[[list[Result]], Result],
+    negate: Callable[[Result], Result],
+) -> Result:
     """Evaluate a condition tree from its leaves, with the given operators.
 
     Args:
         condition: Evaluates a leaf, from its criterion and its values.
-        every: Combines a list of results with AND.
-        some: Combines a list of results with OR.
-        opposite: Negates a result.
+        match_all: Combines a list of results with AND.
+        match_any: Combines a list of results with OR.
+        negate: Negates a result.
     """
     if "is" in tree:
         return condition(tree["is"], tree["of"])
     if "not" in tree:
-        return opposite(evaluate_tree(tree["not"], condition, every, some, opposite))
-    join, parts = (every, tree["all"]) if "all" in tree else (some, tree["any"])
-    return join([evaluate_tree(part, condition, every, some, opposite) for part in parts])
+        return negate(evaluate_tree(tree["not"], condition, match_all, match_any, negate))
+    join, parts = (match_all, tree["all"]) if "all" in tree else (match_any, tree["any"])
+    return join([evaluate_tree(part, condition, match_all, match_any, negate) for part in parts])
 
 
 def matches_tree(tree: dict, facts: Mapping[str, set[str]]) -> bool:
@@ -64,9 +73,9 @@ def matches_tree(tree: dict, facts: Mapping[str, set[str]]) -> bool:
     return evaluate_tree(
         tree,
         lambda code, values: bool(facts.get(code, set()) & set(values)),
-        every=all,
-        some=any,
-        opposite=lambda held: not held,
+        match_all=all,
+        match_any=any,
+        negate=lambda held: not held,
     )
 
 
@@ -74,7 +83,7 @@ def get_matching_conditions(
     lines: Iterable[dict], facts: Mapping[str, set[str]]
 ) -> list[tuple[str, list[str]]]:
     """Return the first group of conditions that a person meets, as (criterion, matching values) pairs."""
-    alternatives = []
+    alternatives: list[list[tuple[str, list[str]]]] = []
     for line in lines:
         if line["join"] == EXCEPT:
             continue
@@ -94,7 +103,7 @@ def get_excluding_conditions(
 
 
 def resolve_preference(
-    for_letter: tuple[datetime, bool] | None, for_all: tuple[datetime, bool] | None
+    for_newsletter: tuple[datetime, bool] | None, for_all: tuple[datetime, bool] | None
 ) -> bool | None:
     """Return True if a recipient is subscribed to a newsletter, False if they opted out, or else None.
 
@@ -102,10 +111,10 @@ def resolve_preference(
     itself, and does not cancel an opt-out from one newsletter.
 
     Args:
-        for_letter: The time and value of their latest preference for this newsletter.
+        for_newsletter: The time and value of their latest preference for this newsletter.
         for_all: The same for newsletters in general.
     """
-    refused_all = for_all is not None and not for_all[1]
-    if for_letter and not (refused_all and for_all[0] >= for_letter[0]):
-        return for_letter[1]
-    return False if refused_all else None
+    all_refused_at = for_all[0] if for_all and not for_all[1] else None
+    if for_newsletter and not (all_refused_at is not None and all_refused_at >= for_newsletter[0]):
+        return for_newsletter[1]
+    return None if all_refused_at is None else False
