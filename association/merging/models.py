@@ -1,5 +1,6 @@
 """Models for possible duplicates and completed merges."""
 
+from django.apps import apps
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.core.serializers.json import DjangoJSONEncoder
@@ -70,6 +71,16 @@ class Merge(models.Model):
 
     def __str__(self):
         return f"{self.content_type.name} n° {self.absorbed_id} → n° {self.kept_id}"
+
+    @property
+    def record_model(self) -> type[models.Model]:
+        """The model of the two records."""
+        return apps.get_model(self.content_type.app_label, self.content_type.model)
+
+    @property
+    def undo_data(self) -> dict:
+        """The journal, which is complete only if has_details is true."""
+        return self.journal or {}
 
     @property
     def has_details(self) -> bool:

@@ -20,6 +20,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db.models import Model
 
 from association.merging.rules import is_second_more_complete
+from association.merging.services.columns import get_attname
 from association.merging.steps import move_all_rows
 
 if TYPE_CHECKING:
@@ -90,6 +91,11 @@ class Relation:
     @property
     def model_class(self) -> type[Model]:
         return apps.get_model(self.model)
+
+    @property
+    def attname(self) -> str:
+        """The name of the attribute that holds the record's id, such as "person_id"."""
+        return get_attname(self.model_class, self.field)
 
     @property
     def code(self) -> str:

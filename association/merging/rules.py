@@ -31,7 +31,8 @@ def group_overlapping_periods(periods: Sequence[tuple[date, date | None]]) -> li
     Returns:
         Lists of indexes into periods, each sorted by start date.
     """
-    groups, group_end = [], date.min
+    groups: list[list[int]] = []
+    group_end = date.min
     for position in sorted(range(len(periods)), key=lambda index: periods[index][0]):
         start, end = periods[position]
         if not groups or start >= group_end:
@@ -46,7 +47,7 @@ def get_covering_period(periods: Sequence[tuple[date, date | None]]) -> tuple[da
     """Return the earliest known start and the latest end, which is None if a period is ongoing."""
     starts = [start for start, _ in periods if start != UNKNOWN_DATE]
     ends = [end for _, end in periods]
-    return min(starts, default=UNKNOWN_DATE), None if None in ends else max(ends)
+    return min(starts, default=UNKNOWN_DATE), None if None in ends else max(filter(None, ends))
 
 
 # Fuzzy matching of words.

@@ -27,7 +27,7 @@ class Change:
         watched: The columns whose later change blocks an undo. None means all of them.
     """
 
-    row: object
+    row: Model
     changes: dict
     watched: tuple[str, ...] | None = None
 
@@ -48,8 +48,8 @@ class Drop:
             otherwise bring back a term of office that was ended meanwhile.
     """
 
-    row: object
-    into: object = None
+    row: Model
+    into: Model | None = None
     covered_by: tuple = ()
 
 
@@ -57,7 +57,7 @@ class Drop:
 class Add:
     """A step that inserts a row. An undo deletes it."""
 
-    row: object
+    row: Model
 
 
 @dataclass
@@ -82,8 +82,8 @@ class Sides:
         compared: {field code: FieldComparison}, which says whose value is taken for each field.
     """
 
-    kept: object
-    absorbed: object
+    kept: Model
+    absorbed: Model
     kept_rows: list
     absorbed_rows: list
     compared: dict
@@ -124,7 +124,7 @@ def drop_duplicates(
 class MergedPeriods:
     """A period row that survives the merge, with its changes and the rows that it replaces."""
 
-    row: object
+    row: Model
     changes: dict
     dropped: list
 

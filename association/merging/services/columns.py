@@ -5,6 +5,7 @@ import json
 from collections.abc import Collection, Mapping
 from datetime import date, datetime
 from decimal import Decimal
+from typing import cast
 
 from django.db.models import Field, FileField, Model
 
@@ -13,6 +14,11 @@ def get_columns(model: type[Model], names: Collection[str] | None = None) -> lis
     """Return the concrete fields of a model except its primary key, optionally limited to some names."""
     fields = [field for field in model._meta.concrete_fields if not field.primary_key]
     return fields if names is None else [field for field in fields if {field.name, field.attname} & {*names}]
+
+
+def get_attname(model: type[Model], name: str) -> str:
+    """Return the attribute that holds a field's value: "person_id" for the foreign key "person"."""
+    return cast(Field, model._meta.get_field(name)).attname
 
 
 def to_json_value(value: object) -> object:

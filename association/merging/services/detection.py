@@ -4,7 +4,7 @@ from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
 
 from association.merging.models import Suspicion
-from association.merging.registry import get_mergeable as mergeable_of
+from association.merging.registry import get_mergeable
 
 State = Suspicion.State
 BATCH_SIZE = 1000
@@ -18,7 +18,7 @@ def scan(model_label: str) -> int:
     deleted record. A dismissed pair stays dismissed. The number of queries does not depend on the number of
     records.
     """
-    mergeable = mergeable_of(model_label)
+    mergeable = get_mergeable(model_label)
     content_type = ContentType.objects.get_for_model(mergeable.model)
     detected = {(pair.first, pair.second): pair for pair in mergeable.detect()}
     pairs = Suspicion.objects.filter(content_type=content_type)

@@ -19,9 +19,9 @@ class Journal:
     """A recorder that writes rows and appends an undo entry for each one."""
 
     def __init__(self) -> None:
-        self.entries = []
-        self._watched = {}
-        self._covering = set()
+        self.entries: list[dict] = []
+        self._watched: dict[tuple[str, int], tuple[str, ...] | None] = {}
+        self._covering: set[tuple[str, int]] = set()
 
     def change(
         self, rows: Sequence[Model], values: dict[str, object], *, watched: tuple[str, ...] | None = None
@@ -94,7 +94,7 @@ def revert_entries(entries: list[dict], *, missing: Collection[tuple[str, object
 
 def _get_batch_key(entry: dict) -> tuple:
     """Return a key that groups entries with the same action, model and previous values."""
-    before = entry.get("before")
+    before = entry.get("before", {})
     return (
         entry["act"],
         entry["model"],
@@ -110,10 +110,12 @@ def clear_missing_references(
     model: type[Model], values: dict[str, object], missing: Collection[tuple[str, object]]
 ) -> dict[str, object]:
     """Return the values with the foreign keys to deleted rows set to None, as the deletion would have."""
-    fields = {field.attname: field for field in model._meta.concrete_fields}
+    labels = {
+        field.attname: field.remote_field.model._meta.label_lower
+        for field in model._meta.concrete_fields
+        if field.remote_field
+    }
     return {
-        name: None
-        if fields[name].remote_field and (fields[name].related_model._meta.label_lower, value) in missing
-        else value
+        name: None if name in labels and (labels[name], value) in missing else value
         for name, value in values.items()
     }

@@ -53,9 +53,9 @@ def _get_absorbing_pk(model: type[Model], key: int) -> int | None:
 def _get_replacing_pk(model: type[Model], key: int) -> int | None:
     """Find a row's replacement in the journals. They last a year, longer than any link to such a row."""
     label = model._meta.label_lower
-    journals = Merge.objects.filter(undone_at=None).annotate(said=Cast("journal", TextField()))
-    for journal in journals.filter(said__contains='"into"').values_list("journal", flat=True):
-        for entry in journal["entries"]:
+    journals = Merge.objects.filter(undone_at=None).annotate(journal_text=Cast("journal", TextField()))
+    for journal in journals.filter(journal_text__contains='"into"').values_list("journal", flat=True):
+        for entry in journal["entries"] if journal else ():
             if "into" in entry and (entry["model"], entry["pk"]) == (label, key):
                 return entry["into"]
     return None
@@ -63,8 +63,10 @@ def _get_replacing_pk(model: type[Model], key: int) -> int | None:
 
 def iter_absorbed_records(model: type[Model]) -> Iterator[tuple[int, dict]]:
     """Yield (surviving pk, {column: former value}) for each absorbed record whose journal still exists."""
-    merges = Merge.objects.filter(content_type=ContentType.objects.get_for_model(model), undone_at=None)
-    merges = merges.values_list("absorbed_id", "kept_id", "journal")
+    content_type = ContentType.objects.get_for_model(model)
+    merges = Merge.objects.filter(content_type=content_type, undone_at=None).values_list(
+        "absorbed_id", "kept_id", "journal"
+    )
     merged_into = {absorbed: kept for absorbed, kept, _ in merges}
     for absorbed, kept, journal in merges:
         while kept in merged_into:
@@ -81,7 +83,8 @@ def get_absorbed_pks(record: Model) -> list[int]:
     active_merges = Merge.objects.filter(
         content_type=ContentType.objects.get_for_model(type(record)), undone_at=None
     )
-    absorbed_ids, latest = set(), {record.pk}
+    absorbed_ids: set[int] = set()
+    latest = {record.pk}
     while latest:
         latest = (
             set(active_merges.filter(kept_id__in=latest).values_list("absorbed_id", flat=True)) - absorbed_ids
@@ -97,7 +100,7 @@ def order_by_completeness(mergeable: Mergeable, first: Model, second: Model) -> 
     fields; older.
     """
 
-    def weight(record):
+    def weight(record: Model) -> tuple:
         # Fields that the site fills in itself, such as what remains to be confirmed, do not count.
         fields = [field for field in mergeable.model._meta.concrete_fields if field.editable]
         filled = sum(getattr(record, field.attname) not in (None, "") for field in fields)

@@ -10,8 +10,7 @@ from django.db import IntegrityError, transaction
 from django.db.models import ForeignObjectRel, Max, Model
 
 from association.merging.models import Merge
-from association.merging.registry import Mergeable, Relation, get_relations
-from association.merging.registry import get_mergeable as mergeable_of
+from association.merging.registry import Mergeable, Relation, get_mergeable, get_relations
 from association.merging.services import suspicions
 from association.merging.services.columns import get_columns, state_hash
 from association.merging.services.journal import Journal
@@ -35,7 +34,7 @@ def merge(
     model: type[Model] | str,
     kept_id: int,
     absorbed_id: int,
-    user: AbstractUser,
+    user: AbstractUser | None,
     chosen: Mapping[str, str] | None = None,
     mark: str | None = None,
 ) -> Merge:
@@ -53,7 +52,7 @@ def merge(
         BusinessRuleError: A rule or a constraint blocks the merge, or the records no longer match mark.
         LookupError: An unregistered table refers to the absorbed record.
     """
-    mergeable = mergeable_of(model)
+    mergeable = get_mergeable(model)
     kept, absorbed = get_record_pair(mergeable, kept_id, absorbed_id, lock=True)
     if mark and mark != state_hash(kept, absorbed):
         raise BusinessRuleError("Une des deux fiches vient d’être modifiée : relisez la comparaison.")
@@ -65,7 +64,7 @@ def merge(
         content_type=ContentType.objects.get_for_model(mergeable.model),
         kept_id=kept.pk,
         absorbed_id=absorbed.pk,
-        merged_by=user,
+        merged_by_id=user.pk if user else None,
     )
     log_merge(merge_row, kept, absorbed, changes, user)
     journal = Journal()
@@ -107,7 +106,7 @@ def apply_plan(plan: MergePlan, changes: dict[str, object], journal: Journal) ->
     """
     for relation, step in plan.steps:
         if isinstance(step, Move):
-            target = {relation.model_class._meta.get_field(relation.field).attname: plan.kept.pk}
+            target = {relation.attname: plan.kept.pk}
             journal.change(step.rows, target | step.changes, watched=relation.watched)
         elif isinstance(step, Change):
             journal.change([step.row], step.changes, watched=step.watched)
@@ -117,7 +116,7 @@ def apply_plan(plan: MergePlan, changes: dict[str, object], journal: Journal) ->
             journal.add(step.row)
     ensure_unreferenced(plan.absorbed)
     journal.drop(plan.absorbed)
-    unwatched = mergeable_of(type(plan.kept)).unwatched
+    unwatched = get_mergeable(type(plan.kept)).unwatched
     watched = tuple(column.name for column in get_columns(type(plan.kept)) if column.name not in unwatched)
     journal.change([plan.kept], changes, watched=watched)
 
@@ -125,8 +124,9 @@ def apply_plan(plan: MergePlan, changes: dict[str, object], journal: Journal) ->
 def ensure_unreferenced(record: Model) -> None:
     """Raise LookupError if a row still refers to the record, since the deletion could cascade to it."""
     for relation in get_reverse_relations(type(record)):
-        if relation.related_model._base_manager.filter(**{relation.field.name: record.pk}).exists():
-            raise LookupError(f"{relation.related_model._meta.label}.{relation.field.name} does not follow.")
+        model = relation.field.model
+        if model._base_manager.filter(**{relation.field.name: record.pk}).exists():
+            raise LookupError(f"{model._meta.label}.{relation.field.name} does not follow.")
 
 
 def get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:
@@ -134,7 +134,7 @@ def get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:
     return [
         relation
         for relation in model._meta.get_fields(include_hidden=True)
-        if relation.auto_created and not relation.concrete and (relation.one_to_many or relation.one_to_one)
+        if isinstance(relation, ForeignObjectRel) and (relation.one_to_many or relation.one_to_one)
     ]
 
 
@@ -144,7 +144,7 @@ def get_max_pk(relation: Relation) -> int:
 
 
 def log_merge(
-    merge_row: Merge, kept: Model, absorbed: Model, changes: dict[str, object], user: AbstractUser
+    merge_row: Merge, kept: Model, absorbed: Model, changes: dict[str, object], user: AbstractUser | None
 ) -> None:
     """Add an audit log entry to each record. The kept record's history shows both entries."""
     logged_changes = {}

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from association.merging.registry import Mergeable, MergeField, Relation, get_relations
 from association.merging.rules import is_empty
-from association.merging.services.columns import get_columns
+from association.merging.services.columns import get_attname, get_columns
 from association.merging.steps import Collision, Move, Obstacle, Sides, move_all_rows
 from cms.backoffice.display import display_value
 
@@ -21,7 +21,7 @@ KEPT, ABSORBED, BOTH = "kept", "absorbed", "both"
 class FieldComparison:
     """The values of one field in both records. proposed and taken are "kept", "absorbed" or "both"."""
 
-    choice: object
+    choice: MergeField
     kept: tuple
     absorbed: tuple
     kept_shown: object
@@ -47,15 +47,15 @@ class FieldComparison:
 class MergePlan:
     """Everything a merge would do."""
 
-    mergeable: object
-    kept: object
-    absorbed: object
-    compared: list
-    values: dict
+    mergeable: Mergeable
+    kept: Model
+    absorbed: Model
+    compared: list[FieldComparison]
+    values: dict[str, object]
     #: (Relation, step) pairs, in execution order.
     steps: list = field(default_factory=list)
-    collisions: list = field(default_factory=list)
-    obstacles: list = field(default_factory=list)
+    collisions: list[str] = field(default_factory=list)
+    obstacles: list[str] = field(default_factory=list)
 
     @property
     def conflicts(self) -> list[FieldComparison]:
@@ -63,7 +63,7 @@ class MergePlan:
 
     def following(self) -> list[tuple[int, str]]:
         """Return (count, French name) for the rows that move to the kept record: (3, "affiliations")."""
-        counts = {}
+        counts: dict[Relation, int] = {}
         for relation, step in self.steps:
             if isinstance(step, Move) and relation.plural:
                 counts[relation] = counts.get(relation, 0) + len(step.rows)
@@ -91,14 +91,14 @@ def plan_merge(
         compare_field(item, kept, absorbed, chosen.get(item.code), lead) for item in mergeable.choices
     ]
     by_code = {item.choice.code: item for item in compared}
-    values = {}
+    values: dict[str, object] = {}
     for item in compared:
         if item.choice.read:
             continue
         names = [column.attname for column in get_ordered_columns(mergeable.model, item.choice.columns)]
         values |= dict(zip(names, item.values(), strict=True))
     for name, settle in (mergeable.settled or {}).items():
-        values[mergeable.model._meta.get_field(name).attname] = settle(kept, absorbed)
+        values[get_attname(mergeable.model, name)] = settle(kept, absorbed)
     plan = MergePlan(mergeable, kept, absorbed, compared, values)
     plan.obstacles += mergeable.obstacles(kept, absorbed, values)
     for relation in get_relations(mergeable.model):
@@ -146,7 +146,7 @@ def compare_field(
         format_field_values(choice, absorbed, absorbed_values),
         conflict,
         proposed,
-        taken if conflict and taken in possible else proposed,
+        taken if conflict and taken and taken in possible else proposed,
     )
 
 

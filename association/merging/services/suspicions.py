@@ -38,8 +38,8 @@ def reconsider(*, suspicion: Suspicion, user: AbstractUser) -> Suspicion:
 
 
 @transaction.atomic
-def _decide(suspicion: Suspicion, state: str, user: AbstractUser) -> Suspicion:
-    suspicion = Suspicion.objects.select_for_update(of=("self",)).filter(pk=suspicion.pk).first()
+def _decide(pair: Suspicion, state: str, user: AbstractUser) -> Suspicion:
+    suspicion = Suspicion.objects.select_for_update(of=("self",)).filter(pk=pair.pk).first()
     if suspicion is None:
         raise BusinessRuleError("Une des deux fiches n’existe plus.")
     if suspicion.state == State.MERGED:
@@ -51,7 +51,7 @@ def _decide(suspicion: Suspicion, state: str, user: AbstractUser) -> Suspicion:
     return suspicion
 
 
-def update_after_merge(merge: Merge, user: AbstractUser) -> list[list]:
+def update_after_merge(merge: Merge, user: AbstractUser | None) -> list[list]:
     """Update the absorbed record's pairs after a merge, and return their previous [pk, values].
 
     The merged pair is marked as merged. Dismissed pairs are transferred to the kept record. The other open

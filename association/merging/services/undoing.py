@@ -13,8 +13,7 @@ from django.db.models import Field, Model, Q, QuerySet
 from django.utils import timezone
 
 from association.merging.models import Merge
-from association.merging.registry import Relation, get_relations
-from association.merging.registry import get_mergeable as mergeable_of
+from association.merging.registry import Relation, get_mergeable, get_relations
 from association.merging.services import suspicions
 from association.merging.services.columns import deserialize_values, get_columns, value_hashes
 from association.merging.services.journal import ADD, DROP, revert_entries
@@ -60,22 +59,22 @@ def preview_undo(merge: Merge) -> UndoPreview:
     result = UndoPreview(get_undo_blockers(merge))
     if merge.undone_at or not merge.has_details:
         return result
-    entries = merge.journal["entries"]
+    entries = merge.undo_data["entries"]
     absorbed = next(
         e for e in entries if (e["act"], e["pk"]) == (DROP, merge.absorbed_id) and _is_merged_model(e, merge)
     )
     result.record = absorbed["before"]
     touched = {(entry["model"], entry["pk"]) for entry in entries}
-    for relation in get_relations(merge.content_type.model_class()):
+    for relation in get_relations(merge.record_model):
         if not relation.plural:
             continue
-        column = relation.model_class._meta.get_field(relation.field).attname
+        column = relation.attname
         label = relation.model.lower()
         returning = sum(
             entry["model"] == label and entry.get("before", {}).get(column) == merge.absorbed_id
             for entry in entries
         )
-        later = _get_kept_rows(relation, merge).filter(pk__gt=merge.journal["latest"].get(relation.code, 0))
+        later = _get_kept_rows(relation, merge).filter(pk__gt=merge.undo_data["latest"].get(relation.code, 0))
         staying = sum((label, key) not in touched for key in later.values_list("pk", flat=True))
         for number, counts in ((returning, result.going_back), (staying, result.staying)):
             if number:
@@ -93,7 +92,7 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     Raises:
         UndoBlockedError: Something blocks the undo. Nothing is changed.
     """
-    mergeable = mergeable_of(merge.content_type.model_class())
+    mergeable = get_mergeable(merge.record_model)
     # The record is locked before the merge, in the same order as in an erasure, to avoid a deadlock.
     locked_record = (
         mergeable.model._base_manager.select_for_update(of=("self",)).filter(pk=merge.kept_id).first()
@@ -102,7 +101,7 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     if reasons := get_undo_blockers(merge):
         raise UndoBlockedError(reasons)
     remembered = mergeable.remember(locked_record, locked_record)
-    journal = merge.journal
+    journal = merge.undo_data
     try:
         with transaction.atomic():
             revert_entries(journal["entries"], missing=find_missing_references(journal["entries"], merge)[1])
@@ -131,7 +130,7 @@ def get_undo_blockers(merge: Merge) -> list[str]:
         return [JOURNAL_ERASED_MESSAGE]
     if later := _check_later_merges(merge):
         return later
-    entries = merge.journal["entries"]
+    entries = merge.undo_data["entries"]
     return [
         *_check_changed_rows(merge),
         *_check_unique_values(entries, merge),
@@ -141,12 +140,11 @@ def get_undo_blockers(merge: Merge) -> list[str]:
 
 
 def _check_relation_rules(merge: Merge) -> Iterator[str]:
-    with_rules = [
-        relation for relation in get_relations(merge.content_type.model_class()) if relation.against_undoing
-    ]
-    return filter(
-        None, (relation.against_undoing(_get_kept_rows(relation, merge)) for relation in with_rules)
-    )
+    for relation in get_relations(merge.record_model):
+        if relation.against_undoing and (
+            message := relation.against_undoing(_get_kept_rows(relation, merge))
+        ):
+            yield message
 
 
 def _check_later_merges(merge: Merge) -> list[str]:
@@ -168,7 +166,7 @@ def _check_later_merges(merge: Merge) -> list[str]:
 def _check_changed_rows(merge: Merge) -> list[str]:
     """Report the rows changed or deleted since the merge, naming the first few of each table."""
     messages = []
-    for label, group in groupby(merge.journal["prints"], lambda row_hashes: row_hashes[0]):
+    for label, group in groupby(merge.undo_data["prints"], lambda row_hashes: row_hashes[0]):
         hashes_by_pk = {key: hashes for _, key, hashes in group}
         model = apps.get_model(label)
         rows = model._base_manager.in_bulk(list(hashes_by_pk))
@@ -188,7 +186,7 @@ def _describe_changed_row(
     merge: Merge, model: type[Model], key: int, row: Model | None, changed_columns: list[str]
 ) -> str:
     kind = str(model._meta.verbose_name)
-    if model is merge.content_type.model_class() and key == merge.kept_id:
+    if model is merge.record_model and key == merge.kept_id:
         name = "La fiche gardée"
     else:
         name = f"« {row} » ({kind})" if row and can_view_model(model) else f"Une ligne ({kind})"
@@ -238,7 +236,7 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
         A blocking message for each non-nullable reference, and the (model label, pk) of the missing rows. An
         undo sets the nullable references to None.
     """
-    needed = {}
+    needed: dict[type[Model], dict[object, list]] = {}
     for entry in entries:
         if entry["act"] == ADD:
             continue
@@ -246,7 +244,7 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
         for column in get_columns(model, entry["before"]):
             value = entry["before"].get(column.attname)
             if column.remote_field and value is not None:
-                needed.setdefault(column.related_model, {}).setdefault(value, []).append((model, column))
+                needed.setdefault(column.remote_field.model, {}).setdefault(value, []).append((model, column))
     restored = {(entry["model"], entry["pk"]) for entry in entries if entry["act"] == DROP}
     messages, missing = [], set()
     for target, values in needed.items():
@@ -265,7 +263,7 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
 
 
 def _is_merged_model(entry: dict, merge: Merge) -> bool:
-    return apps.get_model(entry["model"]) is merge.content_type.model_class()
+    return apps.get_model(entry["model"]) is merge.record_model
 
 
 def _get_kept_rows(relation: Relation, merge: Merge) -> QuerySet:

@@ -157,7 +157,7 @@ def score_organisation_pair(
     """
     if are_known_distinct(first, second):
         return 0, ()
-    reasons = [compare_names(first, second), compare_locations(first, second)]
+    reasons = [code for code in (compare_names(first, second), compare_locations(first, second)) if code]
     checks = {
         "same_siren": first.siren and first.siren == second.siren,
         "same_address": first.street and (first.street, first.postcode) == (second.street, second.postcode),
@@ -166,9 +166,7 @@ def score_organisation_pair(
         "same_position": are_nearby_positions(first.position, second.position),
         "kinds_differ": first.kind and second.kind and first.kind != second.kind,
     }
-    reasons = [
-        reason for reason in [*reasons, *(code for code, applies in checks.items() if applies)] if reason
-    ]
+    reasons += [code for code, applies in checks.items() if applies]
     score = max(0, min(100, sum(WEIGHTS[reason] for reason in reasons)))
     return score, tuple(sorted(reasons, key=lambda reason: -WEIGHTS[reason]))
 

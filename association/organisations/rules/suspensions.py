@@ -20,7 +20,7 @@ class Suspension:
     resumes_on: date | None
     reason: str
 
-    def __str__(self):
+    def __str__(self) -> str:
         resumption = f", reprise le {french_date(self.resumes_on)}" if self.resumes_on else ""
         return f"Suspension à partir du {french_date(self.start_on)}{resumption}"
 

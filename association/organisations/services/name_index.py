@@ -61,8 +61,8 @@ class OrganisationNameIndex:
             for pk in self._get_exact_matches(features)
             if can_be_same_organisation(features, self._signs[pk])
         }
-        matches = [pk for pk in matches if self._signs[pk].parent not in matches]
-        return matches[0] if len(matches) == 1 else None
+        top_level = [pk for pk in matches if self._signs[pk].parent not in matches]
+        return top_level[0] if len(top_level) == 1 else None
 
     def find_similar(self, features: OrganisationFeatures, min_score: int = MIN_DUPLICATE_SCORE) -> list[int]:
         """Return the primary keys of up to MAX_SUGGESTIONS similar organisations, best match first."""
@@ -82,7 +82,7 @@ class OrganisationNameIndex:
     def find_in_town(self, features: OrganisationFeatures) -> list[int]:
         """Return the ids of the organisations in the same town, or [] if there are too many to list."""
         pks = self._by_town.get(features.town, ()) if features.town else ()
-        return sorted(pks, key=self._labels.get) if len(pks) <= MAX_SUGGESTIONS else []
+        return sorted(pks, key=lambda pk: self._labels[pk]) if len(pks) <= MAX_SUGGESTIONS else []
 
     def _get_exact_matches(self, features: OrganisationFeatures) -> set[int]:
         town = frozenset(features.town.split())
@@ -91,7 +91,7 @@ class OrganisationNameIndex:
 
 def _get_former_names() -> defaultdict[int, frozenset]:
     """Return primary key → the names of the organisations that were merged into that one."""
-    names_by_pk = defaultdict(frozenset)
+    names_by_pk: defaultdict[int, frozenset] = defaultdict(frozenset)
     for pk, absorbed_values in iter_absorbed_records(Organisation):
         names = {name: absorbed_values[name] for name in ("name", "display_name", "short_name")}
         names_by_pk[pk] |= build_features_from_input(**names).names

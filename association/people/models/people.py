@@ -258,7 +258,9 @@ class PersonEmail(models.Model):
         "Candidature en ligne",
     )
 
-    person = ParentalKey(Person, on_delete=models.CASCADE, related_name="emails", verbose_name="personne")
+    person: models.ForeignKey[Person, Person] = ParentalKey(
+        Person, on_delete=models.CASCADE, related_name="emails", verbose_name="personne"
+    )
     address = models.EmailField("adresse e-mail")
     preferred = models.BooleanField("à utiliser de préférence", default=False)
     verified_at = models.DateTimeField("vérifiée le", null=True, blank=True, editable=False)

@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from typing import TYPE_CHECKING
 
 from django.contrib.auth.models import AbstractUser, BaseUserManager
 from django.db import models
 from django.db.models.functions import Lower
 
 from cms.core.cleaners import canonical_email
+
+if TYPE_CHECKING:
+    from allauth.account.models import EmailAddress
+    from allauth.mfa.models import Authenticator
+    from allauth.socialaccount.models import SocialAccount
 
 #: The fields that decide who can sign in, and with which permissions.
 ACCESS_FIELDS = ("email", "password", "is_active", "is_superuser", "was_staff")
@@ -48,6 +54,11 @@ class User(AbstractUser):
     #: History pages show an account's current name, so the name of current or former staff is no longer
     #: synchronised with their Person.
     was_staff = models.BooleanField("a eu un rôle dans l’équipe", default=False, editable=False)
+
+    # The reverse relations from allauth's models, which mypy cannot infer.
+    emailaddress_set: models.Manager[EmailAddress]
+    socialaccount_set: models.Manager[SocialAccount]
+    authenticator_set: models.Manager[Authenticator]
 
     USERNAME_FIELD = "email"
     REQUIRED_FIELDS = []

@@ -26,7 +26,7 @@ def get_declaration_status(
         declared_on: None if the person has never made a declaration.
         until: The first day on which it is no longer valid, or None if there is no declaration.
     """
-    if until is None or declared_on > on:
+    if declared_on is None or until is None or declared_on > on:
         return "missing"
     if until <= on:
         return "expired"

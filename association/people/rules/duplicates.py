@@ -63,16 +63,16 @@ def score_person_similarity(first: PersonFeatures, second: PersonFeatures) -> tu
     """
     if first.rpps and second.rpps and first.rpps != second.rpps:
         return 0, ()
-    reasons = [compare_name_keys(first.name_key, second.name_key)]
+    name_reason = compare_name_keys(first.name_key, second.name_key)
+    if name_reason is None:
+        return 0, ()  # Different people often share an e-mail address or a workplace.
+    reasons = [name_reason]
     if first.emails & second.emails:
         reasons.append("same_email")
     if first.organisations & second.organisations:
         reasons.append("same_organisation")
     if first.user and second.user and first.user != second.user:
         reasons.append("two_accounts")
-    reasons = [reason for reason in reasons if reason]
-    if not any(reason.endswith("_name") for reason in reasons):
-        return 0, ()  # Different people often share an e-mail address or a workplace.
     score = max(0, min(100, sum(WEIGHTS[reason] for reason in reasons)))
     return score, tuple(sorted(reasons, key=lambda reason: -WEIGHTS[reason]))
 
@@ -113,8 +113,11 @@ def compare_word_by_word(shorter: list[str], longer: list[str]) -> str | None:
     Returns:
         A REASONS code, or None if the names do not match.
     """
-    unmatched = list(longer)
-    equal = [word for word in shorter if word in unmatched and not unmatched.remove(word)]
+    unmatched, equal = list(longer), []
+    for word in shorter:
+        if word in unmatched:
+            unmatched.remove(word)
+            equal.append(word)
     rest = [word for word in shorter if word not in equal]
     typos = initials = 0
     for word in rest:

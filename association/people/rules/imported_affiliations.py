@@ -38,6 +38,11 @@ class AffiliationData:
     practice_mode: str = ""
     key: int | None = None
 
+    @property
+    def effective_start_on(self) -> date:
+        """The start date, or UNKNOWN_DATE, which is earlier than any real one."""
+        return self.start_on or UNKNOWN_DATE
+
 
 @dataclass
 class AffiliationComparison:
@@ -68,10 +73,10 @@ def compare_affiliation(
     ]
     outcome.target = _find_matching_affiliation(same_position, imported)
     if outcome.target:
-        _collect_changes(outcome, imported)
+        _collect_changes(outcome, outcome.target, imported)
         return outcome
-    new_affiliation = replace(imported, start_on=imported.start_on or UNKNOWN_DATE)
-    if new_affiliation.end_on and new_affiliation.end_on <= new_affiliation.start_on:
+    new_affiliation = replace(imported, start_on=imported.effective_start_on)
+    if new_affiliation.end_on and new_affiliation.end_on <= imported.effective_start_on:
         outcome.reasons.append("La fin vient après le début.")
     elif any(_periods_overlap(affiliation, new_affiliation) for affiliation in same_position):
         outcome.reasons.append(OVERLAP_MESSAGE if imported.start_on else START_DATE_REQUIRED_MESSAGE)
@@ -96,14 +101,15 @@ def _find_matching_affiliation(
     return next((affiliation for affiliation in candidates if affiliation.end_on is None), None)
 
 
-def _collect_changes(outcome: AffiliationComparison, imported: AffiliationData) -> None:
-    target = outcome.target
+def _collect_changes(
+    outcome: AffiliationComparison, target: AffiliationData, imported: AffiliationData
+) -> None:
     if imported.start_on and imported.start_on != target.start_on:
         outcome.changes["start_on"] = [target.start_on, imported.start_on]
     if imported.end_on and imported.end_on != target.end_on:
         if target.end_on:
             outcome.reasons.append(f"Ce poste est déjà terminé, le {target.end_on:%d/%m/%Y}.")
-        elif imported.end_on <= target.start_on:
+        elif imported.end_on <= target.effective_start_on:
             outcome.reasons.append("La fin vient après le début.")
         else:
             outcome.changes["end_on"] = [None, imported.end_on]
@@ -120,8 +126,8 @@ def _collect_changes(outcome: AffiliationComparison, imported: AffiliationData) 
 
 
 def _periods_overlap(first: AffiliationData, second: AffiliationData) -> bool:
-    return (first.end_on is None or first.end_on > second.start_on) and (
-        second.end_on is None or first.start_on < second.end_on
+    return (first.end_on is None or first.end_on > second.effective_start_on) and (
+        second.end_on is None or first.effective_start_on < second.end_on
     )
 
 

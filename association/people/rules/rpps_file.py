@@ -128,10 +128,9 @@ def parse_activity_line(
 
 def merge_activities(activities: Sequence[Activity]) -> tuple[Activity, list[str], list[dict[str, str]]]:
     """Merge one professional's lines into (first activity, distinct skills, distinct workplaces)."""
-    skills, workplaces = {}, {}
+    skills = dict.fromkeys(activity.skill for activity in activities if activity.skill)
+    workplaces = {}
     for activity in activities:
-        if activity.skill:
-            skills[activity.skill] = None
         if any(value for name, value in activity.workplace.items() if name != "mode"):
             workplaces[tuple(activity.workplace.items())] = activity.workplace
     return activities[0], list(skills), list(workplaces.values())

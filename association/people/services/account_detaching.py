@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import cast
 
 from django.db import transaction
 from django.db.models import Count, Q, QuerySet
@@ -47,7 +48,7 @@ def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | 
     kept_ids = [email.pk for email in (get_likely_own_emails(person) if keep is None else keep)]
     emails_to_remove = get_emails_verified_by_account(person) | person.emails.exclude(pk__in=kept_ids)
     removed_addresses = list(emails_to_remove.values_list("address", flat=True))
-    changes = {"user": [account.email, None], "emails": [removed_addresses, None]}
+    changes: dict[str, list] = {"user": [account.email, None], "emails": [removed_addresses, None]}
     if person.rpps:
         changes["rpps"], person.rpps = [person.rpps, None], None
     emails_to_remove.delete()
@@ -72,7 +73,7 @@ def remove_compromised_email(*, email: PersonEmail, user: User) -> Person:
             inactive one.
     """
     person = remove_email(email=email, user=user)
-    if person.user_id and email.address in get_sign_in_addresses(person.user):
+    if person.user and email.address in get_sign_in_addresses(person.user):
         raise BusinessRuleError(  # The account is inactive, but it could be reactivated.
             "Cette adresse est celle de son compte : passez par « Détacher ce compte »."
         )
@@ -82,7 +83,7 @@ def remove_compromised_email(*, email: PersonEmail, user: User) -> Person:
 
 def get_emails_verified_by_account(person: Person) -> QuerySet[PersonEmail]:
     """Return the person's addresses that the linked account has verified."""
-    return person.emails.filter(address__in=get_all_verified_addresses(person.user))
+    return person.emails.filter(address__in=get_all_verified_addresses(cast(User, person.user)))
 
 
 def get_likely_own_emails(person: Person) -> QuerySet[PersonEmail]:
@@ -90,7 +91,7 @@ def get_likely_own_emails(person: Person) -> QuerySet[PersonEmail]:
 
     Excluding the account's current addresses is not enough: it may have added one that it no longer uses.
     """
-    verified_before_sign_up = Q(verified_at__lt=person.user.date_joined)
+    verified_before_sign_up = Q(verified_at__lt=cast(User, person.user).date_joined)
     from_other_source = Q(verified_at=None) & ~Q(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
     return person.emails.filter(verified_before_sign_up | from_other_source).exclude(
         pk__in=get_emails_verified_by_account(person)

@@ -7,6 +7,7 @@ taken over by another account.
 from __future__ import annotations
 
 import logging
+from typing import cast
 
 from allauth.socialaccount.models import SocialAccount
 from django.db import transaction
@@ -76,11 +77,12 @@ def notify_account_linked(person: Person) -> None:
 
     Staff may link the wrong account, by mistake or on purpose, and only the person can notice it.
     """
-    for email in person.emails.sure().exclude(address__in=get_allauth_verified_addresses(person.user_id)):
-        send_account_notice(person, email.address, "people/account_linked", account=person.user.email)
+    account = cast(User, person.user)
+    for email in person.emails.sure().exclude(address__in=get_allauth_verified_addresses(account)):
+        send_account_notice(person, email.address, "people/account_linked", account=account.email)
 
 
-def get_psc_rpps(user: User) -> str | None:
+def get_psc_rpps(user: User | int) -> str | None:
     """Return the RPPS number of the account's Pro Santé Connect identity, or None."""
     for identifier in SocialAccount.objects.filter(user=user, provider=PSC_PROVIDER_ID).values_list(
         "uid", flat=True
@@ -115,7 +117,7 @@ def is_rpps_trusted(person: Person) -> bool:
         return True
     own_edits = _get_audit_entries(person, "people.edit_own_profile")
     if any("rpps" in entry.data.get("fields", []) for entry in own_edits):
-        return get_psc_rpps(person.user) == person.rpps
+        return get_psc_rpps(person.user_id) == person.rpps
     return True
 
 
@@ -128,7 +130,7 @@ def _claim_person_by_rpps(number: str | None, user: User) -> Person | None:
 
     If another account holder merely typed that number, remove it from their record and return None.
     """
-    person = number and Person.objects.select_for_update(of=("self",)).filter(rpps=number).first()
+    person = Person.objects.select_for_update(of=("self",)).filter(rpps=number).first() if number else None
     if not person or person.user_id == user.pk or is_rpps_trusted(person):
         return person
     person.rpps = None

@@ -74,7 +74,7 @@ def record_consent(
         person=person, purpose=purpose, text=text, given=given, at=at, source=source, recorded_by=user
     )
     audit.record(person, "people.consent", user=user, data={"consent": consent.pk, "purpose": purpose})
-    if purpose == ConsentPurpose.PUBLIC_PROFILE and not person.consents.filter(purpose=purpose).first().given:
+    if purpose == ConsentPurpose.PUBLIC_PROFILE and not person.consents.filter(purpose=purpose)[0].given:
         PublicProfile.objects.filter(person=person).update(published=False)
     if given and user and user.pk != person.user_id and (contact := person.preferred_contact):
         queue_email(

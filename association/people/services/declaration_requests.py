@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from association.people.models import InterestDeclaration, Person, User
 from association.people.models.interests import hash_declarant_email
@@ -20,18 +21,19 @@ DECLARATION_LINK_MAX_AGE = timedelta(days=60)
 class DeclarationLink(PersonalLink):
     """The link by which a person declares their interests. `data` is the hash of the address it went to."""
 
+    target: Person
     purpose = "people.declaration"
     url_name = "declaration_asked"
     max_age = DECLARATION_LINK_MAX_AGE
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Person]:
         return Person.objects.filter(gone_on=None)
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person:
         return self.target
 
-    def get_data(self):
+    def get_data(self) -> str:
         return hash_declarant_email(self.target.preferred_email)
 
     def get_declaration(self) -> InterestDeclaration | None:

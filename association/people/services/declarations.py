@@ -59,7 +59,7 @@ def declare_interests(
         raise BusinessRuleError("Une déclaration ne se date pas dans le futur.")
     if any(link.get("end_on") and link["end_on"] < link["start_on"] for link in links):
         raise BusinessRuleError("La fin d’un lien vient après son début.")
-    declarant_email = person.user.email if person.user_id else person.preferred_email
+    declarant_email = person.user.email if person.user else person.preferred_email
     declaration = InterestDeclaration.objects.create(
         person=person,
         nothing_to_declare=nothing_to_declare,

@@ -53,7 +53,7 @@ def record_departure(*, person: Person, because: str, on: date, user: User | Non
     undo_data = {ending.code: ending.end(person, on, user) for ending in get_departure_handlers()}
     person.ended_rows = {code: rows for code, rows in undo_data.items() if rows} | {LAST_EMAIL_KEY: email}
     person.save(update_fields=DEPARTURE_FIELDS)
-    changes = {"gone_on": [None, on], "gone_because": ["", Person.Gone(because).label]}
+    changes: dict[str, list] = {"gone_on": [None, on], "gone_because": ["", Person.Gone(because).label]}
     audit.record(person, "people.gone", user=user, changes=changes)
     if email and offices:
         send_account_notice(person, email, "people/offices_ended", offices=offices)

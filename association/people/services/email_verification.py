@@ -70,15 +70,16 @@ def send_verification_link(*, email: PersonEmail) -> None:
 class EmailVerificationLink(PersonalLink):
     """The link that verifies an e-mail address. It becomes invalid if staff edit the address."""
 
+    target: PersonEmail
     purpose = SALT
     url_name = "espace_email_prove"
     max_age = VERIFICATION_LINK_MAX_AGE
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[PersonEmail]:
         return PersonEmail.objects.all()
 
-    def get_recipient(self):
+    def get_recipient(self) -> str:
         return self.target.address
 
 
@@ -109,7 +110,7 @@ def verify_person_email(*, person: Person, token: str, user: User) -> PersonEmai
     return email
 
 
-def get_allauth_verified_addresses(user: User | int) -> QuerySet:
+def get_allauth_verified_addresses(user: User | int | None) -> QuerySet:
     """Return the account's verified sign-in addresses, as a flat values_list() of strings."""
     return EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
 

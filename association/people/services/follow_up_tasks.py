@@ -1,13 +1,21 @@
 """E-mails to the person who is responsible for a follow-up task."""
 
 from datetime import timedelta
+from typing import Protocol, cast
 
+from association.people.models import Person
 from association.records.follow_up_tasks import FollowUpTask, FollowUpTaskQuerySet
 from cms.core.dated import today
 from cms.mail.services import queue_email
 
 #: A task that has been overdue for longer gets no reminder.
 MAX_REMINDER_DELAY = timedelta(days=30)
+
+
+class HasResponsible(Protocol):
+    """The attribute that each concrete FollowUpTask defines."""
+
+    responsible: Person | None
 
 
 def notify_responsible(task: FollowUpTask, overdue: bool = False) -> None:
@@ -20,7 +28,7 @@ def notify_responsible(task: FollowUpTask, overdue: bool = False) -> None:
         task: Its `responsible` is a Person or None. If it has a `reply_to`, replies go to that address.
         overdue: Send the reminder instead of the message that assigns the task.
     """
-    person, kind = task.responsible, task._meta.label_lower
+    person, kind = cast(HasResponsible, task).responsible, task._meta.label_lower
     if person and person.preferred_email and not (task.done_on or person.gone_on):
         queue_email(
             kind=kind,

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection
 from datetime import timedelta
+from typing import Any
 
 from django.db import transaction
 from django.db.models import Model
@@ -30,7 +31,7 @@ def edit_own_profile(
     professions: Collection[Model] | None = None,
     specialties: Collection[Model] | None = None,
     rpps: str | None = None,
-    **fields,
+    **fields: Any,
 ) -> Person:
     """Apply a person's changes to their own profile.
 
@@ -114,7 +115,7 @@ def _check_rpps_is_unused(number: str) -> None:
         raise BusinessRuleError("Ce numéro RPPS est déjà noté sur une autre fiche : écrivez au réseau.")
 
 
-def _validate_rpps(value: str) -> str:
+def _validate_rpps(value: str) -> str | None:
     """Return the cleaned RPPS number, or raise BusinessRuleError if it is invalid."""
     try:
         return clean_rpps(value)

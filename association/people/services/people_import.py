@@ -85,7 +85,8 @@ def _save_people(plans: Sequence[PersonPlan], known: dict[str, Person]) -> list[
         [plan.person for plan in plans if plan.person]
     )
     timestamps = {pk: person.updated_at.isoformat() for pk, person in existing.items()}
-    results, created, completed = [], [], {}
+    results: list[tuple[Person, dict | None]] = []
+    created, completed = [], {}
     for plan in plans:
         person = existing.get(plan.person) or (known.get(plan.identity) if plan.identity else None)
         if person is None:
@@ -143,8 +144,9 @@ def update_people(people: Sequence[Person]) -> None:
 def _set_many_to_many(plans: Sequence[PersonPlan], results: list[PersonWriteResult]) -> None:
     for name in MANY_TO_MANY_FIELDS:
         through = getattr(Person, name).through
-        column = f"{Person._meta.get_field(name).m2m_reverse_field_name()}_id"
-        rows, replaced = {}, []
+        column = f"{getattr(Person, name).field.m2m_reverse_field_name()}_id"
+        rows: dict[tuple[int, int], None] = {}
+        replaced = []
         for plan, result in zip(plans, results, strict=True):
             if name in plan.lists:
                 if plan.person:
@@ -260,7 +262,7 @@ def snapshot_related_records(pks: Collection[int]) -> dict[int, dict]:
 
     It covers e-mail addresses, affiliations, professions, specialties and the account.
     """
-    snapshots = {pk: {"emails": [], "posts": [], "lists": [], "user": None} for pk in pks}
+    snapshots: dict[int, dict] = {pk: {"emails": [], "posts": [], "lists": [], "user": None} for pk in pks}
     for pk, *values in (
         PersonEmail.objects.filter(person__in=pks)
         .order_by("pk")
@@ -275,7 +277,7 @@ def snapshot_related_records(pks: Collection[int]) -> dict[int, dict]:
         snapshots[pk]["posts"].append([*values, start_on.isoformat(), end_on and end_on.isoformat()])
     for name in MANY_TO_MANY_FIELDS:
         through = getattr(Person, name).through
-        column = f"{Person._meta.get_field(name).m2m_reverse_field_name()}_id"
+        column = f"{getattr(Person, name).field.m2m_reverse_field_name()}_id"
         for pk, value in (
             through.objects.filter(person__in=pks).order_by(column).values_list("person_id", column)
         ):

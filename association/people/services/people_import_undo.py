@@ -1,8 +1,9 @@
 """Undo of an import of people, provided that nothing else has changed their records since."""
 
 from collections.abc import Collection, Sequence
+from datetime import datetime
 
-from django.utils.dateparse import parse_date, parse_datetime
+from django.utils.dateparse import parse_date
 
 from association.people.models import Affiliation, Person, PersonEmail
 from association.people.services.emails import notify_former_address
@@ -36,7 +37,7 @@ def undo_people_import(written: Sequence[tuple[int, dict, dict | None]]) -> list
                 setattr(people[pk], name, old)
             for name, (old, _) in before["lists"].items():
                 getattr(people[pk], name).set(old)
-            people[pk].updated_at = parse_datetime(before["updated_at"])
+            people[pk].updated_at = datetime.fromisoformat(before["updated_at"])
             restored[pk] = people[pk]
     for person in restored.values():
         person.prepare_for_save()

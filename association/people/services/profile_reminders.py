@@ -1,6 +1,6 @@
 """The yearly e-mail that asks people to confirm their profile."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, time, timedelta
 
 from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
@@ -23,9 +23,7 @@ def send_profile_reminders(on: date | None = None) -> int:
     """
     on = on or today()
     since = on - YEAR
-    created_before = timezone.make_aware(
-        timezone.datetime.combine(since + timedelta(days=1), timezone.datetime.min.time())
-    )
+    created_before = timezone.make_aware(datetime.combine(since + timedelta(days=1), time.min))
     current_affiliations = Affiliation.objects.filter(active_on_q(on), person=OuterRef("pk"))
     due = Person.objects.filter(
         Exists(current_affiliations),

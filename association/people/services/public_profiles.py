@@ -81,7 +81,7 @@ def confirm_identity(*, person: Person, seen: str | None = None, user: User | No
     person.to_confirm = ""
     person.save(update_fields=["to_confirm", "updated_at"])
     audit.record(person, "people.recognise", user=user)
-    if person.user_id:
+    if person.user:
         account_names.sync_account_name(user=person.user)
     if person.preferred_email and get_published_profiles().filter(person=person).exists():
         queue_email(

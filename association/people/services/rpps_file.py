@@ -12,12 +12,13 @@ import re
 import sqlite3
 import tempfile
 import zipfile
+import zlib
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import asdict, dataclass
 from datetime import date
 from itertools import groupby, islice
 from pathlib import Path
-from typing import IO, BinaryIO
+from typing import IO
 
 from django.db import transaction
 
@@ -62,7 +63,7 @@ class RppsLoadCounts:
 
 def load_rpps(
     *,
-    stream: BinaryIO,
+    stream: IO[bytes],
     departments: Collection[str],
     file_date: date,
     progress: Callable[[RppsLoadCounts], object] | None = None,
@@ -105,7 +106,7 @@ def get_file_date(name: str) -> date:
     return today()
 
 
-def open_register_file(stream: BinaryIO) -> IO[bytes]:
+def open_register_file(stream: IO[bytes]) -> IO[bytes]:
     """Rewind the stream and return it or, for a ZIP archive, a stream of the text file inside.
 
     Raises:
@@ -141,13 +142,13 @@ def _find_register_entry(archive: zipfile.ZipFile) -> zipfile.ZipInfo:
     return candidates[0]
 
 
-def check_header(stream: BinaryIO) -> None:
+def check_header(stream: IO[bytes]) -> None:
     """Raise BusinessRuleError unless the file starts with the register's header, then rewind the stream."""
     _read_column_positions(_iter_lines(open_register_file(stream)))
     stream.seek(0)
 
 
-def _read_column_positions(lines):
+def _read_column_positions(lines: Iterator[str]) -> dict[str, int]:
     try:
         return get_column_positions(next(lines, ""))
     except ValueError as error:
@@ -165,7 +166,7 @@ def _iter_lines(file: IO[bytes]) -> Iterator[str]:
             raise BusinessRuleError(
                 "Ce fichier n’est pas en UTF-8 : ce n’est pas celui de l’Annuaire Santé."
             ) from None
-        except (zipfile.BadZipFile, zipfile.zlib.error, EOFError):
+        except (zipfile.BadZipFile, zlib.error, EOFError):
             raise BusinessRuleError("Cette archive est abîmée : téléchargez-la à nouveau.") from None
         if not line:
             return

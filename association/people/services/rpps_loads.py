@@ -34,9 +34,10 @@ def store_upload(*, file: UploadedFile, user: User) -> RppsLoad:
         BusinessRuleError: The file has the wrong type, is too large or lacks a column, the network's region
             is not set, or another load is in progress.
     """
-    if PurePath(file.name).suffix.lower() not in (".txt", ".zip"):
+    file_name = file.name or ""
+    if PurePath(file_name).suffix.lower() not in (".txt", ".zip"):
         raise BusinessRuleError("Seuls les fichiers .txt et .zip sont acceptés.")
-    if file.size > MAX_UPLOAD_BYTES:
+    if (file.size or 0) > MAX_UPLOAD_BYTES:
         raise BusinessRuleError(
             f"Ce fichier pèse plus de {MAX_UPLOAD_BYTES // 1024**2} Mo : compressez-le (.zip), ou faites-le "
             "charger sur le serveur par la commande load_rpps."
@@ -47,9 +48,9 @@ def store_upload(*, file: UploadedFile, user: User) -> RppsLoad:
         )
     if RppsLoad.objects.filter(status__in=(Status.WAITING, Status.READING)).exists():
         raise BusinessRuleError("Un fichier est déjà en cours de lecture : attendez qu’il soit fini.")
-    load = RppsLoad(file_name=file.name[:200], file_date=get_file_date(file.name), created_by=user)
+    load = RppsLoad(file_name=file_name[:200], file_date=get_file_date(file_name), created_by=user)
     check_header(file)
-    load.file.save(PurePath(file.name).name[-60:], file, save=False)
+    load.file.save(PurePath(file_name).name[-60:], file, save=False)
     load.save()
     return load
 

@@ -10,6 +10,7 @@ In these functions, `user` is the account acted on and `by` is the account that 
 from __future__ import annotations
 
 from datetime import date
+from typing import TypeVar
 
 from allauth.account.models import EmailAddress
 from allauth.usersessions.models import UserSession
@@ -32,6 +33,9 @@ from cms.security.models import SecurityEvent
 ROLE_BY_GROUP = {role.label: role.value for role in Role}
 MAX_SESSIONS_PER_USER = 30
 ACCESS_CHANGED_MESSAGE = "L’accès à ce compte vient de changer : reconnectez-vous."
+
+#: The user who performs an action. Some actions also accept None, for a management command.
+Actor = TypeVar("Actor", User, User | None)
 
 
 def get_roles(user: User, on: date | None = None) -> set[str]:
@@ -93,7 +97,7 @@ def grant_role(
     start_on = start_on or today()
     user, by = lock_accounts(user, by)
     if by is not None:
-        _check_can_act_on(by, user)
+        _check_can_manage(by, user)
         if not staff_ranks.can_grant_role(get_user_rank(by), role):
             raise BusinessRuleError("Vous ne pouvez pas confier un rôle plus élevé que le vôtre.")
     if not user.is_active:
@@ -142,7 +146,7 @@ def end_role(*, holding: RoleHolding, by: User, on: date | None = None) -> User:
     on = on or today()
     user, by = lock_accounts(holding.user, by)
     holding = RoleHolding.objects.select_for_update().get(pk=holding.pk)
-    _check_can_act_on(by, user)
+    _check_can_manage(by, user)
     if holding.end_on and holding.end_on <= today():
         raise BusinessRuleError("Ce rôle est déjà terminé.")
     if on < today():
@@ -183,7 +187,7 @@ def close_account(*, user: User, by: User) -> User:
             one that can manage the staff.
     """
     user, by = lock_accounts(user, by)
-    _check_can_act_on(by, user)
+    _check_can_manage(by, user)
     if not user.is_active:
         raise BusinessRuleError("Ce compte est déjà fermé.")
     if user.is_superuser or Role.NETWORK_ADMINISTRATOR in get_roles(user):
@@ -216,7 +220,7 @@ def deactivate_account(user: User, by: User | None) -> User:
 def reopen_account(*, user: User, by: User) -> User:
     """Reopen a closed account, with the roles that have not ended in the meantime."""
     user, by = lock_accounts(user, by)
-    _check_can_act_on(by, user)
+    _check_can_manage(by, user)
     if user.is_active:
         raise BusinessRuleError("Ce compte est déjà ouvert.")
     return reactivate_account(user, by)
@@ -331,7 +335,7 @@ def remove_second_factors(*, user: User, by: User | None) -> User:
     """
     user, by = lock_accounts(user, by)
     if by is not None:
-        _check_can_act_on(by, user)
+        _check_can_manage(by, user)
     elif not (user.authenticator_set.exists() or user.socialaccount_set.exists()):
         raise BusinessRuleError("Ce compte n’a pas de second facteur.")
     user.authenticator_set.all().delete()
@@ -369,7 +373,7 @@ def lock_staff() -> None:
     list(Group.objects.select_for_update().filter(name=Role.NETWORK_ADMINISTRATOR.label))
 
 
-def lock_accounts(user: User, by: User | None) -> tuple[User, User | None]:
+def lock_accounts(user: User, by: Actor) -> tuple[User, Actor]:
     """Take the staff lock, then lock and return fresh copies of both accounts.
 
     Raises:
@@ -384,10 +388,10 @@ def lock_accounts(user: User, by: User | None) -> tuple[User, User | None]:
     )
     if by and (by.password, by.is_superuser) != (accounts[by.pk].password, accounts[by.pk].is_superuser):
         raise PermissionDenied(ACCESS_CHANGED_MESSAGE)
-    return accounts[user.pk], by and accounts[by.pk]
+    return accounts[user.pk], accounts[by.pk] if by else by
 
 
-def _check_can_act_on(by: User, user: User) -> None:
+def _check_can_manage(by: User, user: User) -> None:
     """Raise BusinessRuleError if `by` acts on their own account or on one of higher rank."""
     if by.pk == user.pk:
         raise BusinessRuleError("On ne change pas ses propres droits : demandez à un collègue.")

@@ -6,7 +6,7 @@ from association.people.models import User
 from cms.backoffice.roles import Role
 
 
-def get_staff_emails(*, reading: Model | None = None, **filters) -> list[str]:
+def get_staff_emails(*, reading: Model | None = None, **filters: object) -> list[str]:
     """Return the e-mail addresses of the active staff accounts that match the filters.
 
     If none matches, fall back to the superuser named by a `pk` filter, then to the network administrators,
@@ -21,7 +21,7 @@ def get_staff_emails(*, reading: Model | None = None, **filters) -> list[str]:
     accounts = User.objects.filter(is_active=True).exclude(email="").values_list("email", flat=True)
     return list(
         accounts.filter(groups__isnull=False, **filters).distinct()
-        or accounts.filter(is_superuser=True, pk=filters.get("pk"))
+        or accounts.filter(is_superuser=True, pk__in=[filters.get("pk")])
         or accounts.filter(groups__name=Role.NETWORK_ADMINISTRATOR.label)
         or accounts.filter(is_superuser=True)
     )

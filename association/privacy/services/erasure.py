@@ -79,7 +79,7 @@ def erase_person(*, person: Person | None = None, user: User | None = None) -> d
         raise BusinessRuleError(
             "Un avertissement sur cette fiche attend de partir : réessayez dans une minute."
         )
-    outcome = {}
+    outcome: dict[str, list] = {}
     for linked_subject in get_linked_subjects(subject):
         for table, (effect, number) in erase_subject(linked_subject).items():
             outcome[table] = [effect, number + outcome.get(table, [effect, 0])[1]]

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.contrib.admin.utils import get_fields_from_path
 from django.db.models import Manager, Model, QuerySet, TextField
@@ -38,7 +38,7 @@ ON_REQUEST_MESSAGE = "Le réseau vous l’envoie sur demande."
 class ExportSection:
     """The person's data in one table: its policy, and its rows as {label: value}."""
 
-    handling: object
+    handling: TablePolicy
     rows: list
 
     @property
@@ -84,7 +84,9 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
         if key in own_keys:
             yield values
         else:
-            dates = {label: value for label, value in values.items() if handled and isinstance(value, date)}
+            dates: dict[str, object] = {
+                label: value for label, value in values.items() if handled and isinstance(value, date)
+            }
             yield dates or {"Vous cite": "Le réseau vous envoie le passage sur demande."}
 
 
@@ -93,7 +95,8 @@ def _read_rows(rows: QuerySet, columns: dict, bounded: bool) -> tuple[list[tuple
 
     Rows are streamed, so those beyond the limits are not held in memory.
     """
-    exported_rows, characters = [], 0
+    exported_rows: list[tuple[object, dict]] = []
+    characters = 0
     for row in (rows[: MAX_ROWS_PER_TABLE + 1] if bounded else rows).iterator(chunk_size=50):
         if bounded and (len(exported_rows) == MAX_ROWS_PER_TABLE or characters > MAX_CHARACTERS_PER_TABLE):
             return exported_rows, True
@@ -163,9 +166,8 @@ def _iter_text_field_paths(model: type[Model], paths: Iterable[str]) -> Iterator
     for path in paths:
         steps = get_fields_from_path(model, path)
         for depth, step in enumerate(steps, start=1):
-            texts = (
-                field for field in step.related_model._meta.concrete_fields if isinstance(field, TextField)
-            )
+            related_model = cast(type[Model], step.related_model)
+            texts = (field for field in related_model._meta.concrete_fields if isinstance(field, TextField))
             yield from ("__".join([*path.split("__")[:depth], field.name]) for field in texts)
 
 

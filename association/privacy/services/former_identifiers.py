@@ -28,7 +28,8 @@ def add_former_identifiers(subject: Subject) -> Subject:
 
     Call it before the erasure, which clears the history that they are read from.
     """
-    current_names = list(Person.objects.filter(pk=subject.person_id).values_list("first_name", "last_name"))
+    people = Person.objects.filter(pk__in=[subject.person_id])
+    current_names = list(people.values_list("first_name", "last_name"))
     accounts = [subject.user_id, *get_former_account_ids(subject.person_id)]
     account_names = User.objects.filter(pk__in=accounts).values_list("first_name", "last_name")
     merged_names = [
@@ -44,7 +45,7 @@ def add_former_identifiers(subject: Subject) -> Subject:
     ]
     return replace(
         subject,
-        rpps=Person.objects.filter(pk=subject.person_id).values_list("rpps", flat=True).first() or "",
+        rpps=people.values_list("rpps", flat=True).first() or "",
         names=tuple(sorted({*current_names, *account_names, *merged_names, *former_names})),
         emails=tuple(sorted({*subject.emails, *_get_former_emails(changes), *_get_unshared_emails(subject)})),
     )

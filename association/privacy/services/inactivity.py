@@ -25,14 +25,13 @@ RETENTION_RULE_CODE = "people.inactive_accounts"
 WARNING_LEAD_MONTHS = 12
 #: An account is never deleted sooner than this after the warning.
 MIN_NOTICE_PERIOD = timedelta(days=30)
+#: When an account was last used: its last sign-in, or else its creation.
+LAST_SEEN_AT = Coalesce("last_login", "date_joined")
 
 
 def get_non_staff_accounts() -> QuerySet[User]:
-    """Return the non-staff accounts, annotated with `seen`: their last sign-in, or else their creation."""
     has_role = Exists(RoleHolding.objects.active().filter(user=OuterRef("pk")))
-    return User.objects.filter(~has_role, is_superuser=False, groups=None).annotate(
-        seen=Coalesce("last_login", "date_joined")
-    )
+    return User.objects.filter(~has_role, is_superuser=False, groups=None)
 
 
 def get_unconfirmed_accounts(cutoff: datetime) -> QuerySet[User]:
@@ -47,10 +46,11 @@ def get_expired_accounts(cutoff: datetime) -> QuerySet[User]:
     Closed accounts need no warning, because their owner cannot keep them by signing in.
     """
     warned = Q(
-        inactivity_warning__last_seen=F("seen"),
+        inactivity_warning__last_seen=F("last_seen_at"),
         inactivity_warning__warned_at__lte=timezone.now() - MIN_NOTICE_PERIOD,
     )
-    return get_non_staff_accounts().filter(warned | Q(is_active=False), seen__lt=cutoff)
+    accounts = get_non_staff_accounts().annotate(last_seen_at=LAST_SEEN_AT)
+    return accounts.filter(warned | Q(is_active=False), last_seen_at__lt=cutoff)
 
 
 def delete_accounts(rows: Iterable[User]) -> int:
@@ -76,27 +76,32 @@ def warn_inactive_accounts() -> int:
     """Warn the accounts due for deletion, once per last sign-in, and return their number."""
     now, length = timezone.now(), get_period_lengths()[RETENTION_RULE_CODE]
     since = now - relativedelta(months=max(length - WARNING_LEAD_MONTHS, length // 2, 1))
-    existing_warning = InactivityWarning.objects.filter(user=OuterRef("pk"), last_seen=OuterRef("seen"))
-    inactive = get_non_staff_accounts().filter(~Exists(existing_warning), is_active=True, seen__lt=since)
+    existing_warning = InactivityWarning.objects.filter(
+        user=OuterRef("pk"), last_seen=OuterRef("last_seen_at")
+    )
+    accounts = get_non_staff_accounts().annotate(last_seen_at=LAST_SEEN_AT)
+    inactive = accounts.filter(~Exists(existing_warning), is_active=True, last_seen_at__lt=since)
     count = 0
     for user in inactive.order_by("pk"):
-        _send_warning(user, now, length)
+        _send_warning(user, user.last_seen_at, now, length)
         count += 1
     return count
 
 
 @transaction.atomic
-def _send_warning(user: User, now: datetime, retention_months: int) -> None:
-    InactivityWarning.objects.update_or_create(user=user, defaults={"last_seen": user.seen, "warned_at": now})
+def _send_warning(user: User, last_seen_at: datetime, now: datetime, retention_months: int) -> None:
+    InactivityWarning.objects.update_or_create(
+        user=user, defaults={"last_seen": last_seen_at, "warned_at": now}
+    )
     queue_email(
         kind="privacy.inactive_account",
         to=user.email,
         template="privacy/inactive_account",
         context={
-            "seen": user.seen,
-            "ends_on": max(user.seen + relativedelta(months=retention_months), now + MIN_NOTICE_PERIOD),
+            "seen": last_seen_at,
+            "ends_on": max(last_seen_at + relativedelta(months=retention_months), now + MIN_NOTICE_PERIOD),
             "login": reverse("account_login"),
         },
         recipient=user,
-        key=f"privacy.inactive:{user.pk}:{user.seen.isoformat()}",
+        key=f"privacy.inactive:{user.pk}:{last_seen_at.isoformat()}",
     )

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.privacy.models import Purge
@@ -21,9 +22,9 @@ if TYPE_CHECKING:
 class ExpiredRows:
     """The queryset of expired rows of one retention rule, with the period in force in the rule's unit."""
 
-    rule: object
+    rule: retention.RetentionRule
     length: int
-    rows: object
+    rows: QuerySet
 
     @property
     def period(self) -> str:

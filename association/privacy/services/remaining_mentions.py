@@ -21,6 +21,7 @@ from django.db.models import (
     Expression,
     Field,
     FileField,
+    ForeignKey,
     IntegerField,
     JSONField,
     Model,
@@ -100,7 +101,8 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
         {model label: {"fields": field names, "number": row count, "keys": the first primary keys}}. It does
         not contain the name, so it can be stored on the request. `load_remaining_mentions` reads it.
     """
-    mentions, results = Mentions(replace(subject, phones=numbers), only_searched=True), {}
+    mentions = Mentions(replace(subject, phones=numbers), only_searched=True)
+    results: dict[str, dict] = {}
     if mentions.pattern is None:
         return results
     for model in apps.get_models():
@@ -158,7 +160,7 @@ def _get_searchable_fields(model: type[Model]) -> list[Field]:
 def _can_report_primary_keys(model: type[Model]) -> bool:
     """Return whether the model's primary keys are integers. Any other key might be an access token."""
     key = model._meta.pk
-    while key.is_relation:
+    while isinstance(key, ForeignKey):
         key = key.target_field
     return isinstance(key, IntegerField)
 

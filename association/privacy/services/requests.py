@@ -50,7 +50,7 @@ def receive_request(*, person: Person, received_on: date, by: User) -> ErasureRe
         BusinessRuleError: The date is in the future, or the person already has a pending request.
     """
     list(
-        User.objects.select_for_update(of=("self",)).filter(pk=person.user_id)
+        User.objects.select_for_update(of=("self",)).filter(pk__in=[person.user_id])
     )  # Same lock as in request_erasure().
     person = Person.objects.locked(person)
     if received_on > today():
