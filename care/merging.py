@@ -2,27 +2,27 @@
 
 from association.merging import registry
 from association.merging.registry import Relation
-from association.merging.steps import Obstacle, Sides, drop_duplicates, get_period_steps, merge_periods
+from association.merging.steps import MergeSides, Obstacle, drop_duplicates, get_period_steps, merge_periods
 
 CONTACT_LABELS = {"singular": "accès aux RCP", "plural": "accès aux RCP"}
-DCC_KEPT_MESSAGE = "Les deux fiches ont un suivi du DCC : celui de la fiche gardée reste."
+DCC_CONFLICT_MESSAGE = "Les deux fiches ont un suivi du DCC : celui de la fiche gardée reste."
 ATTACHMENT_LABELS = {"singular": "rattachement à un 3C", "plural": "rattachements à un 3C"}
 
 
-def merge_centre_attachments(sides: Sides) -> list:
+def merge_centre_attachments(sides: MergeSides) -> list:
     """Return the steps that merge two facilities' attachments to a 3C (cancer coordination centre).
 
     A facility has one 3C at a time. Periods with the same 3C are merged. Overlapping periods with different
     3Cs block the merge until somebody corrects one.
     """
-    for kept_row in sides.kept_rows:
+    for survivor_row in sides.survivor_rows:
         for absorbed_row in sides.absorbed_rows:
-            if kept_row.centre_id != absorbed_row.centre_id and (
-                kept_row.holds(absorbed_row.start_on) or absorbed_row.holds(kept_row.start_on)
+            if survivor_row.centre_id != absorbed_row.centre_id and (
+                survivor_row.holds(absorbed_row.start_on) or absorbed_row.holds(survivor_row.start_on)
             ):
                 return [
                     Obstacle(
-                        f"Aux mêmes dates, une fiche est rattachée à « {kept_row.centre} » et "
+                        f"Aux mêmes dates, une fiche est rattachée à « {survivor_row.centre} » et "
                         "l’autre à "
                         f"« {absorbed_row.centre} » : corrigez d’abord l’un des deux rattachements."
                     )
@@ -30,15 +30,15 @@ def merge_centre_attachments(sides: Sides) -> list:
     return get_period_steps(sides, merge_periods(sides, key=lambda row: row.centre_id))
 
 
-def merge_declared_activities(sides: Sides) -> list:
+def merge_declared_activities(sides: MergeSides) -> list:
     """Return the steps that merge two facilities' declared activities.
 
     Different figures for the same activity and year block the merge, because they can be neither added nor
     chosen between automatically.
     """
-    kept_counts = {(row.activity_id, row.year): row.count for row in sides.kept_rows}
+    survivor_counts = {(row.activity_id, row.year): row.count for row in sides.survivor_rows}
     for row in sides.absorbed_rows:
-        if kept_counts.get((row.activity_id, row.year), row.count) != row.count:
+        if survivor_counts.get((row.activity_id, row.year), row.count) != row.count:
             return [
                 Obstacle(
                     f"Les deux fiches déclarent pour {row.year} une activité différente : {row.activity}."
@@ -76,7 +76,9 @@ registry.register_relations(
     ),
     Relation("care.RegionalNeed", "organisation", singular="besoin", plural="besoins"),
     Relation(
-        "care.DccDeployment", "organisation", drop_duplicates(lambda row: None, lambda row: DCC_KEPT_MESSAGE)
+        "care.DccDeployment",
+        "organisation",
+        drop_duplicates(lambda row: None, lambda row: DCC_CONFLICT_MESSAGE),
     ),
     Relation("care.ErrorReport", "organisation"),
 )

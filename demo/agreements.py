@@ -75,7 +75,7 @@ def _declarations(posts):
             declared_on=on,
             valid_until=get_declaration_expiry(on),
             source=InterestDeclaration.Source.PAPER,
-            known_at=hash_declarant_email(post.person.preferred_email),
+            declarant_email_hash=hash_declarant_email(post.person.preferred_email),
         )
         declarations.append(declaration)
         if not declaration.nothing_to_declare:

@@ -4,7 +4,7 @@ from allauth.account.models import EmailAddress
 from django.contrib.auth.hashers import make_password
 from django.contrib.auth.models import Group
 
-from association.people.models import RoleHolding, User
+from association.people.models import RoleAssignment, User
 from cms.backoffice.roles import Role, sync_roles
 from demo.calendar import FOUNDING
 
@@ -83,7 +83,7 @@ def make():
         )
         EmailAddress.objects.create(user=user, email=email, verified=True, primary=True)
         if role:
-            RoleHolding.objects.create(user=user, role=role, start_on=FOUNDING)
+            RoleAssignment.objects.create(user=user, role=role, start_on=FOUNDING)
             user.groups.add(groups[role.label])
         accounts[email] = user
     return accounts

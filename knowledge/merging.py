@@ -6,7 +6,7 @@ from wagtail.models import Revision
 
 from association.merging import registry
 from association.merging.registry import Relation
-from association.merging.steps import Change, Collision, Drop, Move
+from association.merging.steps import Change, ConflictNotice, Drop, Move
 from knowledge.guidelines.models.versions import GuidelineVersion
 from knowledge.models import GuidelinePage
 
@@ -16,11 +16,11 @@ REVIEW_LABELS = {"singular": "relecture d’un référentiel", "plural": "relect
 
 def merge_authors(sides):
     """Replace the merged person as an author, also in drafts and published versions, without duplicates."""
-    page_ids = {row.page_id for row in sides.kept_rows}
+    page_ids = {row.page_id for row in sides.survivor_rows}
     duplicates = [row for row in sides.absorbed_rows if row.page_id in page_ids]
     moved = [row for row in sides.absorbed_rows if row.page_id not in page_ids]
     collisions = [
-        Collision(f"« {row.page.title} » : les deux fiches en sont auteurs, une seule reste.")
+        ConflictNotice(f"« {row.page.title} » : les deux fiches en sont auteurs, une seule reste.")
         for row in duplicates
     ]
     steps = [*(Drop(row) for row in duplicates), *([Move(moved)] if moved else []), *collisions]
@@ -29,22 +29,22 @@ def merge_authors(sides):
 
 def _update_json_contents(sides):
     """Yield the steps that replace the author's id in the JSON of page revisions and published versions."""
-    kept_id, absorbed_id = sides.kept.pk, sides.absorbed.pk
+    survivor_id, absorbed_id = sides.survivor.pk, sides.absorbed.pk
     pages = [str(key) for key in GuidelinePage.objects.values_list("pk", flat=True)]
     drafts = Revision.objects.page_revisions().filter(object_id__in=pages)
     for rows in (drafts, GuidelineVersion.objects.all()):
         for row in rows.iterator():
             if any(author["person"] == absorbed_id for author in row.content.get("authors", ())):
-                yield Change(row, {"content": replace_author(row.content, absorbed_id, kept_id)})
+                yield Change(row, {"content": replace_author(row.content, absorbed_id, survivor_id)})
 
 
-def replace_author(content: dict, absorbed_id: int, kept_id: int) -> dict:
+def replace_author(content: dict, absorbed_id: int, survivor_id: int) -> dict:
     """Return a copy of the content with the absorbed author replaced. Of two duplicates, the first stays."""
     content = json.loads(json.dumps(content))
     seen_ids, authors = set(), []
     for author in content["authors"]:
         if author["person"] == absorbed_id:
-            author["person"] = kept_id
+            author["person"] = survivor_id
         if author["person"] not in seen_ids:
             seen_ids.add(author["person"])
             authors.append(author)
@@ -58,15 +58,15 @@ EMAIL_REQUEST_FIELDS = ("by_mail", "address", "letters", "sent_at", "expires_on"
 
 def merge_reviews(sides):
     """Keep a single review when both records were asked for the same one, preferring the answered one."""
-    kept_reviews = {(row.page_id, row.version, row.stage): row for row in sides.kept_rows}
+    survivor_reviews = {(row.page_id, row.version, row.stage): row for row in sides.survivor_rows}
     steps, moved = [], []
     for row in sides.absorbed_rows:
-        same = kept_reviews.get((row.page_id, row.version, row.stage))
+        same = survivor_reviews.get((row.page_id, row.version, row.stage))
         if same is None:
             moved.append(row)
             continue
         steps.append(Drop(row, into=same))
-        steps.append(Collision(f"« {row.page.title} » : relecture demandée aux deux fiches."))
+        steps.append(ConflictNotice(f"« {row.page.title} » : relecture demandée aux deux fiches."))
         if row.answered_on and not same.answered_on:
             answer_fields = ("answer", "answered_on", "comment", "answered_online")
             answer = {name: getattr(row, name) for name in answer_fields}

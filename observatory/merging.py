@@ -9,8 +9,8 @@ SENTINEL_LABELS = {"singular": "rôle de sentinelle", "plural": "rôles de senti
 
 def merge_sentinels(sides):
     """Move the sentinels, unless both organisations have an active one in the same role."""
-    kept_roles = {row.role for row in sides.kept_rows if row.end_on is None}
-    if any(row.role in kept_roles for row in sides.absorbed_rows if row.end_on is None):
+    survivor_roles = {row.role for row in sides.survivor_rows if row.end_on is None}
+    if any(row.role in survivor_roles for row in sides.absorbed_rows if row.end_on is None):
         return [
             Obstacle("Les deux fiches ont une sentinelle au même rôle : mettez d’abord fin à l’un des deux.")
         ]
@@ -22,9 +22,9 @@ def merge_answers(sides):
 
     The merge is blocked if both report difficulties.
     """
-    kept_by_cycle, steps, moved = {row.cycle_id: row for row in sides.kept_rows}, [], []
+    survivor_by_cycle, steps, moved = {row.cycle_id: row for row in sides.survivor_rows}, [], []
     for row in sides.absorbed_rows:
-        duplicate = kept_by_cycle.get(row.cycle_id)
+        duplicate = survivor_by_cycle.get(row.cycle_id)
         if duplicate is None:
             moved.append(row)
         elif not row.difficulties.exists() and (duplicate.answered_at or not row.answered_at):
@@ -42,9 +42,9 @@ def merge_submissions(sides):
 
     The merge is blocked if both were submitted.
     """
-    kept_by_collection, steps, moved = {row.collection_id: row for row in sides.kept_rows}, [], []
+    survivor_by_collection, steps, moved = {row.collection_id: row for row in sides.survivor_rows}, [], []
     for row in sides.absorbed_rows:
-        duplicate = kept_by_collection.get(row.collection_id)
+        duplicate = survivor_by_collection.get(row.collection_id)
         if duplicate and duplicate.submitted_on and row.submitted_on:
             return [Obstacle(f"Les deux fiches ont rendu leurs données (« {row.collection} »).")]
         if duplicate and not row.submitted_on:
@@ -63,10 +63,10 @@ def merge_indicator_values(sides):
 
     def periods(rows):
         corrected = {row.corrects_id for row in rows}
-        standing = [row for row in rows if row.pk not in corrected and row.status != row.Status.WITHDRAWN]
-        return {(row.indicator_id, row.year, row.quarter) for row in standing}
+        current_rows = [row for row in rows if row.pk not in corrected and row.status != row.Status.WITHDRAWN]
+        return {(row.indicator_id, row.year, row.quarter) for row in current_rows}
 
-    if periods(sides.kept_rows) & periods(sides.absorbed_rows):
+    if periods(sides.survivor_rows) & periods(sides.absorbed_rows):
         return [
             Obstacle(
                 "Les deux fiches ont une valeur du même indicateur pour la même période : retirez "

@@ -51,7 +51,7 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
             "partners": project.partners.select_related("organisation"),
             "funding": [(funder, euros(amount)) for _, funder, amount in project.funding()],
             "papers": project.papers.filter(public=True),
-            "doctors": doctors.filter(person__gone_on=None).count()
+            "doctors": doctors.filter(person__departed_on=None).count()
             if project.kind == Project.Kind.FOLLOW_UP
             else 0,
             "breadcrumbs": [*self.breadcrumbs(request), (project.title, request.path)],

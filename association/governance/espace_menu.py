@@ -49,11 +49,11 @@ def get_meeting_panels(request: HttpRequest) -> list[EspacePanel] | None:
     ]
     if has_pending_vote(request.user):
         url, text = reverse("espace_governance_vote"), "Votre voix est attendue."
-        panels.insert(0, EspacePanel("On vote en ce moment", text, url, action="Voter", pressing=True))
+        panels.insert(0, EspacePanel("On vote en ce moment", text, url, action="Voter", is_urgent=True))
     if get_ballots_to_count(request.user).exists():
         url, text = reverse("espace_governance_count"), "Vous êtes assesseur de la séance."
         panels.insert(
-            0, EspacePanel("Des bulletins sont à compter", text, url, action="Compter", pressing=True)
+            0, EspacePanel("Des bulletins sont à compter", text, url, action="Compter", is_urgent=True)
         )
     return panels
 
@@ -65,7 +65,7 @@ def _build_meeting_panel(participant: Participant, person: Person) -> EspacePane
     when = f"{meeting.body}, {format_meeting_time(meeting)}{member}."
     if can_check_in(participant):
         text = f"{when} En arrivant, notez-vous présent avec le code affiché dans la salle."
-        return EspacePanel(meeting.title, text, url, action="Je suis là", pressing=True)
+        return EspacePanel(meeting.title, text, url, action="Je suis là", is_urgent=True)
     if is_answer_due(participant):
         day = meeting.day
         return EspacePanel(meeting.title, f"{when} Dites si vous venez.", url, action="Répondre", due=day)

@@ -14,11 +14,11 @@ from association.merging.registry import Relation
 from association.merging.steps import (
     Add,
     Change,
-    Collision,
+    ConflictNotice,
     Drop,
+    MergeSides,
     Move,
     Obstacle,
-    Sides,
     drop_duplicates,
     move_all_rows,
 )
@@ -32,25 +32,25 @@ HOLDER = Mandate.Kind.HOLDER
 HOLDER_AND_DEPUTY_MESSAGE = "une fiche est titulaire, l’autre suppléante : la personne y reste titulaire."
 
 
-def merge_mandates(sides: Sides) -> list[Add | Change | Collision | Drop | Move]:
+def merge_mandates(sides: MergeSides) -> list[Add | Change | ConflictNotice | Drop | Move]:
     """Return the steps that merge mandates, removing the days on which a seat's holder is also its deputy."""
-    kept_ids = {row.pk for row in sides.kept_rows}
-    rows = [*sides.kept_rows, *sides.absorbed_rows]
+    survivor_ids = {row.pk for row in sides.survivor_rows}
+    rows = [*sides.survivor_rows, *sides.absorbed_rows]
     drops, shortened, moved, adds, collisions = [], [], [], [], []
     for row in rows:
         holders = tuple(other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER)
         pieces = [row.term] if row.kind == HOLDER else row.term.outside([other.term for other in holders])
         if pieces == [row.term]:
-            moved += [] if row.pk in kept_ids else [row]
+            moved += [] if row.pk in survivor_ids else [row]
             continue
-        collisions.append(Collision(f"« {row.seat} » : {HOLDER_AND_DEPUTY_MESSAGE}"))
+        collisions.append(ConflictNotice(f"« {row.seat} » : {HOLDER_AND_DEPUTY_MESSAGE}"))
         if not pieces:
             drops.append(Drop(row, covered_by=holders))
             continue
         # The existing row is kept for the first remaining period, and new rows are added for the others.
         first, *others = pieces
-        shortened.append(Change.only(row, person_id=sides.kept.pk, **_get_changed_fields(row, first)))
-        adds += [Add(_copy_for_period(row, piece, sides.kept)) for piece in others]
+        shortened.append(Change.only(row, person_id=sides.survivor.pk, **_get_changed_fields(row, first)))
+        adds += [Add(_copy_for_period(row, piece, sides.survivor)) for piece in others]
     # Deputy mandates are deleted or shortened first, so that no step violates a database constraint.
     return [*drops, *shortened, *([Move(moved)] if moved else []), *adds, *collisions]
 
@@ -71,15 +71,15 @@ def _copy_for_period(row: Mandate, piece: Term, person: Person) -> Mandate:
     return mandate
 
 
-def merge_person_participants(sides: Sides) -> list:
+def merge_person_participants(sides: MergeSides) -> list:
     """Return the steps that merge two people's participant rows.
 
     A person cannot be a guest twice at one meeting, nor a guest at a meeting not yet opened where they sit.
     """
-    kept, absorbed = _group_by_meeting(sides.kept_rows), _group_by_meeting(sides.absorbed_rows)
+    survivor, absorbed = _group_by_meeting(sides.survivor_rows), _group_by_meeting(sides.absorbed_rows)
     pairs = []
-    for meeting in sorted(kept.keys() & absorbed.keys()):
-        (seats, guest), (their_seats, their_guest) = kept[meeting], absorbed[meeting]
+    for meeting in sorted(survivor.keys() & absorbed.keys()):
+        (seats, guest), (their_seats, their_guest) = survivor[meeting], absorbed[meeting]
         if guest and their_guest:
             pairs.append((guest, their_guest))
         # Once the meeting has been opened, a guest's row is kept as the record of their attendance.
@@ -90,14 +90,14 @@ def merge_person_participants(sides: Sides) -> list:
     return _merge_pairs_and_move_others(sides, pairs)
 
 
-def merge_presences(sides: Sides) -> list:
+def merge_presences(sides: MergeSides) -> list:
     """Return the steps that merge presences, or an obstacle while one of the people sits in a meeting.
 
     A person who sits for a member votes through their account, so they must not be given another's meanwhile.
     """
     given_an_account = [
-        *(sides.kept_rows if sides.absorbed.user_id else ()),
-        *(sides.absorbed_rows if sides.kept.user_id else ()),
+        *(sides.survivor_rows if sides.absorbed.user_id else ()),
+        *(sides.absorbed_rows if sides.survivor.user_id else ()),
     ]
     for row in given_an_account:
         meeting = row.participant.meeting
@@ -117,13 +117,13 @@ def _group_by_meeting(rows: Iterable[Participant]) -> dict[int, tuple[list[Parti
     return by_meeting
 
 
-def merge_organisation_participants(sides: Sides) -> list:
+def merge_organisation_participants(sides: MergeSides) -> list:
     """Return the steps that leave the merged organisation one participant row per assembly."""
-    kept_by_meeting = {row.meeting_id: row for row in sides.kept_rows if _is_member_row(row)}
+    survivor_by_meeting = {row.meeting_id: row for row in sides.survivor_rows if _is_member_row(row)}
     pairs = [
-        (kept_by_meeting[row.meeting_id], row)
+        (survivor_by_meeting[row.meeting_id], row)
         for row in sides.absorbed_rows
-        if _is_member_row(row) and row.meeting_id in kept_by_meeting
+        if _is_member_row(row) and row.meeting_id in survivor_by_meeting
     ]
     return _merge_pairs_and_move_others(sides, pairs)
 
@@ -132,7 +132,7 @@ def _is_member_row(row: Participant) -> bool:
     return not row.guest and row.seat_id is None
 
 
-def _merge_pairs_and_move_others(sides: Sides, pairs: Sequence[tuple[Participant, Participant]]) -> list:
+def _merge_pairs_and_move_others(sides: MergeSides, pairs: Sequence[tuple[Participant, Participant]]) -> list:
     merged_rows = [row for _, row in pairs]
     moved = [row for row in sides.absorbed_rows if row not in merged_rows]
     return [*merge_participants(pairs), *([Move(moved)] if moved else [])]
@@ -148,18 +148,20 @@ drop_duplicate_candidacies = drop_duplicates(
 )
 
 
-def merge_candidacies(sides: Sides) -> list:
+def merge_candidacies(sides: MergeSides) -> list:
     """Return the steps that merge candidacies, or an obstacle while an election is pending.
 
     Votes, and the seat they give, must not pass to another person before the result is proclaimed.
     """
-    kept_election_ids = {row.resolution_id for row in sides.kept_rows}
+    survivor_election_ids = {row.resolution_id for row in sides.survivor_rows}
     for row in sides.absorbed_rows:
         election, meeting = row.resolution, row.resolution.item.meeting
         is_ongoing = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
         if is_ongoing and election.state == Resolution.State.PREPARED:
             changes_name = (
-                not row.withdrawn and election.pk not in kept_election_ids and str(row) != str(sides.kept)
+                not row.withdrawn
+                and election.pk not in survivor_election_ids
+                and str(row) != str(sides.survivor)
             )
             if changes_name or election.ballots.exists():
                 return [Obstacle(f"{row} se présente à « {meeting} » : fusionnez après l’élection.")]

@@ -51,7 +51,7 @@ def get_action_tasks(request: HttpRequest) -> list[EspacePanel] | None:
             reverse("espace_group", args=[action.group.slug]) + "#actions",
             action="Voir",
             due=action.due_on,
-            pressing=action.due_on < today(),
+            is_urgent=action.due_on < today(),
         )
         for action in get_assigned_actions(person, get_accessible_groups(request.user).values("pk"))
     ]

@@ -67,9 +67,9 @@ class RolesFormat(TermFormat):
     record_noun = "le rôle"
     icon = "group"
     related = ("group__periods", "person")
-    found_by = ("group", "person", "role", "start_on")
-    changing = ("end_on", "organisation", "decision")
-    needed = {
+    match_fields = ("group", "person", "role", "start_on")
+    updatable_fields = ("end_on", "organisation", "decision")
+    required_fields = {
         "group": "Indiquez le groupe.",
         "role": "Indiquez le rôle.",
         "start_on": "Indiquez depuis quand.",
@@ -78,7 +78,7 @@ class RolesFormat(TermFormat):
     def reader(self, headings):
         return RoleReader(self, headings)
 
-    def understand(self, cells, finding, known):
+    def resolve_cells(self, cells, finding, known):
         person = known.person(cells, finding)
         values = {name: cells.get(name) for name in ("group", "role", "start_on")} | {
             "person": person and person.pk

@@ -5,19 +5,27 @@ from typing import Any
 from association.groups.models import Invitee
 from association.merging import registry
 from association.merging.registry import Relation
-from association.merging.steps import Change, Collision, Drop, Move, Sides, get_period_steps, merge_periods
+from association.merging.steps import (
+    Change,
+    ConflictNotice,
+    Drop,
+    MergeSides,
+    Move,
+    get_period_steps,
+    merge_periods,
+)
 
 ROLE_LABELS = {"singular": "rôle dans un groupe", "plural": "rôles dans un groupe"}
 INVITATION_LABELS = {"singular": "invitation à une réunion", "plural": "invitations à une réunion"}
 
 
-def merge_roles(sides: Sides) -> list[Drop | Change | Move | Collision]:
+def merge_roles(sides: MergeSides) -> list[Drop | Change | Move | ConflictNotice]:
     """Return the steps that merge two people's roles. Overlapping identical roles become one."""
     periods = merge_periods(
         sides, key=lambda row: (row.group_id, row.role), fill=("organisation", "decision", "source")
     )
     notices = [
-        Collision(
+        ConflictNotice(
             f"« {period.row.get_role_display()} », {period.row.group} : le rôle est sur les deux "
             "fiches, il n’en fait plus qu’un."
         )
@@ -27,37 +35,37 @@ def merge_roles(sides: Sides) -> list[Drop | Change | Move | Collision]:
     return [*get_period_steps(sides, periods), *notices]
 
 
-def merge_invitations(sides: Sides) -> list[Drop | Change | Move | Collision]:
+def merge_invitations(sides: MergeSides) -> list[Drop | Change | Move | ConflictNotice]:
     """Return the steps that merge two people's invitations, leaving one row per meeting."""
-    kept_by_meeting = {row.meeting_id: row for row in sides.kept_rows}
+    survivor_by_meeting = {row.meeting_id: row for row in sides.survivor_rows}
     drops, changes, moved, notices = [], [], [], []
     for row in sides.absorbed_rows:
-        kept_row = kept_by_meeting.get(row.meeting_id)
-        if kept_row is None:
+        survivor_row = survivor_by_meeting.get(row.meeting_id)
+        if survivor_row is None:
             moved.append(row)
             continue
-        drops.append(Drop(row, into=kept_row))
-        notices.append(Collision(f"« {row.meeting} » : les deux fiches y sont, une seule reste."))
-        if values := _get_inherited_values(kept_row, row):
-            changes.append(Change(kept_row, values))
+        drops.append(Drop(row, into=survivor_row))
+        notices.append(ConflictNotice(f"« {row.meeting} » : les deux fiches y sont, une seule reste."))
+        if values := _get_inherited_values(survivor_row, row):
+            changes.append(Change(survivor_row, values))
     return [*drops, *changes, *([Move(moved)] if moved else []), *notices]
 
 
-def _get_inherited_values(kept: Invitee, dropped: Invitee) -> dict[str, Any]:
-    """Return the values that the kept invitation takes from the dropped one.
+def _get_inherited_values(survivor: Invitee, dropped: Invitee) -> dict[str, Any]:
+    """Return the values that the surviving invitation takes from the dropped one.
 
     Its empty fields are filled in, and being present takes precedence over being absent or excused.
     """
     values = {}
-    if not kept.answer and dropped.answer:
+    if not survivor.answer and dropped.answer:
         values |= {"answer": dropped.answer, "answered_at": dropped.answered_at}
     present = Invitee.Presence.present()
     if dropped.presence and (
-        not kept.presence or (dropped.presence in present and kept.presence not in present)
+        not survivor.presence or (dropped.presence in present and survivor.presence not in present)
     ):
         values["presence"] = dropped.presence
     for name in ("invited_at", "organisation"):
-        if getattr(kept, name) is None and getattr(dropped, name) is not None:
+        if getattr(survivor, name) is None and getattr(dropped, name) is not None:
             values[name] = getattr(dropped, name)
     return values
 

@@ -18,7 +18,7 @@ from association.membership.models import (
     Signature,
 )
 from association.membership.rules.lifecycle import DatedEvent, Status, compute_membership_state
-from association.merging.steps import Change, Collision, Drop, Move, Obstacle, Sides, move_all_rows
+from association.merging.steps import Change, ConflictNotice, Drop, MergeSides, Move, Obstacle, move_all_rows
 from cms.core.dated import today
 from cms.core.french import format_start_date
 from cms.imports.attached_records import find_referencing_models
@@ -59,14 +59,12 @@ def describe_open_membership(organisation: Organisation) -> str:
     return " · ".join(part for part in (current.get_status_display(), current.college_name, start) if part)
 
 
-def plan_memberships_merge(sides: Sides) -> list:
-    """Move the memberships to the kept organisation. Two open ones are merged into the chosen one."""
-    kept, absorbed = _find_open_membership(sides.kept_rows), _find_open_membership(sides.absorbed_rows)
-    if not (kept and absorbed):
+def plan_memberships_merge(sides: MergeSides) -> list:
+    """Move the memberships to the surviving organisation. Two open ones are merged into the chosen one."""
+    first, second = _find_open_membership(sides.survivor_rows), _find_open_membership(sides.absorbed_rows)
+    if not (first and second):
         return move_all_rows(sides)
-    survivor, other = (
-        (absorbed, kept) if sides.compared["membership"].taken == "absorbed" else (kept, absorbed)
-    )
+    survivor, other = (second, first) if sides.compared["membership"].taken == "absorbed" else (first, second)
     if survivor.status == Status.CANDIDATE and other.status != Status.CANDIDATE:
         return [Obstacle("Une candidature ne remplace pas une adhésion : gardez celle du membre.")]
     steps = [
@@ -74,12 +72,12 @@ def plan_memberships_merge(sides: Sides) -> list:
         for relation in Membership._meta.related_objects
         for step in _plan_related_rows(relation, survivor, other)
     ]
-    collision = Collision("Une seule adhésion reste, avec les cotisations et les signatures des deux.")
+    collision = ConflictNotice("Une seule adhésion reste, avec les cotisations et les signatures des deux.")
     moved = [row for row in sides.absorbed_rows if row not in (survivor, other)]
     return [
         *steps,
         Drop(other, into=survivor),
-        Change(survivor, {"organisation_id": sides.kept.pk} | _get_merged_status_fields(survivor, other)),
+        Change(survivor, {"organisation_id": sides.survivor.pk} | _get_merged_status_fields(survivor, other)),
         *([Move(moved)] if moved else []),
         collision,
     ]

@@ -13,11 +13,11 @@ from association.membership.rules.lifecycle import Status
 from association.merging import registry
 from association.merging.registry import Mergeable, MergeField, RecordLabels, Relation
 from association.merging.steps import (
-    Collision,
+    ConflictNotice,
     Drop,
+    MergeSides,
     Move,
     Obstacle,
-    Sides,
     get_period_steps,
     merge_periods,
     move_all_rows,
@@ -39,7 +39,7 @@ def format_coordinates(organisation: Organisation) -> str:
 
 
 POSTAL_ADDRESS_FIELDS = ("street", "address_extra", "postcode", "city", "department")
-CHOICES = (
+MERGE_FIELDS = (
     MergeField("display_name", "Nom affiché", ("display_name",)),
     MergeField("name", "Nom reçu", ("name",)),
     MergeField("short_name", "Sigle", ("short_name",)),
@@ -51,20 +51,22 @@ CHOICES = (
     MergeField("sector", "Secteur", ("sector",)),
     MergeField("cancer_status", "Statut en cancérologie", ("cancer_status",)),
     MergeField("regional_pole", "Pôle régional de recours", ("regional_pole",)),
-    MergeField("address", "Adresse", POSTAL_ADDRESS_FIELDS, shown=format_postal_address),
-    MergeField("position", "Position", ("latitude", "longitude"), shown=format_coordinates),
+    MergeField("address", "Adresse", POSTAL_ADDRESS_FIELDS, display=format_postal_address),
+    MergeField("position", "Position", ("latitude", "longitude"), display=format_coordinates),
     *(MergeField(detail.name, detail.label, (detail.name,)) for detail in CONTACT_DETAILS),
     MergeField(
         "membership",
         "Adhésion",
         read=merged_memberships.get_comparison_values,
-        shown=merged_memberships.describe_open_membership,
+        display=merged_memberships.describe_open_membership,
     ),
     MergeField("closed_on", "Fermée le", ("closed_on",)),
     MergeField("suspension", "Activité suspendue", ("suspended_from", "suspended_until")),
-    MergeField("held_fields", "Tenu à la main", ("held_fields",), shown=Organisation.describe_manual_fields),
+    MergeField(
+        "manual_fields", "Tenu à la main", ("manual_fields",), display=Organisation.describe_manual_fields
+    ),
     MergeField("source", "Source", ("source", "source_date")),
-    MergeField("notes", "Notes internes", ("notes",), both=True),
+    MergeField("notes", "Notes internes", ("notes",), can_keep_both=True),
 )
 
 
@@ -74,17 +76,17 @@ def is_verified(organisation: Organisation) -> bool:
     return organisation.source != APPLICATION_SOURCE or once_member.exists()
 
 
-def get_merge_obstacles(kept: Organisation, absorbed: Organisation, values: dict) -> list[str]:
+def get_merge_obstacles(survivor: Organisation, absorbed: Organisation, values: dict) -> list[str]:
     """Return the French reasons, if any, that forbid the merge.
 
     The organisations may be distinct however similar they look, or the merged record may be invalid.
 
     Args:
-        values: The field values that the kept organisation would have after the merge.
+        values: The field values that the surviving organisation would have after the merge.
     """
     messages = []
-    both_ids = (kept.pk, absorbed.pk)
-    if kept.parent_id == absorbed.pk or absorbed.parent_id == kept.pk:
+    both_ids = (survivor.pk, absorbed.pk)
+    if survivor.parent_id == absorbed.pk or absorbed.parent_id == survivor.pk:
         messages.append("L’une dépend de l’autre : ce sont un site et son entité juridique.")
     elif Membership.objects.filter(organisation__in=both_ids, merged_into__in=both_ids).exists():
         messages.append("L’adhésion de l’une a été reprise par l’autre : ce sont deux organisations.")
@@ -97,41 +99,43 @@ def get_merge_obstacles(kept: Organisation, absorbed: Organisation, values: dict
     return messages
 
 
-def plan_proposals_merge(sides: Sides) -> list:
+def plan_proposals_merge(sides: MergeSides) -> list:
     """Move the change proposals, or block the merge if both organisations have a pending one."""
-    waiting = [any(row.state == "waiting" for row in rows) for rows in (sides.kept_rows, sides.absorbed_rows)]
+    waiting = [
+        any(row.state == "waiting" for row in rows) for rows in (sides.survivor_rows, sides.absorbed_rows)
+    ]
     if all(waiting):
         return [Obstacle("Deux propositions de modification attendent : répondez d’abord à l’une d’elles.")]
     return move_all_rows(sides)
 
 
-def plan_confirmations_merge(sides: Sides) -> list:
+def plan_confirmations_merge(sides: MergeSides) -> list:
     """Move the yearly confirmations, keeping one per campaign.
 
-    If only one of two is answered, it is kept. Otherwise that of the kept organisation is.
+    If only one of two is answered, it is kept. Otherwise that of the surviving organisation is.
     """
-    kept_by_campaign = {row.campaign_id: row for row in sides.kept_rows}
+    survivor_by_campaign = {row.campaign_id: row for row in sides.survivor_rows}
     drops, moved = [], []
     for row in sides.absorbed_rows:
-        duplicate = kept_by_campaign.get(row.campaign_id)
+        duplicate = survivor_by_campaign.get(row.campaign_id)
         if duplicate and (duplicate.answered_at or not row.answered_at):
             drops.append(Drop(row, into=duplicate))
             continue
         moved.append(row)
         if duplicate:
             drops.append(Drop(duplicate, into=row))
-    collisions = [Collision(f"« {drop.row} » est notée deux fois : une seule reste.") for drop in drops]
+    collisions = [ConflictNotice(f"« {drop.row} » est notée deux fois : une seule reste.") for drop in drops]
     return [*drops, *([Move(moved)] if moved else []), *collisions]
 
 
-def plan_contacts_merge(sides: Sides) -> list:
-    """Append the absorbed organisation's contacts to those of the kept one, dropping duplicates."""
+def plan_contacts_merge(sides: MergeSides) -> list:
+    """Append the absorbed organisation's contacts to those of the surviving one, dropping duplicates."""
 
     def key(row):
         return (row.label, row.phone, row.email, row.public)
 
-    known = {key(row) for row in sides.kept_rows}
-    rank = max((row.sort_order or 0 for row in sides.kept_rows), default=-1)
+    known = {key(row) for row in sides.survivor_rows}
+    rank = max((row.sort_order or 0 for row in sides.survivor_rows), default=-1)
     steps = []
     for row in sides.absorbed_rows:
         if key(row) in known:
@@ -142,7 +146,7 @@ def plan_contacts_merge(sides: Sides) -> list:
     return steps
 
 
-def plan_licences_merge(sides: Sides) -> list:
+def plan_licences_merge(sides: MergeSides) -> list:
     """Merge the overlapping periods of a treatment licence that both organisations have."""
     periods = merge_periods(
         sides, key=lambda row: (row.activity_id, row.number), fill=("source", "source_date")
@@ -150,7 +154,7 @@ def plan_licences_merge(sides: Sides) -> list:
     return get_period_steps(sides, periods)
 
 
-def plan_affiliations_merge(sides: Sides) -> list:
+def plan_affiliations_merge(sides: MergeSides) -> list:
     """Merge the overlapping affiliations that a person has with both organisations in the same function."""
     periods = merge_periods(
         sides,
@@ -169,14 +173,16 @@ def plan_affiliations_merge(sides: Sides) -> list:
     if duplicates:
         number = len(duplicates)
         people_label = f"de {duplicates[0].row.person}" if number == 1 else f"de {number} personnes"
-        steps.append(Collision(f"L’affiliation {people_label} est notée dans les deux : une seule reste."))
+        steps.append(
+            ConflictNotice(f"L’affiliation {people_label} est notée dans les deux : une seule reste.")
+        )
     return steps
 
 
-def plan_partnerships_merge(sides: Sides) -> list:
+def plan_partnerships_merge(sides: MergeSides) -> list:
     periods = merge_periods(sides, key=lambda row: row.kind, fill=("subject",))
     collisions = [
-        Collision(f"« {period.row.get_kind_display()} » est noté deux fois : un seul reste.")
+        ConflictNotice(f"« {period.row.get_kind_display()} » est noté deux fois : un seul reste.")
         for period in periods
         if period.dropped
     ]
@@ -292,19 +298,20 @@ registry.register(
     Mergeable(
         label="organisations.Organisation",
         permission="merging.merge_organisation",
-        words=RecordLabels("organisations", "l’organisation", "cette organisation", "organisations"),
-        choices=CHOICES,
+        labels=RecordLabels("organisations", "l’organisation", "cette organisation", "organisations"),
+        fields=MERGE_FIELDS,
         detect=find_duplicate_organisations,
         summary=get_organisation_summaries,
         reasons=REASONS,
         derived=("slug", "search_text"),
         prepare=Organisation.prepare_for_save,
         obstacles=get_merge_obstacles,
-        credit=is_verified,
-        remember=lambda kept, absorbed: get_unexpired_terms([kept.pk, absorbed.pk]),
-        afterwards=lambda kept, before: notify_previous_holders(before, merged_into=kept.pk),
-        separated=lambda kept, absorbed, before, merged_at: notify_previous_holders(before),
-        told="Si l’une des deux est ou fut membre, son représentant titulaire est prévenu par e-mail.",
+        verification_rank=is_verified,
+        snapshot=lambda survivor, absorbed: get_unexpired_terms([survivor.pk, absorbed.pk]),
+        after_merge=lambda survivor, before: notify_previous_holders(before, merged_into=survivor.pk),
+        after_undo=lambda survivor, absorbed, before, merged_at: notify_previous_holders(before),
+        notification_text="Si l’une des deux est ou fut membre, son représentant titulaire "
+        "est prévenu par e-mail.",
         select_related=("type", "parent", "department"),
     )
 )

@@ -1,6 +1,6 @@
 """Duplicate records: detection, comparison, merging and undoing a merge.
 
-Suspicion is a possible duplicate, and Merge is a completed merge. The entry points are scan(), merge() and
+The models are PossibleDuplicate and Merge. The entry points are scan(), merge() and
 undo() in services/.
 
 Each app declares in its merging.py which records can be merged and what happens to each table that refers to

@@ -20,10 +20,14 @@ from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import Button
 
 from association.merging import registry
-from association.merging.models import Merge, Suspicion
-from association.merging.services import suspicions
+from association.merging.models import Merge, PossibleDuplicate
+from association.merging.services import possible_duplicates
 from association.merging.services.columns import deserialize_values, state_hash
-from association.merging.services.lookups import get_suspicions, order_by_completeness, resolve_merged_pk
+from association.merging.services.lookups import (
+    get_possible_duplicates,
+    order_by_completeness,
+    resolve_merged_pk,
+)
 from association.merging.services.merging import get_record_pair, merge
 from association.merging.services.plan import plan_merge
 from association.merging.services.undoing import UndoBlockedError, preview_undo, undo
@@ -50,31 +54,31 @@ def get_merge_buttons(record: Model, user: AbstractUser) -> list[Button]:
     )
     if kind is None:
         return []
-    url = reverse("merging_with", args=[kind.words.slug, record.pk])
+    url = reverse("merging_with", args=[kind.labels.slug, record.pk])
     return [Button("Fusionner avec…", url=url, icon_name="copy", priority=40)]
 
 
 def make_duplicates_panel(kind: registry.Mergeable) -> Callable[[AbstractUser], dashboard.DashboardPanel]:
     """Return the function that builds the dashboard panel for one mergeable model."""
 
-    def card(user):
-        waiting = get_suspicions(kind)
+    def build_panel(user):
+        waiting = get_possible_duplicates(kind)
         first = list(waiting[:MAX_PANEL_PAIRS])
         names = kind.summary({key for row in first for key in (row.first_id, row.second_id)}) if first else {}
         return dashboard.DashboardPanel(
-            f"Doublons possibles : {kind.words.plural}",
+            f"Doublons possibles : {kind.labels.plural}",
             waiting.count(),
-            reverse("merging", query={"genre": kind.words.slug}),
+            reverse("merging", query={"genre": kind.labels.slug}),
             [
                 (
                     f"{names[row.first_id][0]} et {names[row.second_id][0]}",
-                    reverse("merging_compare", args=[kind.words.slug, row.first_id, row.second_id]),
+                    reverse("merging_compare", args=[kind.labels.slug, row.first_id, row.second_id]),
                 )
                 for row in first
             ],
         )
 
-    return card
+    return build_panel
 
 
 def register_dashboard_panels() -> None:
@@ -85,7 +89,7 @@ def register_dashboard_panels() -> None:
 
 # « Doublons »: the pairs to review, the dismissed pairs, and the actions on a pair.
 
-State = Suspicion.State
+State = PossibleDuplicate.State
 PER_PAGE = 20
 
 
@@ -110,8 +114,8 @@ class MergePermissionMixin:
             raise PermissionDenied
         return kind
 
-    def get_kind_for_row(self, row: Suspicion | Merge) -> registry.Mergeable:
-        """Return the Mergeable of a Suspicion or a Merge. Raise PermissionDenied if it is not allowed."""
+    def get_kind_for_row(self, row: PossibleDuplicate | Merge) -> registry.Mergeable:
+        """Return the Mergeable of a pair or a merge. Raise PermissionDenied if not allowed."""
         row_kind = next((kind for kind in self.kinds if kind.model is row.content_type.model_class()), None)
         if row_kind is None:
             raise PermissionDenied
@@ -138,7 +142,7 @@ class QueueView(BaseMergingView):
 
     def get_context_data(self, **kwargs):
         slug = self.request.GET.get("genre")
-        tabs = [(mergeable, get_suspicions(mergeable).count()) for mergeable in self.kinds]
+        tabs = [(mergeable, get_possible_duplicates(mergeable).count()) for mergeable in self.kinds]
         kind = (
             self.get_kind_by_slug(slug)
             if slug
@@ -146,7 +150,7 @@ class QueueView(BaseMergingView):
         )
         dismissed = self.request.GET.get("etat") == "ecartes"
         state = State.DISMISSED if dismissed else State.WAITING
-        rows = Paginator(get_suspicions(kind, state), PER_PAGE).get_page(self.request.GET.get("p"))
+        rows = Paginator(get_possible_duplicates(kind, state), PER_PAGE).get_page(self.request.GET.get("p"))
         return super().get_context_data(**kwargs) | {
             "kind": kind,
             "tabs": tabs,
@@ -156,21 +160,21 @@ class QueueView(BaseMergingView):
         }
 
 
-def build_pair_rows(kind: registry.Mergeable, suspicion_rows: Iterable[Suspicion]) -> list[dict]:
+def build_pair_rows(kind: registry.Mergeable, duplicate_rows: Iterable[PossibleDuplicate]) -> list[dict]:
     """Return the template data for each possible duplicate, in a constant number of queries."""
-    suspicion_rows = list(suspicion_rows)
-    keys = {key for row in suspicion_rows for key in (row.first_id, row.second_id)}
+    duplicate_rows = list(duplicate_rows)
+    keys = {key for row in duplicate_rows for key in (row.first_id, row.second_id)}
     records, summaries = kind.model._base_manager.in_bulk(keys), kind.summary(keys)
     pair_rows = []
-    for row in suspicion_rows:
-        kept, absorbed = order_by_completeness(kind, records[row.first_id], records[row.second_id])
+    for row in duplicate_rows:
+        survivor, absorbed = order_by_completeness(kind, records[row.first_id], records[row.second_id])
         pair_rows.append(
             {
-                "suspicion": row,
+                "duplicate": row,
                 "reasons": [kind.reasons[code] for code in row.reasons if code in kind.reasons],
-                "first": summaries[kept.pk],
+                "first": summaries[survivor.pk],
                 "second": summaries[absorbed.pk],
-                "compare": reverse("merging_compare", args=[kind.words.slug, kept.pk, absorbed.pk]),
+                "compare": reverse("merging_compare", args=[kind.labels.slug, survivor.pk, absorbed.pk]),
             }
         )
     return pair_rows
@@ -184,26 +188,26 @@ class DecideView(MergePermissionMixin, View):
     success_message = ""
 
     def post(self, request, pk):
-        suspicion = get_object_or_404(Suspicion.objects.select_related("content_type"), pk=pk)
-        kind = self.get_kind_for_row(suspicion)
+        duplicate = get_object_or_404(PossibleDuplicate.objects.select_related("content_type"), pk=pk)
+        kind = self.get_kind_for_row(duplicate)
         try:
-            type(self).decide(suspicion=suspicion, user=request.user)
+            type(self).decide(duplicate=duplicate, user=request.user)
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:
             messages.success(request, self.success_message)
-        return redirect(reverse("merging", query={"genre": kind.words.slug}))
+        return redirect(reverse("merging", query={"genre": kind.labels.slug}))
 
 
 class DismissView(DecideView):
-    decide = staticmethod(suspicions.dismiss)
+    decide = staticmethod(possible_duplicates.dismiss)
     success_message = (
         "C’est noté : ces deux fiches ne seront plus proposées. Elles restent parmi les écartés."
     )
 
 
 class ReconsiderView(DecideView):
-    decide = staticmethod(suspicions.reconsider)
+    decide = staticmethod(possible_duplicates.reconsider)
     success_message = "Ces deux fiches sont de nouveau à examiner."
 
 
@@ -218,7 +222,7 @@ class ScanView(MergePermissionMixin, View):
         messages.success(
             request, "La recherche commence : revenez dans quelques minutes, la liste sera à jour."
         )
-        return redirect(reverse("merging", query={"genre": mergeable.words.slug}))
+        return redirect(reverse("merging", query={"genre": mergeable.labels.slug}))
 
 
 # Comparing two records side by side, and merging them.
@@ -230,21 +234,21 @@ class CompareView(BaseMergingView):
     """The merge view: GET previews the merge, and POST runs it unless the records changed meanwhile."""
 
     template_name = "backoffice/merging/compare.html"
-    refusal = ""
+    error_message = ""
 
     def dispatch(self, request, *args, **kwargs):
         if not self.kinds:
             return super().dispatch(request, *args, **kwargs)
         self.kind = self.get_kind_by_slug(kwargs["kind"])
         try:
-            self.kept, self.absorbed = get_record_pair(self.kind, kwargs["kept"], kwargs["absorbed"])
+            self.survivor, self.absorbed = get_record_pair(self.kind, kwargs["survivor"], kwargs["absorbed"])
         except BusinessRuleError as error:
             return self.redirect_to_merged_record(error)
         return super().dispatch(request, *args, **kwargs)
 
     def redirect_to_merged_record(self, error: BusinessRuleError) -> HttpResponse:
         """Redirect to the surviving record if one of the two was already merged, otherwise raise Http404."""
-        keys = [self.kwargs["kept"], self.kwargs["absorbed"]]
+        keys = [self.kwargs["survivor"], self.kwargs["absorbed"]]
         surviving_ids = [
             current_id for key in keys if (current_id := resolve_merged_pk(self.kind.model, key))
         ]
@@ -261,55 +265,57 @@ class CompareView(BaseMergingView):
         try:
             merge_row = merge(
                 model=self.kind.model,
-                kept_id=self.kept.pk,
+                survivor_id=self.survivor.pk,
                 absorbed_id=self.absorbed.pk,
                 user=request.user,
                 chosen=chosen,
-                mark=request.POST.get("mark") or "-",
+                expected_hash=request.POST.get("expected_hash") or "-",
             )
         except BusinessRuleError as error:
-            if any(resolve_merged_pk(self.kind.model, record.pk) for record in (self.kept, self.absorbed)):
+            if any(
+                resolve_merged_pk(self.kind.model, record.pk) for record in (self.survivor, self.absorbed)
+            ):
                 return self.redirect_to_merged_record(error)
-            self.refusal = str(error)
+            self.error_message = str(error)
             return self.render_to_response(self.get_context_data(chosen=chosen))
         messages.success(
             request,
             "Les deux fiches n’en font plus qu’une.",
             buttons=[messages.button(reverse("merging_undo", args=[merge_row.pk]), "Défaire cette fusion")],
         )
-        return redirect(get_record_detail_url(self.kind, self.kept.pk))
+        return redirect(get_record_detail_url(self.kind, self.survivor.pk))
 
     def get_context_data(self, chosen=None, **kwargs):
-        plan = plan_merge(self.kind, self.kept, self.absorbed, chosen)
-        summaries = self.kind.summary([self.kept.pk, self.absorbed.pk])
+        plan = plan_merge(self.kind, self.survivor, self.absorbed, chosen)
+        summaries = self.kind.summary([self.survivor.pk, self.absorbed.pk])
         others = [
             comparison
             for comparison in plan.compared
-            if not comparison.conflict and (comparison.kept_shown or comparison.absorbed_shown)
+            if not comparison.is_conflict and (comparison.survivor_display or comparison.absorbed_display)
         ]
         return super().get_context_data(**kwargs) | {
             "kind": self.kind,
-            "kept": summaries[self.kept.pk],
+            "survivor": summaries[self.survivor.pk],
             "absorbed": summaries[self.absorbed.pk],
             "plan": plan,
             "others": others,
-            "mark": state_hash(self.kept, self.absorbed),
-            "refusal": self.refusal,
+            "expected_hash": state_hash(self.survivor, self.absorbed),
+            "error_message": self.error_message,
             "swapped": reverse(
-                "merging_compare", args=[self.kind.words.slug, self.absorbed.pk, self.kept.pk]
+                "merging_compare", args=[self.kind.labels.slug, self.absorbed.pk, self.survivor.pk]
             ),
         }
 
     def get_extra_breadcrumbs(self):
-        index = reverse("merging", query={"genre": self.kind.words.slug})
-        name = self.kind.words.plural.capitalize()
+        index = reverse("merging", query={"genre": self.kind.labels.slug})
+        name = self.kind.labels.plural.capitalize()
         return [{"url": index, "label": name}, {"url": "", "label": "Comparer"}]
 
 
 class MergeWithView(BaseMergingView, FormView):
     """The « Fusionner avec… » view, where the user picks the other record by hand."""
 
-    template_name = "backoffice/merging/with.html"
+    template_name = "backoffice/merging/choose_other.html"
 
     def dispatch(self, request, *args, **kwargs):
         if not self.kinds:
@@ -334,7 +340,7 @@ class MergeWithView(BaseMergingView, FormView):
             form.add_error("other", "C’est la même fiche : choisissez l’autre.")
             return self.form_invalid(form)
         first, second = order_by_completeness(self.kind, self.record, other)
-        return redirect(reverse("merging_compare", args=[self.kind.words.slug, first.pk, second.pk]))
+        return redirect(reverse("merging_compare", args=[self.kind.labels.slug, first.pk, second.pk]))
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
@@ -362,10 +368,10 @@ class MergesView(BaseMergingView):
         page = Paginator(merges.defer("journal"), PER_PAGE).get_page(self.request.GET.get("p"))
         names = {}
         for content_type_id, kind in kinds.items():
-            keys = {row.kept_id for row in page if row.content_type_id == content_type_id}
+            keys = {row.survivor_id for row in page if row.content_type_id == content_type_id}
             names[content_type_id] = kind.summary(keys) if keys else {}
         merge_rows = [
-            (row, kinds[row.content_type_id], names[row.content_type_id].get(row.kept_id)) for row in page
+            (row, kinds[row.content_type_id], names[row.content_type_id].get(row.survivor_id)) for row in page
         ]
         return super().get_context_data(**kwargs) | {"page": page, "merges": merge_rows}
 
@@ -388,22 +394,22 @@ class UndoView(BaseMergingView):
 
     def post(self, request, *args, **kwargs):
         try:
-            separated = undo(merge=self.merge, user=request.user)
+            restored = undo(merge=self.merge, user=request.user)
         except UndoBlockedError:
             messages.error(request, "Cette fusion n’a pas été défaite.")
             return self.render_to_response(self.get_context_data())
-        messages.success(request, f"« {separated} » est de nouveau une fiche à part.")
-        return redirect(get_record_detail_url(self.kind, separated.pk))
+        messages.success(request, f"« {restored} » est de nouveau une fiche à part.")
+        return redirect(get_record_detail_url(self.kind, restored.pk))
 
     def get_context_data(self, **kwargs):
         undo_preview = preview_undo(self.merge)
-        kept = self.kind.summary([self.merge.kept_id]).get(self.merge.kept_id)
+        survivor = self.kind.summary([self.merge.survivor_id]).get(self.merge.survivor_id)
         return super().get_context_data(**kwargs) | {
             "merge": self.merge,
             "preview": undo_preview,
-            "kept": kept,
-            "instead": "" if self.merge.undone_at else self.kind.instead,
-            "separated": self.get_restored_name(undo_preview.record),
+            "survivor": survivor,
+            "undo_advice": "" if self.merge.undone_at else self.kind.undo_advice,
+            "restored": self.get_restored_name(undo_preview.record),
             "day": french_date(self.merge.merged_at),
         }
 

@@ -10,7 +10,7 @@ from django.db.models import F, Q
 from cms.core.account_field import account_field
 
 
-class Suspicion(models.Model):
+class PossibleDuplicate(models.Model):
     """A pair of records that may be duplicates, with the staff's decision. first_id is the smaller id."""
 
     class State(models.TextChoices):
@@ -37,9 +37,11 @@ class Suspicion(models.Model):
         default_permissions = ("view",)
         constraints = [
             models.UniqueConstraint(
-                fields=["content_type", "first_id", "second_id"], name="suspicion_pair_once"
+                fields=["content_type", "first_id", "second_id"], name="possible_duplicate_pair_once"
             ),
-            models.CheckConstraint(condition=Q(first_id__lt=F("second_id")), name="suspicion_pair_ordered"),
+            models.CheckConstraint(
+                condition=Q(first_id__lt=F("second_id")), name="possible_duplicate_pair_ordered"
+            ),
         ]
         indexes = [models.Index(fields=["content_type", "state", "-score"])]
 
@@ -51,7 +53,7 @@ class Merge(models.Model):
     """The merge of one record into another. The journal holds the undo data and is cleared by an undo."""
 
     content_type = models.ForeignKey(ContentType, models.CASCADE, related_name="+", verbose_name="genre")
-    kept_id = models.BigIntegerField("fiche gardée", db_index=True)
+    survivor_id = models.BigIntegerField("fiche gardée", db_index=True)
     absorbed_id = models.BigIntegerField("fiche absorbée", db_index=True)
     journal = models.JSONField(null=True, encoder=DjangoJSONEncoder, editable=False)
     merged_by = models.ForeignKey(
@@ -70,7 +72,7 @@ class Merge(models.Model):
         permissions = [("merge_organisation", "Fusionner organisations")]
 
     def __str__(self):
-        return f"{self.content_type.name} n° {self.absorbed_id} → n° {self.kept_id}"
+        return f"{self.content_type.name} n° {self.absorbed_id} → n° {self.survivor_id}"
 
     @property
     def record_model(self) -> type[models.Model]:

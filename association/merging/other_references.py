@@ -5,7 +5,7 @@ from association.merging.registry import Relation
 
 #: The columns that hold record ids but are not changed by a merge, each with the reason.
 IGNORED_COLUMNS = {
-    ("backoffice.AuditEntry", "object_id"): "never rewritten: the kept record's history shows both",
+    ("backoffice.AuditEntry", "object_id"): "never rewritten: the surviving record's history shows both",
     ("backoffice.DeletedRecord", "object_id"): "what is in the bin is gone: nothing of it merges",
     ("backoffice.ImportRow", "object_id"): "what a file said stays; undoing it sees the record is gone",
     ("search.SearchEntry", "object_id"): "written again by the search when the record changes or goes",
@@ -13,9 +13,9 @@ IGNORED_COLUMNS = {
     ("backoffice.ImportEffect", "object_id"): "what a file wrote stays; undoing it sees the record is gone",
     ("links.Revocation", "target_id"): "a token names the record it was issued for, even after a merge",
     ("links.Revocation", "recipient_id"): "it is compared with the former keys of a person too",
-    ("merging.Suspicion", "first_id"): "services.suspicions makes them follow",
-    ("merging.Suspicion", "second_id"): "services.suspicions makes them follow",
-    ("merging.Merge", "kept_id"): "a merge says what it was about, even after another one",
+    ("merging.PossibleDuplicate", "first_id"): "services.possible_duplicates makes them follow",
+    ("merging.PossibleDuplicate", "second_id"): "services.possible_duplicates makes them follow",
+    ("merging.Merge", "survivor_id"): "a merge says what it was about, even after another one",
     ("merging.Merge", "absorbed_id"): "a merge says what it was about, even after another one",
 }
 
@@ -23,7 +23,7 @@ registry.register_relations_to_any_record(
     Relation(
         "outbox.Message",
         "recipient_id",
-        kind_field="recipient_type",
+        content_type_field="recipient_type",
         # A message waiting to leave leaves: that is no reason not to undo.
         watched=("recipient_type", "recipient_id"),
         singular="message envoyé",

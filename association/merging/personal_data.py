@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from django.db.models import Q, QuerySet
 
-from association.merging.models import Merge, Suspicion
+from association.merging.models import Merge, PossibleDuplicate
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
@@ -23,7 +23,7 @@ def get_merged_person_ids(person_id: int) -> set[int]:
     keys, size = {person_id}, 0
     while len(keys) > size:  # An absorbed record may itself have absorbed others.
         size = len(keys)
-        chained = Merge.objects.filter(kept_id__in=keys, undone_at=None, **PERSON_TYPE_FILTER)
+        chained = Merge.objects.filter(survivor_id__in=keys, undone_at=None, **PERSON_TYPE_FILTER)
         keys |= set(chained.values_list("absorbed_id", flat=True))
     return keys
 
@@ -33,7 +33,7 @@ def get_former_account_ids(person_id: int | None) -> list[int]:
     if not person_id:
         return []
     merges = Merge.objects.filter(
-        kept_id__in=get_merged_person_ids(person_id), journal__isnull=False, **PERSON_TYPE_FILTER
+        survivor_id__in=get_merged_person_ids(person_id), journal__isnull=False, **PERSON_TYPE_FILTER
     )
     return [key for merge in merges for key in get_journal_account_ids(merge.journal)]
 
@@ -46,7 +46,7 @@ def get_journal_account_ids(journal: dict) -> list[int]:
 def own_merges_q(subject: Subject) -> Q:
     """Return a filter for the merges of a person's record and of the records that it absorbed."""
     keys = get_merged_person_ids(subject.person_id) if subject.person_id else ()
-    return Q(Q(kept_id__in=keys) | Q(absorbed_id__in=keys), **PERSON_TYPE_FILTER)
+    return Q(Q(survivor_id__in=keys) | Q(absorbed_id__in=keys), **PERSON_TYPE_FILTER)
 
 
 def get_subject_merges(subject: Subject) -> QuerySet[Merge]:
@@ -100,9 +100,9 @@ def erase_from_merges(rows: QuerySet[Merge], subject: Subject) -> None:
         merge.save(update_fields=["journal"])
 
 
-def get_subject_suspicions(subject: Subject) -> QuerySet[Suspicion]:
+def get_subject_suspicions(subject: Subject) -> QuerySet[PossibleDuplicate]:
     either = Q(first_id=subject.person_id or 0) | Q(second_id=subject.person_id or 0)
-    return Suspicion.objects.filter(either, **PERSON_TYPE_FILTER)
+    return PossibleDuplicate.objects.filter(either, **PERSON_TYPE_FILTER)
 
 
 declare_table(
@@ -116,7 +116,7 @@ declare_table(
     erase=erase_from_merges,
 )
 declare_table(
-    "merging.Suspicion",
+    "merging.PossibleDuplicate",
     "Fiches qui se ressemblent : leurs numéros et les raisons, sans aucune valeur",
     why="Ne pas écrire deux fois à la même personne",
     kept="Tant que les deux fiches existent",

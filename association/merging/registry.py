@@ -32,8 +32,8 @@ class RecordLabels:
     """The French names of a kind of record, such as « personnes », « la personne », « cette personne »."""
 
     plural: str
-    the: str
-    this: str
+    definite: str
+    demonstrative: str
     #: The URL segment, as in /admin/doublons/personnes/.
     slug: str
 
@@ -44,20 +44,20 @@ class MergeField:
 
     Attributes:
         read: read(record) returns the values to compare when they are not columns of the record. The plan of
-            a relation must then apply the choice (Sides.compared).
-        shown: shown(record) formats the value. By default, the columns are shown as on a detail page.
-        both: Whether the two texts can both be kept, one after the other.
-        fuller: fuller(kept_values, absorbed_values) returns whether to propose the absorbed record's values
-            in a conflict.
+            a relation must then apply the choice (MergeSides.compared).
+        display: display(record) formats the value. By default, the columns are shown as on a detail page.
+        can_keep_both: Whether the two texts can both be kept, one after the other.
+        is_absorbed_better: is_absorbed_better(survivor_values, absorbed_values) returns whether to propose
+            the absorbed record's values in a conflict.
     """
 
     code: str
     label: str
     columns: tuple[str, ...] = ()
     read: Callable | None = None
-    shown: Callable | None = None
-    both: bool = False
-    fuller: Callable = is_second_more_complete
+    display: Callable | None = None
+    can_keep_both: bool = False
+    is_absorbed_better: Callable = is_second_more_complete
 
 
 @dataclass(frozen=True)
@@ -68,25 +68,25 @@ class Relation:
         model: The label of the model.
         field: The column that refers to the record.
         plan: plan(sides) returns the steps (association.merging.steps). By default, every row moves to the
-            kept record.
+            surviving record.
         watched: The columns whose later change blocks an undo. None means all of them.
-        kind_field: The content type column, if the reference is generic.
+        content_type_field: The content type column, if the reference is generic.
         plural: The French name of the rows, such as « affiliations ». If empty, the screens do not mention
             them.
         related: The select_related paths that the plan's messages need.
-        against_undoing: against_undoing(rows) returns a French message if the kept record's rows block an
-            undo.
+        get_undo_blocker: get_undo_blocker(rows) returns a French message if the surviving record's rows block
+            an undo.
     """
 
     model: str
     field: str
     plan: Callable = move_all_rows
     watched: tuple[str, ...] | None = None
-    kind_field: str = ""
+    content_type_field: str = ""
     singular: str = ""
     plural: str = ""
     related: tuple[str, ...] = ()
-    against_undoing: Callable | None = None
+    get_undo_blocker: Callable | None = None
 
     @property
     def model_class(self) -> type[Model]:
@@ -122,42 +122,43 @@ class Mergeable:
         summary: summary(ids) returns {id: lines of a short description}.
         reasons: {reason code: French label}.
         derived: The columns computed from others, which prepare(record) fills in.
-        settled: {column: function(kept, absorbed)} for the columns that the user does not choose.
-        obstacles: obstacles(kept, absorbed, values) returns French messages that block the merge. values
-            holds the kept record's columns after the merge.
-        deeds: deeds(kept, absorbed, chosen) returns steps that belong to no relation, such as Obstacle or
-            Change.
-        remember: remember(kept, absorbed) reads, before a merge or an undo, the state that the next two hooks
-            receive.
-        afterwards: afterwards(kept, remembered) runs after the merge.
-        separated: separated(kept, absorbed, remembered, merged_at) runs after an undo.
-        credit: credit(record) returns a sortable measure of how well the record was verified. In a conflict,
-            the values of the better verified record are proposed.
+        automatic_values: {column: function(survivor, absorbed)} for the columns that the user does not
+            choose.
+        obstacles: obstacles(survivor, absorbed, values) returns French messages that block the merge. values
+            holds the surviving record's columns after the merge.
+        extra_steps: extra_steps(survivor, absorbed, chosen) returns steps that belong to no relation, such as
+            Obstacle or Change.
+        snapshot: snapshot(survivor, absorbed) reads, before a merge or an undo, the state that the next two
+            hooks receive.
+        after_merge: after_merge(survivor, snapshot) runs after the merge.
+        after_undo: after_undo(survivor, absorbed, snapshot, merged_at) runs after an undo.
+        verification_rank: verification_rank(record) returns a sortable measure of how well the record was
+            verified. In a conflict, the values of the better verified record are proposed.
         unwatched: The columns whose later change does not block an undo.
-        instead: French advice on what staff can do when a merge cannot be undone.
-        told: French text that says who is notified of a merge.
+        undo_advice: French advice on what staff can do when a merge cannot be undone.
+        notification_text: French text that says who is notified of a merge.
     """
 
     label: str
     permission: str
-    words: RecordLabels
-    choices: tuple[MergeField, ...]
+    labels: RecordLabels
+    fields: tuple[MergeField, ...]
     detect: Callable
     summary: Callable
     reasons: dict
     derived: tuple[str, ...] = ()
-    settled: dict | None = None
+    automatic_values: dict | None = None
     prepare: Callable = lambda record: None
-    obstacles: Callable = lambda kept, absorbed, values: []
-    deeds: Callable = lambda kept, absorbed, chosen: []
-    remember: Callable = lambda kept, absorbed: None
-    afterwards: Callable = lambda kept, remembered: None
-    separated: Callable = lambda kept, absorbed, remembered, merged_at: None
-    credit: Callable = lambda record: 0
+    obstacles: Callable = lambda survivor, absorbed, values: []
+    extra_steps: Callable = lambda survivor, absorbed, chosen: []
+    snapshot: Callable = lambda survivor, absorbed: None
+    after_merge: Callable = lambda survivor, snapshot: None
+    after_undo: Callable = lambda survivor, absorbed, snapshot, merged_at: None
+    verification_rank: Callable = lambda record: 0
     select_related: tuple[str, ...] = ()
     unwatched: tuple[str, ...] = ()
-    instead: str = ""
-    told: str = ""
+    undo_advice: str = ""
+    notification_text: str = ""
 
     @property
     def model(self) -> type[Model]:
@@ -207,7 +208,7 @@ def get_mergeable(model: type[Model] | str) -> Mergeable:
 
 
 def get_mergeable_by_slug(slug: str) -> Mergeable | None:
-    return next((config for config in _mergeables.values() if config.words.slug == slug), None)
+    return next((config for config in _mergeables.values() if config.labels.slug == slug), None)
 
 
 def get_relations(model: type[Model] | str) -> list[Relation]:

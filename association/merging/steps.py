@@ -13,7 +13,7 @@ from association.merging import rules
 
 @dataclass
 class Move:
-    """A step that points rows at the kept record. changes is {column: value} for other columns to set."""
+    """A step that points rows at the survivor. changes is {column: value} for other columns to set."""
 
     rows: list
     changes: dict = field(default_factory=dict)
@@ -61,57 +61,57 @@ class Add:
 
 
 @dataclass
-class Collision:
+class ConflictNotice:
     """A French notice that tells the user how two conflicting rows are resolved."""
 
-    sentence: str
+    message: str
 
 
 @dataclass
 class Obstacle:
     """A French message that tells the user why the merge is not possible."""
 
-    sentence: str
+    message: str
 
 
 @dataclass(frozen=True)
-class Sides:
+class MergeSides:
     """The input of a relation's plan: the two records, and each one's rows in that table.
 
     Attributes:
         compared: {field code: FieldComparison}, which says whose value is taken for each field.
     """
 
-    kept: Model
+    survivor: Model
     absorbed: Model
-    kept_rows: list
+    survivor_rows: list
     absorbed_rows: list
     compared: dict
 
 
-def move_all_rows(sides: Sides) -> list[Move]:
-    """Point every row of the absorbed record at the kept record. This is the default plan."""
+def move_all_rows(sides: MergeSides) -> list[Move]:
+    """Point every row of the absorbed record at the surviving record. This is the default plan."""
     return [Move(sides.absorbed_rows)] if sides.absorbed_rows else []
 
 
 def drop_duplicates(
-    key: Callable[[Model], object], sentence: Callable[[Model], str] | None = None
-) -> Callable[[Sides], list]:
+    key: Callable[[Model], object], message: Callable[[Model], str] | None = None
+) -> Callable[[MergeSides], list]:
     """Return a plan that deletes the rows whose key is already taken, and moves the others.
 
     Args:
         key: Returns the uniqueness key of a row.
-        sentence: Returns the notice for a deleted row. If None, no notice is shown.
+        message: Returns the notice for a deleted row. If None, no notice is shown.
     """
 
     def plan(sides):
-        taken = {key(row): row for row in sides.kept_rows}
+        taken = {key(row): row for row in sides.survivor_rows}
         moved, steps = [], []
         for row in sides.absorbed_rows:
             if key(row) in taken:
                 steps.append(Drop(row, into=taken[key(row)]))
-                if sentence:
-                    steps.append(Collision(sentence(row)))
+                if message:
+                    steps.append(ConflictNotice(message(row)))
             else:
                 taken[key(row)] = row
                 moved.append(row)
@@ -134,7 +134,7 @@ class MergedPeriods:
 
 
 def merge_periods(
-    sides: Sides, key: Callable[[Model], object], fill: Iterable[str] = ()
+    sides: MergeSides, key: Callable[[Model], object], fill: Iterable[str] = ()
 ) -> list[MergedPeriods]:
     """Merge the overlapping periods of the two records, and return every surviving row.
 
@@ -145,18 +145,20 @@ def merge_periods(
         fill: The columns to copy from a deleted row when they are empty in the surviving one.
     """
     by_key = {}
-    for row in [*sides.kept_rows, *sides.absorbed_rows]:
+    for row in [*sides.survivor_rows, *sides.absorbed_rows]:
         by_key.setdefault(key(row), []).append(row)
-    merged, kept_ids = [], {row.pk for row in sides.kept_rows}
+    merged, survivor_ids = [], {row.pk for row in sides.survivor_rows}
     for rows in by_key.values():
         for group in rules.group_overlapping_periods([(row.start_on, row.end_on) for row in rows]):
             overlapping = [rows[position] for position in group]
-            kept_side = [row for row in overlapping if row.pk in kept_ids]
-            if len(kept_side) in (0, len(overlapping)):
+            survivor_side = [row for row in overlapping if row.pk in survivor_ids]
+            if len(survivor_side) in (0, len(overlapping)):
                 merged += [MergedPeriods(row, {}, []) for row in overlapping]
                 continue
             merged.append(
-                _combine_periods(kept_side[0], [row for row in overlapping if row is not kept_side[0]], fill)
+                _combine_periods(
+                    survivor_side[0], [row for row in overlapping if row is not survivor_side[0]], fill
+                )
             )
     return merged
 
@@ -176,21 +178,21 @@ def _combine_periods(row: Model, others: list[Model], fill: Iterable[str]) -> Me
     return MergedPeriods(row, changes, others)
 
 
-def get_period_steps(sides: Sides, merged_periods: list[MergedPeriods]) -> list[Drop | Change | Move]:
+def get_period_steps(sides: MergeSides, merged_periods: list[MergedPeriods]) -> list[Drop | Change | Move]:
     """Return the steps that apply merged periods. Deletions come first, to violate no constraint."""
-    kept_ids = {row.pk for row in sides.kept_rows}
+    survivor_ids = {row.pk for row in sides.survivor_rows}
     drops = [Drop(row, into=period.row) for period in merged_periods for row in period.dropped]
     changed = [
         Change(period.row, period.changes)
         for period in merged_periods
-        if period.changes and period.row.pk in kept_ids
+        if period.changes and period.row.pk in survivor_ids
     ]
     unchanged_rows = [
-        period.row for period in merged_periods if period.row.pk not in kept_ids and not period.changes
+        period.row for period in merged_periods if period.row.pk not in survivor_ids and not period.changes
     ]
     moves = [
         Move([period.row], period.changes)
         for period in merged_periods
-        if period.row.pk not in kept_ids and period.changes
+        if period.row.pk not in survivor_ids and period.changes
     ]
     return [*drops, *changed, *([Move(unchanged_rows)] if unchanged_rows else []), *moves]

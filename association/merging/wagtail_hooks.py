@@ -18,7 +18,9 @@ urlpatterns = [
     path("<int:pk>/reprendre/", backoffice.ReconsiderView.as_view(), name="merging_reconsider"),
     path("<slug:kind>/chercher/", backoffice.ScanView.as_view(), name="merging_scan"),
     path("<slug:kind>/<int:pk>/avec/", backoffice.MergeWithView.as_view(), name="merging_with"),
-    path("<slug:kind>/<int:kept>/<int:absorbed>/", backoffice.CompareView.as_view(), name="merging_compare"),
+    path(
+        "<slug:kind>/<int:survivor>/<int:absorbed>/", backoffice.CompareView.as_view(), name="merging_compare"
+    ),
 ]
 
 

@@ -23,12 +23,12 @@ class Town(NamedTuple):
     """A town with one of its postcodes.
 
     Attributes:
-        plain: The normalised name.
+        normalized_name: The normalised name.
         population: The whole town's population on the row of its first postcode, and 0 on the others.
     """
 
     postcode: str
-    plain: str
+    normalized_name: str
     name: str
     latitude: float
     longitude: float
@@ -55,11 +55,14 @@ def _find_town_cached(postcode: str, name: str, department: str) -> Town | None:
     matches = [
         town
         for town in get_department_towns(department)
-        if town.plain == name
-        or (town.postcode == postcode and (town.plain.startswith(name) or name.startswith(town.plain)))
+        if town.normalized_name == name
+        or (
+            town.postcode == postcode
+            and (town.normalized_name.startswith(name) or name.startswith(town.normalized_name))
+        )
     ]
     if matches:
-        return min(matches, key=lambda town: (town.postcode != postcode, town.plain != name))
+        return min(matches, key=lambda town: (town.postcode != postcode, town.normalized_name != name))
     return _find_merged_town(postcode, name, get_department_towns(department))
 
 
@@ -70,13 +73,21 @@ def _find_merged_town(postcode: str, name: str, towns: list[Town]) -> Town | Non
     several postcodes since the merger.
     """
     words = _get_distinctive_words(name)
-    prefixed = {town.plain: town for town in towns if words and town.plain.startswith(f"{name} ")}
+    prefixed = {
+        town.normalized_name: town for town in towns if words and town.normalized_name.startswith(f"{name} ")
+    }
     if len(prefixed) == 1:
         return next(iter(prefixed.values()))
     candidates = [
-        town for town in towns if town.postcode == postcode and words & _get_distinctive_words(town.plain)
+        town
+        for town in towns
+        if town.postcode == postcode and words & _get_distinctive_words(town.normalized_name)
     ]
-    return max(candidates, key=lambda town: sum(other.plain == town.plain for other in towns), default=None)
+    return max(
+        candidates,
+        key=lambda town: sum(other.normalized_name == town.normalized_name for other in towns),
+        default=None,
+    )
 
 
 def _get_distinctive_words(name: str) -> set[str]:
@@ -87,9 +98,9 @@ def _get_distinctive_words(name: str) -> set[str]:
 def find_department_for_town(town: str, departments: Iterable[str]) -> str | None:
     """Return the code of the only given department that has a town of this name, otherwise None."""
     matches = {code: match for code in departments if (match := find_town("", town, code))}
-    codes = [code for code, match in matches.items() if match.plain == normalize_town_name(town)] or list(
-        matches
-    )
+    codes = [
+        code for code, match in matches.items() if match.normalized_name == normalize_town_name(town)
+    ] or list(matches)
     return codes[0] if len(codes) == 1 else None
 
 
@@ -125,7 +136,7 @@ def suggest_towns(text: str, departments: Iterable[str]) -> list[Town]:
     """
     typed, by_name = f" {normalize_town_name(text)} ", {}
     for town in (town for code in departments for town in get_department_towns(code)):
-        by_name.setdefault(town.plain, {}).setdefault(get_postcode_department(town.postcode), town)
+        by_name.setdefault(town.normalized_name, {}).setdefault(get_postcode_department(town.postcode), town)
     names = sorted((name for name in by_name if f" {name} " in typed), key=len, reverse=True)
     names = list(dict.fromkeys([*get_close_matches(typed.strip(), by_name, 4, 0.78), *names]))
     return [town for name in names for town in by_name[name].values()][:6]
@@ -141,7 +152,9 @@ def get_official_town_name(postcode: str, town: str, department: str = "") -> st
     A name with more detail than the official one, such as « Lyon 3e », keeps its words.
     """
     known = find_town(postcode, town, department)
-    return known.name if known and _normalize_abbreviations(town) == known.plain else recase_town(town)
+    return (
+        known.name if known and _normalize_abbreviations(town) == known.normalized_name else recase_town(town)
+    )
 
 
 def normalize_town_name(town: str) -> str:

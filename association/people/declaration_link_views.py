@@ -57,10 +57,10 @@ class RequestedDeclarationView(BaseDeclarationLinkView):
     """The form for a declaration that the network requested. It never shows earlier declarations."""
 
     url_name = "declaration_asked"
-    template_name = "people/declaration_asked.html"
+    template_name = "people/declaration_request.html"
     link_class = DeclarationLink
     target_name = "person"
-    invalid_link_template = "people/declaration_asked_over.html"
+    invalid_link_template = "people/declaration_request_expired.html"
 
     def get_context_data(self, **kwargs):
         defaults = {"links": build_link_formset(), "nothing": False, "error": ""}
@@ -75,5 +75,5 @@ class RequestedDeclarationView(BaseDeclarationLinkView):
             nothing_to_declare=nothing_to_declare,
             links=links,
             source=InterestDeclaration.Source.LINK,
-            known_at=self.personal_link.data,
+            declarant_email_hash=self.personal_link.data,
         )

@@ -1,6 +1,6 @@
 """The registry of handlers that end what a person holds when they die or leave the profession.
 
-Each app registers its handlers in its person_gone.py:
+Each app registers its handlers in its departure_hooks.py:
 
     register(TermDepartureHandler("seats", mandates, {"holder": "plus de titulaire"}))
 
@@ -28,19 +28,19 @@ class DepartureHandler:
     """The base class for ending one type of thing that a person holds, and for restoring it.
 
     Attributes:
-        code: The key under which its undo data is stored in `Person.ended_rows`.
+        code: The key under which its undo data is stored in `Person.departure_undo_data`.
     """
 
     code = ""
     #: Whether this carries voting rights. If so, the person is told by e-mail that it has ended, in case the
     #: death or departure was recorded wrongly.
-    votes = False
+    carries_vote = False
 
-    def lines(self, person: Person) -> list[str]:
+    def describe(self, person: Person) -> list[str]:
         """Return a French description of each item that would end."""
         return []
 
-    def vacant(self, person: Person) -> list[str]:
+    def describe_vacancies(self, person: Person) -> list[str]:
         """Return a French description of each role that somebody else would have to take over."""
         return []
 
@@ -48,10 +48,10 @@ class DepartureHandler:
         """End the items on a date (exclusive).
 
         Returns:
-            The JSON-serialisable undo data for give_back(), or None if there is nothing to restore.
+            The JSON-serialisable undo data for restore(), or None if there is nothing to restore.
         """
 
-    def give_back(self, person: Person, kept: Any, user: User | None) -> list[str]:
+    def restore(self, person: Person, undo_data: Any, user: User | None) -> list[str]:
         """Undo end(), given the data it returned. Return a French sentence for each item not restored."""
         return []
 
@@ -60,17 +60,18 @@ class InvitationDepartureHandler(DepartureHandler):
     """A handler that deletes a person's invitations to upcoming meetings.
 
     Args:
-        invited: A function that returns those invitations for a person. Each has a `meeting` attribute.
+        get_invitations: A function that returns those invitations for a person. Each has a `meeting`
+            attribute.
     """
 
-    def __init__(self, code: str, invited: Callable[[Person], QuerySet]) -> None:
-        self.code, self.invited = code, invited
+    def __init__(self, code: str, get_invitations: Callable[[Person], QuerySet]) -> None:
+        self.code, self.get_invitations = code, get_invitations
 
-    def lines(self, person):
-        return [f"Invitation à « {row.meeting} »" for row in self.invited(person)]
+    def describe(self, person):
+        return [f"Invitation à « {row.meeting} »" for row in self.get_invitations(person)]
 
     def end(self, person, on, user):
-        self.invited(person).delete()
+        self.get_invitations(person).delete()
 
 
 class TermDepartureHandler(DepartureHandler):
@@ -78,27 +79,33 @@ class TermDepartureHandler(DepartureHandler):
 
     Args:
         terms: The service that manages these terms.
-        missing: Role code → the French warning shown when nobody would hold that role in a body any more.
+        vacancy_labels: Role code → the French warning shown when nobody would hold that role in a body any
+            more.
     """
 
     def __init__(
-        self, code: str, terms: TermService, missing: Mapping[str, str], *, votes: bool = False
+        self, code: str, terms: TermService, vacancy_labels: Mapping[str, str], *, carries_vote: bool = False
     ) -> None:
-        self.code, self.terms, self.missing, self.votes = code, terms, missing, votes
+        self.code, self.terms, self.vacancy_labels, self.carries_vote = (
+            code,
+            terms,
+            vacancy_labels,
+            carries_vote,
+        )
 
-    def lines(self, person):
+    def describe(self, person):
         return [f"{self._role(row)}, {self._place(row)}" for row in self.terms.held_by(person)]
 
-    def vacant(self, person):
+    def describe_vacancies(self, person):
         sole_terms = [row for row in self.terms.held_by(person) if row.holds() and self._is_sole_holder(row)]
-        return [f"{self._place(row)} : {self.missing[self._code(row)]}" for row in sole_terms]
+        return [f"{self._place(row)} : {self.vacancy_labels[self._code(row)]}" for row in sole_terms]
 
     def end(self, person, on, user):
         return [[row.pk, serialize_row(row)] for row in self.terms.end_all(person=person, on=on, user=user)]
 
-    def give_back(self, person, kept, user):
+    def restore(self, person, undo_data, user):
         failures = []
-        for pk, values in kept:
+        for pk, values in undo_data:
             row = self.terms.model(
                 pk=pk, **deserialize_values(self.terms.model, values) | {"person_id": person.pk}
             )
@@ -125,7 +132,7 @@ class TermDepartureHandler(DepartureHandler):
 
     def _is_sole_holder(self, row: Model) -> bool:
         """Return whether the role must be filled and nobody else holds it in the same body."""
-        if self._code(row) not in self.missing:
+        if self._code(row) not in self.vacancy_labels:
             return False
         same_role = {self.terms.within: self._place(row), self.terms.role: self._code(row)}
         return not type(row).objects.active().filter(**same_role).exclude(pk=row.pk).exists()
@@ -146,9 +153,9 @@ def _follow_merges(row: Model) -> None:
 _handlers = []
 
 
-def register(ending: DepartureHandler) -> None:
+def register(handler: DepartureHandler) -> None:
     """Register a handler to run when a person dies or leaves the profession."""
-    _handlers.append(ending)
+    _handlers.append(handler)
 
 
 def get_departure_handlers() -> tuple[DepartureHandler, ...]:

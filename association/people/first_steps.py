@@ -22,7 +22,7 @@ def has_affiliations() -> bool:
     "Inviter un deuxième administrateur",
     "staff_invite",
     rank=110,
-    permission="people.manage_roleholding",
+    permission="people.manage_roleassignment",
     about="Si vous perdez votre téléphone, quelqu’un d’autre a les clés. Confiez-lui le rôle "
     f"« {Role.NETWORK_ADMINISTRATOR.label} ».",
 )

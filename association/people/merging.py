@@ -10,12 +10,12 @@ from association.merging import registry
 from association.merging.registry import Mergeable, MergeField, RecordLabels, Relation
 from association.merging.steps import (
     Change,
-    Collision,
+    ConflictNotice,
     Drop,
     MergedPeriods,
+    MergeSides,
     Move,
     Obstacle,
-    Sides,
     drop_duplicates,
     get_period_steps,
     merge_periods,
@@ -54,18 +54,18 @@ def get_account_email(person: Person) -> str:
     return person.user.email
 
 
-CHOICES = (
+MERGE_FIELDS = (
     MergeField("name", "Prénom et nom", ("first_name", "last_name")),
     MergeField("title", "Civilité", ("title",)),
     MergeField("gender", "Genre", ("gender",)),
     MergeField("rpps", "N° RPPS", ("rpps",)),
     MergeField(
-        "user", "Compte", ("user",), shown=get_account_email, fuller=operator.gt
+        "user", "Compte", ("user",), display=get_account_email, is_absorbed_better=operator.gt
     ),  # Proposes the older account.
     MergeField("phone", "Téléphone", ("phone",)),
     MergeField("palliative_care", "Soins palliatifs", ("palliative_care",)),
     MergeField("source", "Source", ("source",)),
-    MergeField("notes", "Notes internes", ("notes",), both=True),
+    MergeField("notes", "Notes internes", ("notes",), can_keep_both=True),
 )
 
 
@@ -92,36 +92,36 @@ def get_trust_rank(person: Person) -> tuple[int, int]:
     return (-unverified_count, -person.pk if is_external else 0)
 
 
-def merge_to_confirm(kept: Person, absorbed: Person) -> str:
+def merge_to_confirm(survivor: Person, absorbed: Person) -> str:
     """Return what staff must still verify after a merge. If the records differ, it is the work details."""
-    values = {kept.to_confirm, absorbed.to_confirm}
+    values = {survivor.to_confirm, absorbed.to_confirm}
     return values.pop() if len(values) == 1 else Person.ToConfirm.WORK
 
 
-def get_merge_obstacles(kept: Person, absorbed: Person, values: dict) -> list[str]:
+def get_merge_obstacles(survivor: Person, absorbed: Person, values: dict) -> list[str]:
     """Return the French reason why two people cannot be merged, as a list that is empty if they can."""
-    if kept.is_erased or absorbed.is_erased:
+    if survivor.is_erased or absorbed.is_erased:
         return ["Une fiche effacée ne se fusionne pas : ce qui en reste n’est plus à personne."]
-    if kept.has_departed() != absorbed.has_departed():
-        departed, other = (kept, absorbed) if kept.has_departed() else (absorbed, kept)
+    if survivor.has_departed() != absorbed.has_departed():
+        departed, other = (survivor, absorbed) if survivor.has_departed() else (absorbed, survivor)
         return [
             f"{departed.departure_message} Notez-le aussi sur l’autre "
             f"fiche ({other.reference}), puis fusionnez."
         ]
-    if kept.has_departed() and (kept.user_id or absorbed.user_id):
+    if survivor.has_departed() and (survivor.user_id or absorbed.user_id):
         return [
             "Un compte lirait les deux fiches, et qui est parti n’en serait pas prévenu. Annulez d’abord le "
             "départ sur chacune."
         ]
-    if kept.has_departed() and get_email_before_departure(absorbed) not in (
+    if survivor.has_departed() and get_email_before_departure(absorbed) not in (
         None,
-        get_email_before_departure(kept),
+        get_email_before_departure(survivor),
     ):
         return [
             "Le réseau n’écrivait pas à la même adresse aux deux fiches, et qui est parti ne serait pas "
             "prévenu du changement. Annulez d’abord le départ sur chacune."
         ]
-    if kept.rpps and absorbed.rpps and kept.rpps != absorbed.rpps:
+    if survivor.rpps and absorbed.rpps and survivor.rpps != absorbed.rpps:
         return [
             "Ces deux fiches ont des numéros RPPS différents : ce sont deux personnes. "
             "Si un numéro est faux, corrigez-le d’abord."
@@ -129,8 +129,8 @@ def get_merge_obstacles(kept: Person, absorbed: Person, values: dict) -> list[st
     return []
 
 
-def plan_email_merge(sides: Sides) -> list:
-    """Return the merge steps that leave one row per e-mail address and keep the kept record's preferred one.
+def plan_email_merge(sides: MergeSides) -> list:
+    """Return the merge steps that leave one row per e-mail address and keep the survivor's preferred one.
 
     An address that a member or an applicant entered for somebody else may belong to anybody, so it must be
     verified again unless the other record also has it. The same applies to the addresses of an unverified
@@ -139,20 +139,20 @@ def plan_email_merge(sides: Sides) -> list:
     The merge is blocked if both records have only such addresses, because nothing shows which is right. It is
     also blocked if no usable address would remain, because the person would no longer receive e-mail.
     """
-    kept_by_address = {row.address.lower(): row for row in sides.kept_rows}
-    shared_addresses = kept_by_address.keys() & {
-        row.address.lower() for row in sides.absorbed_rows if not row.awaits_proof
+    survivor_by_address = {row.address.lower(): row for row in sides.survivor_rows}
+    shared_addresses = survivor_by_address.keys() & {
+        row.address.lower() for row in sides.absorbed_rows if not row.awaits_verification
     }
-    shared_addresses -= {address for address, row in kept_by_address.items() if row.awaits_proof}
-    all_rows = (*sides.kept_rows, *sides.absorbed_rows)
+    shared_addresses -= {address for address, row in survivor_by_address.items() if row.awaits_verification}
+    all_rows = (*sides.survivor_rows, *sides.absorbed_rows)
     both_from_third_parties = all(
-        side.source in PersonEmail.THIRD_PARTY_SOURCES for side in (sides.kept, sides.absorbed)
+        side.source in PersonEmail.THIRD_PARTY_SOURCES for side in (sides.survivor, sides.absorbed)
     )
     if (
         all_rows
         and both_from_third_parties
         and not shared_addresses
-        and all(row.is_unverified_third_party or row.awaits_proof for row in all_rows)
+        and all(row.is_unverified_third_party or row.awaits_verification for row in all_rows)
     ):
         return [Obstacle(NO_VERIFIED_EMAIL_MESSAGE)]
     pending_values = {"source": PersonEmail.FROM_SPACE, "preferred": False, "verified_at": None}
@@ -162,68 +162,72 @@ def plan_email_merge(sides: Sides) -> list:
         if row.is_unverified_third_party or row.person_id == get_closed_unverified_pk(sides)
     ]
     if reliable := {
-        row.address.lower() for row in all_rows if row not in doubtful_rows and not row.awaits_proof
+        row.address.lower() for row in all_rows if row not in doubtful_rows and not row.awaits_verification
     }:
         shared_addresses &= reliable  # One impostor may have given the same address twice.
     doubtful_rows = [row for row in doubtful_rows if row.address.lower() not in shared_addresses]
-    lost_addresses = ", ".join(sorted({row.address for row in doubtful_rows if not row.awaits_proof}))
-    if lost_addresses and all(row in doubtful_rows or row.awaits_proof for row in all_rows):
+    lost_addresses = ", ".join(sorted({row.address for row in doubtful_rows if not row.awaits_verification}))
+    if lost_addresses and all(row in doubtful_rows or row.awaits_verification for row in all_rows):
         return [Obstacle(NO_EMAIL_LEFT_MESSAGE.format(lost_addresses))]
-    has_preferred = any(row.preferred for row in sides.kept_rows if row not in doubtful_rows)
+    has_preferred = any(row.preferred for row in sides.survivor_rows if row not in doubtful_rows)
     drops, changes, moves = (
         [],
-        [Change(row, pending_values) for row in sides.kept_rows if row in doubtful_rows],
+        [Change(row, pending_values) for row in sides.survivor_rows if row in doubtful_rows],
         [],
     )
     for row in sides.absorbed_rows:
-        kept_row = kept_by_address.get(row.address.lower())
-        if kept_row is None and row in doubtful_rows:
+        survivor_row = survivor_by_address.get(row.address.lower())
+        if survivor_row is None and row in doubtful_rows:
             moves.append(Move([row], pending_values))
             continue
-        if kept_row is None:
+        if survivor_row is None:
             moves.append(Move([row], {"preferred": False} if row.preferred and has_preferred else {}))
             has_preferred = has_preferred or row.preferred
             continue
-        drops.append(Drop(row, into=kept_row))
-        if row in doubtful_rows or (kept_row in doubtful_rows and row.awaits_proof):
+        drops.append(Drop(row, into=survivor_row))
+        if row in doubtful_rows or (survivor_row in doubtful_rows and row.awaits_verification):
             continue
-        if kept_row in doubtful_rows:  # The remaining row takes the status of the more reliable one.
+        if survivor_row in doubtful_rows:  # The remaining row takes the status of the more reliable one.
             reliable = {name: getattr(row, name) for name in pending_values}
             reliable["preferred"] = row.preferred and not has_preferred
-            changes = [item for item in changes if item.row != kept_row] + [Change(kept_row, reliable)]
+            changes = [item for item in changes if item.row != survivor_row] + [
+                Change(survivor_row, reliable)
+            ]
             has_preferred = has_preferred or row.preferred
             continue
         # An unverified row must not downgrade what the network already knew about the address.
         reliable_rows = [
-            item for item in (kept_row, row) if not (item.awaits_proof or item.is_unverified_third_party)
-        ] or [kept_row]
+            item
+            for item in (survivor_row, row)
+            if not (item.awaits_verification or item.is_unverified_third_party)
+        ] or [survivor_row]
         merged_values = {
-            "verified_at": kept_row.verified_at or row.verified_at,
+            "verified_at": survivor_row.verified_at or row.verified_at,
             "source": next((item.source for item in reliable_rows if item.source), ""),
-            "preferred": kept_row.preferred or (row.preferred and not has_preferred),
+            "preferred": survivor_row.preferred or (row.preferred and not has_preferred),
         }
         has_preferred = has_preferred or merged_values["preferred"]
         if change := {
-            name: value for name, value in merged_values.items() if value != getattr(kept_row, name)
+            name: value for name, value in merged_values.items() if value != getattr(survivor_row, name)
         }:
-            changes.append(Change(kept_row, change))
+            changes.append(Change(survivor_row, change))
     return [
         *drops,
         *changes,
         *moves,
-        *([Collision(EMAIL_SUSPENDED_MESSAGE.format(lost_addresses))] if lost_addresses else []),
+        *([ConflictNotice(EMAIL_SUSPENDED_MESSAGE.format(lost_addresses))] if lost_addresses else []),
     ]
 
 
-def get_closed_unverified_pk(sides: Sides) -> int | None:
+def get_closed_unverified_pk(sides: MergeSides) -> int | None:
     """Return the id of the person whose account the merge closes, if their identity was never verified."""
-    if not (sides.kept.user_id and sides.absorbed.user_id):
+    if not (sides.survivor.user_id and sides.absorbed.user_id):
         return None
-    closed = sides.kept if sides.compared["user"].taken == "absorbed" else sides.absorbed
+    closed = sides.survivor if sides.compared["user"].taken == "absorbed" else sides.absorbed
     return closed.pk if closed.has_unverified_identity else None
 
 
-def plan_affiliation_merge(sides: Sides) -> list:
+def plan_affiliation_merge(sides: MergeSides) -> list:
     """Return the merge steps that combine duplicate affiliations and leave one open-ended one as main."""
     same_job_organisations = find_same_job_organisations(sides)
     periods = merge_periods(
@@ -234,9 +238,9 @@ def plan_affiliation_merge(sides: Sides) -> list:
         ),
         fill=("function", "service", "practice_mode", "source", "confirmed_on"),
     )
-    kept_pks = {row.pk for row in sides.kept_rows}
+    survivor_pks = {row.pk for row in sides.survivor_rows}
     main_candidates = [
-        (row.pk not in kept_pks, index)
+        (row.pk not in survivor_pks, index)
         for index, period in enumerate(periods)
         for row in (period.row, *period.dropped)
         if row.main and row.end_on is None
@@ -248,24 +252,24 @@ def plan_affiliation_merge(sides: Sides) -> list:
             period.changes["main"] = is_main
     return [
         *get_period_steps(sides, periods),
-        *map(Collision, describe_affiliation_merge(periods, main_index, main_candidates)),
+        *map(ConflictNotice, describe_affiliation_merge(periods, main_index, main_candidates)),
     ]
 
 
-def find_same_job_organisations(sides: Sides) -> set[int]:
+def find_same_job_organisations(sides: MergeSides) -> set[int]:
     """Return the ids of organisations where each record has one job title and at least one is blank.
 
     Both records are then taken to describe the same job.
     """
-    kept_functions, absorbed_functions = (
-        group_functions_by_organisation(sides.kept_rows),
+    survivor_functions, absorbed_functions = (
+        group_functions_by_organisation(sides.survivor_rows),
         group_functions_by_organisation(sides.absorbed_rows),
     )
     return {
         organisation
-        for organisation in kept_functions.keys() & absorbed_functions.keys()
-        if len(kept_functions[organisation]) == len(absorbed_functions[organisation]) == 1
-        and "" in kept_functions[organisation] | absorbed_functions[organisation]
+        for organisation in survivor_functions.keys() & absorbed_functions.keys()
+        if len(survivor_functions[organisation]) == len(absorbed_functions[organisation]) == 1
+        and "" in survivor_functions[organisation] | absorbed_functions[organisation]
     }
 
 
@@ -292,11 +296,11 @@ def describe_affiliation_merge(
         yield f"L’affiliation principale reste « {periods[main_index].row} »."
 
 
-def make_self_reported_plan(description: str) -> Callable[[Sides], list]:
+def make_self_reported_plan(description: str) -> Callable[[MergeSides], list]:
     """Return a merge plan for rows that people submit themselves, such as consents.
 
-    All rows move to the kept record. Staff are warned if some come from an unverified account that the merge
-    closes.
+    All rows move to the surviving record. Staff are warned if some come from an unverified account that the
+    merge closes.
 
     Args:
         description: The French name of the rows, for that warning.
@@ -304,18 +308,18 @@ def make_self_reported_plan(description: str) -> Callable[[Sides], list]:
 
     def plan(sides):
         unverified_pk = get_closed_unverified_pk(sides)
-        if not any(row.person_id == unverified_pk for row in (*sides.kept_rows, *sides.absorbed_rows)):
+        if not any(row.person_id == unverified_pk for row in (*sides.survivor_rows, *sides.absorbed_rows)):
             return move_all_rows(sides)
         warning = (
             f"Le compte qui est fermé, que personne n’a reconnu, a donné {description} : cela comptera pour "
             "la fiche gardée. Si ce n’est pas la même personne, ne fusionnez pas."
         )
-        return [*move_all_rows(sides), Collision(warning)]
+        return [*move_all_rows(sides), ConflictNotice(warning)]
 
     return plan
 
 
-def plan_profile_merge(sides: Sides) -> list:
+def plan_profile_merge(sides: MergeSides) -> list:
     """Return the merge steps that leave one public profile.
 
     If it comes from an unverified account that the merge closes, it is unpublished until the person publishes
@@ -323,11 +327,11 @@ def plan_profile_merge(sides: Sides) -> list:
     """
     notice = "Chacune a une fiche publique : celle de la fiche gardée reste, l’autre disparaît du site."
     steps = drop_duplicates(lambda row: "one", lambda row: notice)(sides)
-    remaining = next(iter(sides.kept_rows or sides.absorbed_rows), None)
+    remaining = next(iter(sides.survivor_rows or sides.absorbed_rows), None)
     if remaining is None or remaining.person_id != get_closed_unverified_pk(sides) or not remaining.published:
         return steps
     unpublish = {"published": False}
-    return [*steps, Change(remaining, unpublish)] if sides.kept_rows else [Move([remaining], unpublish)]
+    return [*steps, Change(remaining, unpublish)] if sides.survivor_rows else [Move([remaining], unpublish)]
 
 
 RELATIONS = (
@@ -411,31 +415,32 @@ registry.register(
     Mergeable(
         label="people.Person",
         permission="people.merge_person",
-        words=RecordLabels("personnes", "la personne", "cette personne", "personnes"),
-        choices=CHOICES,
+        labels=RecordLabels("personnes", "la personne", "cette personne", "personnes"),
+        fields=MERGE_FIELDS,
         detect=find_duplicates,
         summary=get_person_summaries,
         reasons=REASONS,
         derived=("search_text", "name_key"),
-        settled={
+        automatic_values={
             "profile_confirmed_on": pick_latest("profile_confirmed_on"),
-            "handed_back_at": pick_latest("handed_back_at"),
+            "links_revoked_at": pick_latest("links_revoked_at"),
             "to_confirm": merge_to_confirm,
-            "gone_on": lambda kept, absorbed: kept.gone_on,
-            "gone_because": lambda kept, absorbed: kept.gone_because,
-            "ended_rows": lambda kept, absorbed: kept.ended_rows,
+            "departed_on": lambda survivor, absorbed: survivor.departed_on,
+            "departure_reason": lambda survivor, absorbed: survivor.departure_reason,
+            "departure_undo_data": lambda survivor, absorbed: survivor.departure_undo_data,
         },
         prepare=Person.prepare_for_save,
         obstacles=get_merge_obstacles,
-        deeds=plan_account_and_link_steps,
-        remember=snapshot_emails,
-        afterwards=notify_of_merge,
-        separated=handle_merge_undone,
-        credit=get_trust_rank,
+        extra_steps=plan_account_and_link_steps,
+        snapshot=snapshot_emails,
+        after_merge=notify_of_merge,
+        after_undo=handle_merge_undone,
+        verification_rank=get_trust_rank,
         select_related=("user",),
-        unwatched=("profile_confirmed_on", "handed_back_at", "updated_at"),
-        told="Si le réseau a déjà écrit à l’une des deux fiches, la personne est prévenue par e-mail.",
-        instead="Si la fiche a reçu le compte de quelqu’un d’autre, reprenez-la-lui : « Détacher "
+        unwatched=("profile_confirmed_on", "links_revoked_at", "updated_at"),
+        notification_text="Si le réseau a déjà écrit à l’une des deux fiches, "
+        "la personne est prévenue par e-mail.",
+        undo_advice="Si la fiche a reçu le compte de quelqu’un d’autre, reprenez-la-lui : « Détacher "
         "ce compte », sur la fiche.",
     )
 )

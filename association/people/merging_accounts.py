@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 
 from association.merging.steps import (
     Change,
-    Collision,
+    ConflictNotice,
     Obstacle,
 )
 from association.people.models import Person, PersonEmail, User
@@ -28,17 +28,19 @@ from cms.security import security_log
 from cms.security.models import SecurityEvent
 
 
-def plan_account_merge(kept: Person, absorbed: Person, compared: dict) -> list:
+def plan_account_merge(survivor: Person, absorbed: Person, compared: dict) -> list:
     """Return the merge steps for accounts. If both records have one, one is kept and the other is closed.
 
     The merge is blocked if the account to close has a staff role, so that a merge never removes a role.
     """
-    if not (kept.user_id and absorbed.user_id):
+    if not (survivor.user_id and absorbed.user_id):
         return (
-            check_account_takeover(kept, absorbed) if kept.user_id else check_account_takeover(absorbed, kept)
+            check_account_takeover(survivor, absorbed)
+            if survivor.user_id
+            else check_account_takeover(absorbed, survivor)
         )
-    closed = kept.user if compared["user"].taken == "absorbed" else absorbed.user
-    unexpired_roles = closed.role_holdings.filter(ends_after_q(today()))
+    closed = survivor.user if compared["user"].taken == "absorbed" else absorbed.user
+    unexpired_roles = closed.role_assignments.filter(ends_after_q(today()))
     if closed.is_superuser or closed.groups.exists() or unexpired_roles.exists():
         return [
             Obstacle(
@@ -46,9 +48,9 @@ def plan_account_merge(kept: Person, absorbed: Person, compared: dict) -> list:
                 "son rôle d’abord."
             )
         ]
-    owner, other = (absorbed, kept) if closed == kept.user else (kept, absorbed)
+    owner, other = (absorbed, survivor) if closed == survivor.user else (survivor, absorbed)
     steps = [
-        Collision(f"Le compte {closed.email} est fermé : une personne n’en a qu’un."),
+        ConflictNotice(f"Le compte {closed.email} est fermé : une personne n’en a qu’un."),
         *check_account_takeover(owner, other),
     ]
     if closed.is_active:
@@ -56,16 +58,16 @@ def plan_account_merge(kept: Person, absorbed: Person, compared: dict) -> list:
     return steps
 
 
-def warn_of_revoked_links(kept: Person, absorbed: Person) -> Iterator[Collision]:
+def warn_of_revoked_links(survivor: Person, absorbed: Person) -> Iterator[ConflictNotice]:
     """Yield a warning for each record whose personal links the merge revokes.
 
-    Recovering a record from somebody else (`handed_back_at`) revokes the links sent before then. The merged
+    Recovering a record from somebody else (`links_revoked_at`) revokes the links sent before then. The merged
     record cannot tell which of the two a link was made for, so the other record's older links are revoked
     too.
     """
-    for side, other in ((kept, absorbed), (absorbed, kept)):
+    for side, other in ((survivor, absorbed), (absorbed, survivor)):
         if cutoff := _get_link_cutoff(side, other):
-            yield Collision(
+            yield ConflictNotice(
                 f"La fiche {other.reference} a été reprise à quelqu’un d’autre le {french_date(cutoff)}. Les "
                 f"liens envoyés avant à la fiche {side.reference} (convocations, inscriptions) ne serviront "
                 "plus non plus : la personne en est prévenue, renvoyez ceux dont elle a besoin."
@@ -74,25 +76,29 @@ def warn_of_revoked_links(kept: Person, absorbed: Person) -> Iterator[Collision]
 
 def _get_link_cutoff(person: Person, other: Person) -> datetime | None:
     """Return when `other` was recovered if `person` has valid links sent before then, else None."""
-    if other.handed_back_at is None:
+    if other.links_revoked_at is None:
         return None
-    links = _get_messages_to(person).filter(secret=True, created_at__lt=other.handed_back_at)
-    links = links.filter(created_at__gte=person.handed_back_at) if person.handed_back_at else links
-    return other.handed_back_at if links.exists() else None
+    links = _get_messages_to(person).filter(secret=True, created_at__lt=other.links_revoked_at)
+    links = links.filter(created_at__gte=person.links_revoked_at) if person.links_revoked_at else links
+    return other.links_revoked_at if links.exists() else None
 
 
-def plan_account_and_link_steps(kept: Person, absorbed: Person, compared: dict) -> list:
-    return [*plan_account_merge(kept, absorbed, compared), *warn_of_revoked_links(kept, absorbed)]
+def plan_account_and_link_steps(survivor: Person, absorbed: Person, compared: dict) -> list:
+    return [*plan_account_merge(survivor, absorbed, compared), *warn_of_revoked_links(survivor, absorbed)]
 
 
-def snapshot_emails(kept: Person, absorbed: Person) -> tuple[set[str], set[str], datetime | None]:
-    """Return (preferred e-mails, account e-mails, `kept.handed_back_at`) before a merge or its undoing."""
-    both = (kept, absorbed)
+def snapshot_emails(survivor: Person, absorbed: Person) -> tuple[set[str], set[str], datetime | None]:
+    """Return (preferred e-mails, account e-mails, `survivor.links_revoked_at`) before a merge or an undo."""
+    both = (survivor, absorbed)
     preferred_emails = {person.preferred_email for person in both} - {None}
-    return preferred_emails, {person.user.email for person in both if person.user_id}, kept.handed_back_at
+    return (
+        preferred_emails,
+        {person.user.email for person in both if person.user_id},
+        survivor.links_revoked_at,
+    )
 
 
-def notify_of_merge(kept: Person, before: tuple[set[str], set[str], datetime | None]) -> None:
+def notify_of_merge(survivor: Person, before: tuple[set[str], set[str], datetime | None]) -> None:
     """Notify the people affected by a merge, and sign out the account that it closed.
 
     Whoever has the account, the mailbox or a personal link of one record can now act for both, so both sides
@@ -106,22 +112,28 @@ def notify_of_merge(kept: Person, before: tuple[set[str], set[str], datetime | N
     # A departed person is notified too, because staff may undo the departure and the links would then work
     # again.
     address = (
-        kept.preferred_email if kept.preferred_email in preferred_emails else get_email_before_departure(kept)
+        survivor.preferred_email
+        if survivor.preferred_email in preferred_emails
+        else get_email_before_departure(survivor)
     )
-    if address and _get_messages_to(kept).exists():
-        send_account_notice(kept, address, "people/links_joined")
-    if kept.user_id:
-        notify_account_linked(kept)
-        account_names.sync_account_name(user=kept.user)
-        for closed_email in account_emails - {kept.user.email}:
+    if address and _get_messages_to(survivor).exists():
+        send_account_notice(survivor, address, "people/links_joined")
+    if survivor.user_id:
+        notify_account_linked(survivor)
+        account_names.sync_account_name(user=survivor.user)
+        for closed_email in account_emails - {survivor.user.email}:
             account = User.objects.get(email=closed_email)
             staff.end_sessions(user=account)
             security_log.record(SecurityEvent.Kind.ACCOUNT_CLOSED, user=account)
             send_account_notice(
-                kept, kept.user.email, "people/records_merged", account=kept.user.email, closed=closed_email
+                survivor,
+                survivor.user.email,
+                "people/records_merged",
+                account=survivor.user.email,
+                closed=closed_email,
             )
     for address in preferred_emails:
-        notify_former_address(kept, address)
+        notify_former_address(survivor, address)
 
 
 def _get_messages_to(person: Person) -> QuerySet[Message]:
@@ -132,49 +144,56 @@ def _get_messages_to(person: Person) -> QuerySet[Message]:
     )
 
 
-def unverify_added_emails(kept: Person) -> None:
+def unverify_added_emails(survivor: Person) -> None:
     """Mark the addresses that a former account added as unverified, so that they give no access."""
-    verified_emails = get_all_verified_addresses(kept.user) if kept.user_id else ()
-    added = kept.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
+    verified_emails = get_all_verified_addresses(survivor.user) if survivor.user_id else ()
+    added = survivor.emails.filter(source__in=(PersonEmail.FROM_SPACE, Person.SIGNED_UP))
     added.exclude(address__in=verified_emails).update(
         source=PersonEmail.FROM_SPACE, verified_at=None, preferred=False
     )
 
 
 def handle_merge_undone(
-    kept: Person, absorbed: Person, before: tuple[set[str], set[str], datetime | None], merged_at: datetime
+    survivor: Person,
+    absorbed: Person,
+    before: tuple[set[str], set[str], datetime | None],
+    merged_at: datetime,
 ) -> None:
     """Revoke the access that each side gained to the other's record, once a merge has been undone.
 
     A record is recovered from the other's account, and from the other's mailbox if links were sent there
-    while they were merged. Data added since the merge stays on the kept record, and whoever loses access to
-    it is notified.
+    while they were merged. Data added since the merge stays on the surviving record, and whoever loses access
+    to it is notified.
 
     Args:
         before: The result of snapshot_emails().
     """
-    preferred_emails, account_emails, handed_back_at = before
+    preferred_emails, account_emails, links_revoked_at = before
     # Undoing the merge restored the former date, which would make links revoked since then valid again.
-    has_ended_links = handed_back_at and handed_back_at > merged_at
-    if account_emails - {kept.user_id and kept.user.email}:  # An account returned to the other record.
-        unverify_added_emails(kept)
-        kept = Person.objects.get(pk=kept.pk)
+    has_ended_links = links_revoked_at and links_revoked_at > merged_at
+    if account_emails - {
+        survivor.user_id and survivor.user.email
+    }:  # An account returned to the other record.
+        unverify_added_emails(survivor)
+        survivor = Person.objects.get(pk=survivor.pk)
     # Only accounts that the merge closed are considered, not the one that stayed linked to the merged record.
     _log_reopened_accounts(
         [
             person.user_id
-            for person in (kept, absorbed)
+            for person in (survivor, absorbed)
             if person.user_id and person.user.email not in account_emails
         ],
         merged_at,
     )
     # Some links were sent to an organisation, or to a third record whose later merge has since been undone,
     # so messages are also looked up by address.
-    trusted_emails = [row.address for person in (kept, absorbed) for row in person.emails.trusted()]
-    sent = _get_messages_to(kept) | Message.objects.filter(address__in={*preferred_emails, *trusted_emails})
+    trusted_emails = [row.address for person in (survivor, absorbed) for row in person.emails.trusted()]
+    sent = _get_messages_to(survivor) | Message.objects.filter(
+        address__in={*preferred_emails, *trusted_emails}
+    )
     links = sent.filter(secret=True, created_at__gte=merged_at)
     link_recipients = set(links.values_list("address", flat=True))
-    for person in (kept, absorbed):
+    for person in (survivor, absorbed):
         if person.user_id:
             account_names.sync_account_name(user=person.user)
         own_emails = set(person.emails.trusted().values_list("address", flat=True))
@@ -184,9 +203,9 @@ def handle_merge_undone(
             or link_recipients - own_emails
         ):
             secure_reclaimed_person(person)
-    remaining_emails = {kept.preferred_email, kept.user_id and kept.user.email}
+    remaining_emails = {survivor.preferred_email, survivor.user_id and survivor.user.email}
     for address in (preferred_emails | account_emails) - remaining_emails:
-        send_account_notice(kept, address, "people/records_separated")
+        send_account_notice(survivor, address, "people/records_separated")
 
 
 def _log_reopened_accounts(user_ids: list[int], merged_at: datetime) -> None:
@@ -209,7 +228,7 @@ def _log_reopened_accounts(user_ids: list[int], merged_at: datetime) -> None:
             security_log.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=account)
 
 
-def check_account_takeover(owner: Person, other: Person) -> list[Collision | Obstacle]:
+def check_account_takeover(owner: Person, other: Person) -> list[ConflictNotice | Obstacle]:
     """Return a warning or an obstacle when a merge gives the account of `owner` access to the other record.
 
     Nothing is returned if the records share an address that `owner` has verified. Anybody can sign up under a
@@ -237,7 +256,7 @@ def check_account_takeover(owner: Person, other: Person) -> list[Collision | Obs
             )
         ]
     return [
-        Collision(
+        ConflictNotice(
             f"Le compte {owner.user.email} pourra tout lire et tout faire au nom des deux fiches. Aucune "
             "adresse commune ne prouve que c’est la même personne : demandez-le-lui à une adresse que "
             "le réseau connaît."

@@ -1,6 +1,6 @@
 """One-line labels that distinguish a person from their namesakes.
 
-The labels that include a workplace need people loaded with `Person.objects.with_main_post()`.
+The labels that include a workplace need people loaded with `Person.objects.with_main_affiliation()`.
 """
 
 from __future__ import annotations

@@ -29,8 +29,8 @@ DECLARATION_POLICY = {
     "confidential": True,
 }
 EXPORTED_PERSON_FIELDS = ("title", "last_name", "first_name", "gender", "rpps", "professions", "specialties",
-                  "palliative_care", "phone", "notes", "source", "profile_confirmed_on", "gone_on",
-                  "gone_because", "created_at", "updated_at")  # fmt: skip
+                  "palliative_care", "phone", "notes", "source", "profile_confirmed_on", "departed_on",
+                  "departure_reason", "created_at", "updated_at")  # fmt: skip
 
 
 def erase_people(rows: QuerySet[Person], subject: Subject) -> None:
@@ -53,7 +53,7 @@ def is_referenced(person: Person) -> bool:
 def anonymise_person(person: Person) -> None:
     person.last_name, person.first_name = f"{Person.ERASED} n° {person.pk}", ""
     person.title = person.gender = person.phone = person.notes = ""
-    person.rpps = person.user = person.profile_confirmed_on = person.ended_rows = None
+    person.rpps = person.user = person.profile_confirmed_on = person.departure_undo_data = None
     person.palliative_care, person.source = False, Person.ERASED
     person.save()
     person.professions.clear()
@@ -84,7 +84,7 @@ declare_table(
     "l’identifie.",
     person=("pk",),
     describe={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS},
-    hidden=("ended_rows",),
+    hidden=("departure_undo_data",),
     erase=erase_people,
     last=True,
 )
@@ -129,8 +129,8 @@ declare_table(
         )
     },
     person=("person",),
-    hidden=("known_at", "nothing_to_declare"),
-    erase=lambda rows, subject: rows.update(known_at=""),
+    hidden=("declarant_email_hash", "nothing_to_declare"),
+    erase=lambda rows, subject: rows.update(declarant_email_hash=""),
     tie=active_until("declared_on"),
 )
 declare_table(
@@ -141,13 +141,13 @@ declare_table(
     rows=lambda subject: InterestLink.objects.filter(declaration__in=get_subject_declarations(subject)),
 )
 declare_table(
-    "people.InterestReading",
+    "people.DeclarationAccess",
     "Consultations de déclarations d’intérêts",
     **DECLARATION_POLICY,
     person=("declaration__person",),
     account=("reader",),
     # The author of a declaration is told who read it, which is the purpose of this table.
-    describe={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "at"},
+    describe={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "accessed_at"},
     erase=lambda rows, subject: Mentions(subject).blank(rows, "reason"),
 )
 declare_table(

@@ -65,7 +65,7 @@ class PersonQuerySet(NameSearchQuerySet):
         signed_up = Q(source=self.model.SIGNED_UP) | Q(user__isnull=False)
         return self.working_at(organisation).exclude(signed_up, to_confirm=self.model.ToConfirm.IDENTITY)
 
-    def with_main_post(self, on: date | None = None) -> Self:
+    def with_main_affiliation(self, on: date | None = None) -> Self:
         """Annotate `main_function` and `main_organisation` (a name) from the main affiliation on a date."""
         affiliations = self.model._meta.get_field("affiliations").related_model.objects
         current = affiliations.filter(active_on_q(on), person=OuterRef("pk")).order_by("-main", "-start_on")
@@ -74,7 +74,7 @@ class PersonQuerySet(NameSearchQuerySet):
             main_organisation=Subquery(current.values("organisation__display_name")[:1]),
         )
 
-    def with_address(self, address: str) -> Self:
+    def with_email(self, address: str) -> Self:
         """Filter to people who have this e-mail address, ignoring case. Only trusted addresses count."""
         addresses = self.model._meta.get_field("emails").related_model.objects.trusted()
         return self.filter(pk__in=addresses.filter(address=canonical_email(address)).values("person"))
@@ -88,10 +88,10 @@ class PersonEmailQuerySet(models.QuerySet):
         unverified ones supplied by a member or an applicant, once the person has a more reliable address.
         """
         from_third_party = Q(source__in=self.model.THIRD_PARTY_SOURCES, verified_at=None)
-        reliable = self.model.objects.sure().filter(person=OuterRef("person"))
+        reliable = self.model.objects.reliable().filter(person=OuterRef("person"))
         return self.excluding_pending().exclude(from_third_party & Exists(reliable))
 
-    def sure(self) -> Self:
+    def reliable(self) -> Self:
         """Filter to verified addresses, and those not supplied by their owner, a member or an applicant."""
         return self.excluding_pending().exclude(source__in=self.model.THIRD_PARTY_SOURCES, verified_at=None)
 

@@ -74,7 +74,7 @@ class FullDataView(PersonalDataPage, TemplateView):
     """The page that shows every value held about the user."""
 
     title = "Tout ce que le réseau sait de moi"
-    template_name = "espace/privacy/everything.html"
+    template_name = "espace/privacy/full_data.html"
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"sections": export.get_export_sections(self.subject)}

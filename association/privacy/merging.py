@@ -17,7 +17,7 @@ PENDING_REQUEST_MESSAGE = (
 
 def plan_erasure_requests_merge(sides):
     has_pending_request = any(
-        row.state == ErasureRequest.State.WAITING for row in (*sides.kept_rows, *sides.absorbed_rows)
+        row.state == ErasureRequest.State.WAITING for row in (*sides.survivor_rows, *sides.absorbed_rows)
     )
     return [Obstacle(PENDING_REQUEST_MESSAGE)] if has_pending_request else move_all_rows(sides)
 
@@ -38,7 +38,7 @@ registry.register_relations(
         "privacy.ErasureRequest",
         "person",
         plan_erasure_requests_merge,
-        against_undoing=get_unmerge_blocker,
+        get_undo_blocker=get_unmerge_blocker,
         singular="demande d’effacement",
         plural="demandes d’effacement",
     ),

@@ -26,14 +26,14 @@ class ProcessingActivity(Shipped):
     name = models.CharField("traitement", max_length=150)
     purposes = models.TextField("finalités")
     legal_basis = models.CharField("base légale", max_length=20, choices=LegalBasis)
-    subjects = models.TextField("personnes concernées")
-    data = models.TextField("catégories de données")
+    data_subjects = models.TextField("personnes concernées")
+    data_categories = models.TextField("catégories de données")
     recipients = models.TextField("destinataires")
     transfers = models.TextField("transferts hors de l’Union européenne", blank=True)
-    kept = models.TextField("durées de conservation")
+    retention = models.TextField("durées de conservation")
     security = models.TextField("mesures de sécurité", blank=True)
-    in_charge = models.CharField("service chargé de la mise en œuvre", max_length=150, blank=True)
-    begun_on = models.DateField("mis en œuvre le", null=True, blank=True)
+    responsible_unit = models.CharField("service chargé de la mise en œuvre", max_length=150, blank=True)
+    started_on = models.DateField("mis en œuvre le", null=True, blank=True)
     reviewed_on = models.DateField("revu le", null=True, blank=True)
     in_use = models.BooleanField("en cours", default=True)
     order = models.PositiveSmallIntegerField("ordre", default=0)
@@ -86,7 +86,7 @@ class ErasureRequest(models.Model):
     outcome = models.JSONField("ce qui a été fait", default=dict, blank=True)
     #: The rows that still mentioned the person after the erasure, by primary key only
     #: (services/remaining_mentions.py). None means that no search was run.
-    leftovers = models.JSONField("ce qui nomme encore la personne", null=True, blank=True)
+    remaining_mentions = models.JSONField("ce qui nomme encore la personne", null=True, blank=True)
 
     class Meta:
         verbose_name = "demande d’effacement"
@@ -158,7 +158,7 @@ class InactivityWarning(models.Model):
     user = models.OneToOneField(
         settings.AUTH_USER_MODEL, models.CASCADE, related_name="inactivity_warning", verbose_name="compte"
     )
-    last_seen = models.DateTimeField("dernière visite")
+    last_seen_at = models.DateTimeField("dernière visite")
     warned_at = models.DateTimeField("prévenu le")
 
     class Meta:

@@ -138,7 +138,7 @@ class TumorBoard(Entry):
             return None
         return (
             None
-            if self.coordinator.needs_staff_confirmation or self.coordinator.gone_on
+            if self.coordinator.needs_staff_confirmation or self.coordinator.departed_on
             else self.coordinator
         )
 

@@ -20,7 +20,7 @@ def get_managed_organisation_ids(user: User) -> QuerySet[Organisation, dict[str,
     """Return a subquery of the IDs of the organisations whose contact or representative the user is today."""
     is_current = active_on_q(start="directory_keepers__start_on", end="directory_keepers__end_on")
     as_contact = Organisation.objects.filter(
-        is_current, directory_keepers__person__user=user, directory_keepers__person__gone_on=None
+        is_current, directory_keepers__person__user=user, directory_keepers__person__departed_on=None
     )
     as_representative = Organisation.objects.represented_by(user)
     condition = Q(pk__in=as_contact.values("pk")) | Q(pk__in=as_representative.values("pk"))
@@ -39,7 +39,7 @@ class BoardQuerySet(EntryQuerySet):
     def visible_to(self, user: User) -> Self:
         """Select the boards that a user manages in the member area, for an organisation or as coordinator."""
         return self.held_by(get_managed_organisation_ids(user)) | self.filter(
-            coordinator__user=user, coordinator__gone_on=None
+            coordinator__user=user, coordinator__departed_on=None
         )
 
     def involving(self, organisation: Organisation) -> Self:

@@ -54,7 +54,7 @@ def get_requester_email(need: RegionalNeed) -> str:
 
 def get_requesting_organisations(user: User) -> QuerySet[Organisation]:
     """Return the organisations on whose behalf a user may submit a need."""
-    coordinated = TumorBoard.objects.public().filter(coordinator__user=user, coordinator__gone_on=None)
+    coordinated = TumorBoard.objects.public().filter(coordinator__user=user, coordinator__departed_on=None)
     return Organisation.objects.filter(
         Q(pk__in=[row["pk"] for row in get_managed_organisation_ids(user)])
         | Q(pk__in=coordinated.values("organisation"))

@@ -21,5 +21,5 @@ def is_professional(request: HttpRequest) -> bool:
         | Q(pk__in=Affiliation.objects.active().values("person"))
         | Q(pk__in=Keeper.objects.active().values("person"))
     )
-    verified = Person.objects.filter(works_in_care, user=user, to_confirm="", gone_on=None)
+    verified = Person.objects.filter(works_in_care, user=user, to_confirm="", departed_on=None)
     return verified.exists() or (user.has_perm("care.view_tumorboard") and can_use_roles(request))

@@ -30,7 +30,7 @@ DISCOVERED_MODULES = {
     "merging": "what follows when two records become one (association.merging)",
     "objections": "who refused the mailings of the network (cms.mail.objections)",
     "permissions": "what each role may do (cms.backoffice.roles)",
-    "person_gone": (
+    "departure_hooks": (
         "what ends when somebody dies or leaves the profession (association.people.departure_handlers)"
     ),
     "personal_data": "what each table holds of people, how long, and what erasure does (cms.privacy)",

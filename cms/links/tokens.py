@@ -23,7 +23,7 @@ class Person(Protocol):
 
     pk: int
     is_erased: bool
-    handed_back_at: datetime | None
+    links_revoked_at: datetime | None
     unverified_email: str
 
     def get_trusted_emails(self) -> list[str]: ...
@@ -174,8 +174,8 @@ class PersonalLink:
 
     def _get_recovery_timestamp(self) -> float:
         """Return when the person's record was last recovered from somebody else, or 0 if it never was."""
-        handed_back_at = self.person and self.person.handed_back_at
-        return handed_back_at.timestamp() if handed_back_at else 0
+        links_revoked_at = self.person and self.person.links_revoked_at
+        return links_revoked_at.timestamp() if links_revoked_at else 0
 
     def _is_valid_for_person(self, email_hash: str, known_recovery: float) -> bool:
         person = self.person
@@ -184,7 +184,7 @@ class PersonalLink:
         # A request that was under way during the recovery makes a link that is slightly newer than it.
         if (
             known_recovery < self._get_recovery_timestamp()
-            and self.issued_at < person.handed_back_at + MAX_REQUEST_DURATION
+            and self.issued_at < person.links_revoked_at + MAX_REQUEST_DURATION
         ):
             return False
         return not email_hash or any(

@@ -60,7 +60,7 @@ class SubmissionLink(RevocableLink):
 
 
 def _get_directory_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[Keeper]:
-    contacts = Keeper.objects.active().filter(organisation__in=organisations, person__gone_on=None)
+    contacts = Keeper.objects.active().filter(organisation__in=organisations, person__departed_on=None)
     return contacts.select_related("person")
 
 

@@ -20,7 +20,7 @@ class SentinelQuerySet(DatedQuerySet):
         """Filter to the sentinels to survey: in office, not departed, and of an open organisation."""
         day = on or today()
         still_open = Q(organisation__closed_on=None) | Q(organisation__closed_on__gt=day)
-        return self.active(day).filter(still_open, person__gone_on=None)
+        return self.active(day).filter(still_open, person__departed_on=None)
 
 
 class Sentinel(Dated):

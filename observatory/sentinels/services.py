@@ -256,7 +256,7 @@ def appoint_sentinel(
     sentinels = Sentinel.objects.filter(organisation=organisation)
     if sentinels.open().filter(person=person, role=role).exists():
         raise BusinessRuleError(f"{person} a déjà ce rôle pour « {organisation} ».")
-    if person.gone_on:
+    if person.departed_on:
         raise BusinessRuleError(f"{person} ne participe plus à la vie du réseau.")
     if person.may_be_impostor:
         raise BusinessRuleError(person.unverified_identity_message)

@@ -211,7 +211,7 @@ class Step(FollowUpTask):
     def reply_to(self) -> str:
         """The e-mail address of the project's lead, who receives the replies to messages about the step."""
         lead = self.project.lead
-        return (lead and lead != self.responsible and not lead.gone_on and lead.preferred_email) or ""
+        return (lead and lead != self.responsible and not lead.departed_on and lead.preferred_email) or ""
 
 
 class Participant(models.Model):

@@ -108,4 +108,4 @@ class Reading(models.Model):
 
     @property
     def has_left(self) -> bool:
-        return bool(self.person.gone_on) if self.person else not self.account.works_in_back_office
+        return bool(self.person.departed_on) if self.person else not self.account.works_in_back_office

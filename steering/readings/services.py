@@ -59,7 +59,7 @@ def get_round_audience(round: ReadingRound) -> tuple[str, set[int]]:
     roles = Representative.objects.speaking()
     if round.bound == Bound.GROUP:
         roles = GroupRole.objects.active().filter(group=round.group).exclude(role=GroupRole.Role.GUEST)
-    return "person_id", set(roles.filter(person__gone_on=None).values_list("person", flat=True))
+    return "person_id", set(roles.filter(person__departed_on=None).values_list("person", flat=True))
 
 
 def build_missing_readings(round: ReadingRound) -> list[Reading]:

@@ -198,7 +198,7 @@ def test_team_screens_are_accessible(page, wrongs, staff):
     page.keyboard.press("Enter")
     page.wait_for_url("**/admin/equipe/inviter/")
     action_urls = [f"/admin/equipe/{louis.pk}/{action}" for action in ("", "role/", "fermer/", "rouvrir/")]
-    action_urls += [f"/admin/equipe/roles/{louis.role_holdings.get().pk}/terminer/"]
+    action_urls += [f"/admin/equipe/roles/{louis.role_assignments.get().pk}/terminer/"]
     action_urls += [
         f"/admin/equipe/invitations/{invitation.pk}/{action}/" for action in ("renvoyer", "annuler")
     ]

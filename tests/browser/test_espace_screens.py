@@ -81,10 +81,10 @@ def screen_urls(known):
         yield reverse("public_profile", args=[known.public_profile.slug])
 
 
-@pytest.mark.parametrize("who", [newcomer, veteran])
-def test_every_page_is_accessible_and_fits_the_screen(signed_in, defects_at_both_widths, who):
+@pytest.mark.parametrize("persona", [newcomer, veteran])
+def test_every_page_is_accessible_and_fits_the_screen(signed_in, defects_at_both_widths, persona):
     make_site()
-    professional = who()
+    professional = persona()
     page = signed_in(professional.user)
     problems = []
     for url in screen_urls(professional):

@@ -199,7 +199,10 @@ def test_facility_has_one_3c_at_a_time_even_after_merge(board):
     making.centre(twin)
     with pytest.raises(BusinessRuleError, match="rattach"):
         merge(
-            model="organisations.Organisation", kept_id=board.organisation_id, absorbed_id=twin.pk, user=None
+            model="organisations.Organisation",
+            survivor_id=board.organisation_id,
+            absorbed_id=twin.pk,
+            user=None,
         )
     board.organisation.centre_attachments.update(end_on=second.start_on)
     second.full_clean()
@@ -216,7 +219,7 @@ def test_database_constraint_rejects_second_3c(board):
 def test_merging_3c_records_keeps_boards(board):
     survivor = making.centre()
     board.co_organisers.add(survivor, board.centre)
-    merge(model="organisations.Organisation", kept_id=survivor.pk, absorbed_id=board.centre_id, user=None)
+    merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=board.centre_id, user=None)
     assert (fresh(board).centre, list(board.co_organisers.all())) == (survivor, [survivor])
 
 

@@ -220,7 +220,7 @@ def test_facility_merge_combines_services_needs_and_dcc_row():
     RegionalNeed.objects.create(topic="visio", title="Caméra", organisation=twin)
     for organisation, stage in ((merge_target, "en-service"), (twin, "prevu")):
         DccDeployment.objects.create(organisation=organisation, stage=stage)
-    merge(model=Organisation, kept_id=merge_target.pk, absorbed_id=twin.pk, user=None)
+    merge(model=Organisation, survivor_id=merge_target.pk, absorbed_id=twin.pk, user=None)
     assert fresh(service).organisation == RegionalNeed.objects.get().organisation == merge_target
     assert DccDeployment.objects.get().stage == "en-service"
 

@@ -182,7 +182,7 @@ def test_staff_can_record_authority_answer(staff_client, clock):
 def test_facility_merged_during_review_resolves_to_merge_target():
     board, merge_target, twin = making.board(), making.facility(), making.facility()
     changes.propose(entry=board, values={"co_organisers": [twin.pk], "organisation": twin.pk}, checked=True)
-    merge(model="organisations.Organisation", kept_id=merge_target.pk, absorbed_id=twin.pk, user=None)
+    merge(model="organisations.Organisation", survivor_id=merge_target.pk, absorbed_id=twin.pk, user=None)
     making.validate()
     assert (fresh(board).organisation, list(board.co_organisers.all())) == (merge_target, [merge_target])
 

@@ -2,7 +2,7 @@
 
 from django.contrib.contenttypes.models import ContentType
 
-from association.merging.models import Suspicion
+from association.merging.models import PossibleDuplicate
 from association.organisations.models import Organisation
 from association.people.models import Person
 from demo.organisations import DEMO_SUFFIX, TWICE
@@ -12,7 +12,7 @@ from tests.demo.loaded import DemoTestCase
 
 def get_duplicate_pairs(model):
     kind = ContentType.objects.get_for_model(model)
-    return set(Suspicion.objects.filter(content_type=kind).values_list("first_id", "second_id"))
+    return set(PossibleDuplicate.objects.filter(content_type=kind).values_list("first_id", "second_id"))
 
 
 class TestDuplicates(DemoTestCase):

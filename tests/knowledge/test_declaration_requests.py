@@ -58,7 +58,7 @@ def test_link_expires_after_sixty_days_or_when_person_leaves(client):
     assert (link.person, link.get_declaration()) == (person, None)
     with time_machine.travel(timezone.now() + timedelta(days=61)):
         assert DeclarationLink.load(token) is None
-    Person.objects.filter(pk=person.pk).update(gone_on=factories.today())
+    Person.objects.filter(pk=person.pk).update(departed_on=factories.today())
     assert client.get(reverse("declaration_asked", args=[token])).status_code == 404
 
 

@@ -307,7 +307,7 @@ class TestMerging:
     def test_link_survives_merge_and_unmerge(self, review, client):
         survivor = factories.person(last_name="Relie")
         merge_record = merge(
-            model=type(survivor), kept_id=survivor.pk, absorbed_id=review.person_id, user=None
+            model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None
         )
         assert again(review).person == survivor
         assert client.get(link()).status_code == 200
@@ -318,7 +318,7 @@ class TestMerging:
     def test_link_of_merged_reviewers_expires_when_its_email_is_deleted(self, review, client):
         url, survivor = link(), reviewer("autre@exemple.invalid")
         asked(review.page.standing, survivor)
-        merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=review.person_id, user=None)
+        merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None)
         assert client.get(url).status_code == 200
         survivor.emails.filter(address=review.address).delete()
         assert client.get(url).status_code == 404
@@ -328,7 +328,7 @@ class TestMerging:
         other = asked(status, survivor)
         review_requests.withdraw_request(standing=status, review=other)
         token = ReviewLink(again(review)).token
-        merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=review.person_id, user=None)
+        merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=review.person_id, user=None)
         remaining = GuidelineReview.objects.get()
         assert (remaining.withdrawn_on, remaining.address) == (None, "relectrice@exemple.invalid")
         assert ReviewLink.load(token).target == remaining

@@ -248,7 +248,7 @@ def test_merging_duplicate_organisation_keeps_its_answer(site):
     making.answer(services.open_cycle(), absorbed, chirurgie=1)
     merge(
         model="organisations.Organisation",
-        kept_id=survivor.organisation_id,
+        survivor_id=survivor.organisation_id,
         absorbed_id=absorbed.organisation_id,
         user=None,
     )

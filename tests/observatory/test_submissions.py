@@ -208,7 +208,7 @@ def test_merging_duplicate_centre_keeps_its_submission(manager):
     submission = making.collection(*ASKED).returns.get(organisation=absorbed)
     post(submission)
     decide(manager, submission, "valider")
-    merge(model="organisations.Organisation", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge(model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert (Return.objects.get(), {value.organisation for value in IndicatorValue.objects.all()}) == (
         submission,
         {survivor},

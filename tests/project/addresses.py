@@ -24,9 +24,9 @@ from association.groups.services.meeting_emails import MeetingAnswerLink
 from association.membership.joining.services.applications import ApplicationLink
 from association.membership.joining.services.signing import SignatureLink
 from association.membership.models import Signature
-from association.merging.models import Merge, Suspicion
+from association.merging.models import Merge, PossibleDuplicate
 from association.organisations.models import Organisation
-from association.people.models import Invitation, Person, PublicProfile, RoleHolding, User
+from association.people.models import Invitation, Person, PublicProfile, RoleAssignment, User
 from association.people.services.declaration_requests import DeclarationLink
 from care.models import BoardsPage, FacilitiesPage, HelpPage
 from cms.imports.models import ImportBatch, ImportRow
@@ -163,9 +163,9 @@ VALUES = (
         ("/admin/imports/", "format"): lambda: "organisations",
         ("/admin/imports/", "kind"): lambda: "csv",
         ("/admin/doublons/", "kind"): lambda: "personnes",
-        ("/admin/doublons/", "kept"): lambda: pk(Person),
+        ("/admin/doublons/", "survivor"): lambda: pk(Person),
         ("/admin/doublons/", "absorbed"): lambda: Person.objects.order_by("pk")[1].pk,
-        ("/admin/doublons/<int:pk>/", "pk"): lambda: pk(Suspicion),
+        ("/admin/doublons/<int:pk>/", "pk"): lambda: pk(PossibleDuplicate),
         ("/admin/doublons/fusions/", "pk"): lambda: pk(Merge),
         ("/admin/doublons/<slug:kind>/", "pk"): lambda: pk(Person),
         ("/admin/membership/scan/", "pk"): lambda: Signature.objects.exclude(scan="").get().pk,
@@ -221,8 +221,8 @@ VALUES = (
         ("/admin/crisis/terminer/", "pk"): lambda: crisis_on().pk,
         ("/admin/groups/", "pk"): lambda: pk(Group),
         ("/admin/users/", "pk"): lambda: pk(User),
-        ("/admin/equipe/", "pk"): lambda: instance_of(RoleHolding).user_id,
-        ("/admin/equipe/roles/", "pk"): lambda: pk(RoleHolding),
+        ("/admin/equipe/", "pk"): lambda: instance_of(RoleAssignment).user_id,
+        ("/admin/equipe/roles/", "pk"): lambda: pk(RoleAssignment),
         ("/admin/equipe/invitations/", "pk"): lambda: pk(Invitation),
         ("/avis/referentiel/", "pk"): lambda: GuidelinePage.objects.live().get().pk,
         ("/compte/invitation/", "key"): lambda: "cle-d-invitation",

@@ -127,7 +127,7 @@ def create_duplicate(person):
 
 
 def merged(person, twin):
-    merge(model="people.Person", kept_id=twin.pk, absorbed_id=person.pk, user=None)
+    merge(model="people.Person", survivor_id=twin.pk, absorbed_id=person.pk, user=None)
 
 
 def copy_row_for(row, person, **changes):

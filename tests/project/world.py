@@ -33,7 +33,7 @@ from association.groups.services.meetings import convene
 from association.groups.services.minutes import publish_minutes
 from association.membership import models as members
 from association.membership.dues.services.payments import record_payment
-from association.merging.models import Suspicion
+from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations import models as organisations
 from association.people.models import InterestDeclaration, Invitation, PublicProfile, RppsEntry, User
@@ -320,11 +320,11 @@ def duplicates():
     people = [factories.person(notes=f"{CANARY} notes"), factories.person(email="canari@exemple.invalid")]
     first, second = sorted(people, key=lambda person: person.pk)
     content_type = ContentType.objects.get_for_model(type(first))
-    Suspicion.objects.create(
+    PossibleDuplicate.objects.create(
         content_type=content_type, first_id=first.pk, second_id=second.pk, score=85, reasons=["same_name"]
     )
     survivor, absorbed = factories.person(), factories.person()
-    merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 def privacy():

@@ -65,7 +65,7 @@ def test_confirmation_is_refused_for_replaced_version_or_after_leaving(asked, cl
     with later(6):
         remind()
     assert (len(making.reminders()), Reading.objects.exclude(read_on=None).count()) == (2, 0)
-    Person.objects.update(gone_on=factories.today(), gone_because=Person.Gone.values[0])
+    Person.objects.update(departed_on=factories.today(), departure_reason=Person.DepartureReason.values[0])
     assert client.get(get_reading_link("luc")).status_code == client.get("/lecture/abime/").status_code == 410
 
 

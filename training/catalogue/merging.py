@@ -4,36 +4,36 @@ from django.db.models import Model
 
 from association.merging import registry
 from association.merging.registry import Relation
-from association.merging.steps import Change, Collision, Drop, Move, Sides
+from association.merging.steps import Change, ConflictNotice, Drop, MergeSides, Move
 from training.catalogue.models import CourseTrainer, SessionSlot, Trainer
 
 
-def plan_trainer_merge(sides: Sides) -> list[Move | Change | Drop | Collision]:
+def plan_trainer_merge(sides: MergeSides) -> list[Move | Change | Drop | ConflictNotice]:
     """Return the steps that leave the merged person with a single Trainer row.
 
-    If both people are trainers, the kept one takes over the other's courses, half-days and documents.
+    If both people are trainers, the surviving one takes over the other's courses, half-days and documents.
     """
     if not sides.absorbed_rows:
         return []
-    if not sides.kept_rows:
+    if not sides.survivor_rows:
         return [Move(sides.absorbed_rows)]
-    kept_trainer, absorbed_trainer = sides.kept_rows[0], sides.absorbed_rows[0]
-    kept_roles = {
-        (row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=kept_trainer)
+    survivor_trainer, absorbed_trainer = sides.survivor_rows[0], sides.absorbed_rows[0]
+    survivor_roles = {
+        (row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=survivor_trainer)
     }
     steps = [
-        _reassign(kept_trainer, row, kept_roles.get((row.course_id, row.role)))
+        _reassign(survivor_trainer, row, survivor_roles.get((row.course_id, row.role)))
         for row in CourseTrainer.objects.filter(trainer=absorbed_trainer)
     ]
     assignments = SessionSlot.trainers.through.objects
-    kept_assignments = {row.sessionslot_id: row for row in assignments.filter(trainer=kept_trainer)}
+    survivor_assignments = {row.sessionslot_id: row for row in assignments.filter(trainer=survivor_trainer)}
     steps += [
-        _reassign(kept_trainer, row, kept_assignments.get(row.sessionslot_id))
+        _reassign(survivor_trainer, row, survivor_assignments.get(row.sessionslot_id))
         for row in assignments.filter(trainer=absorbed_trainer)
     ]
-    steps += [Change.only(row, trainer_id=kept_trainer.pk) for row in absorbed_trainer.papers.all()]
-    notice = Collision(
-        f"Les deux fiches sont celles d’un intervenant : « {kept_trainer.qualifications} » reste."
+    steps += [Change.only(row, trainer_id=survivor_trainer.pk) for row in absorbed_trainer.papers.all()]
+    notice = ConflictNotice(
+        f"Les deux fiches sont celles d’un intervenant : « {survivor_trainer.qualifications} » reste."
     )
     return [*steps, Drop(absorbed_trainer), notice]
 

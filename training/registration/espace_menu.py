@@ -50,7 +50,7 @@ def seat_offer_panels(request: HttpRequest) -> list[EspacePanel]:
             reverse("espace_registration", args=[registration.pk]),
             action="Répondre",
             due=timezone.localdate(registration.offer_deadline),
-            pressing=True,
+            is_urgent=True,
         )
         for registration in get_upcoming_registrations(request)
         if registration.state != State.CONFIRMED

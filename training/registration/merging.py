@@ -2,7 +2,7 @@
 
 from association.merging import registry
 from association.merging.registry import Relation
-from association.merging.steps import Change, Collision, Move
+from association.merging.steps import Change, ConflictNotice, Move
 from training.registration.rules.lifecycle import State
 
 #: When a person has two registrations for a session, the one whose state comes first here is kept.
@@ -20,10 +20,12 @@ def merge_registrations(sides):
     The most advanced registration stays. The other is cancelled but keeps its supporting records. In a tie,
     that of the recognised person stays, because anybody could have registered a namesake.
     """
-    kept_by_session = {row.session_id: row for row in sides.kept_rows if row.state not in State.over()}
+    survivor_by_session = {
+        row.session_id: row for row in sides.survivor_rows if row.state not in State.over()
+    }
     moved, steps = [], []
     for row in sides.absorbed_rows:
-        other = kept_by_session.get(row.session_id) if row.state not in State.over() else None
+        other = survivor_by_session.get(row.session_id) if row.state not in State.over() else None
         if other is None:
             moved.append(row)
             continue
@@ -37,7 +39,7 @@ def merge_registrations(sides):
         )
         steps += [
             Change(to_cancel, {"state": State.CANCELLED.value, **dict.fromkeys(SEAT_FIELDS)}),
-            Collision(f"Deux inscriptions à « {row.session} » : une seule reste."),
+            ConflictNotice(f"Deux inscriptions à « {row.session} » : une seule reste."),
         ]
         moved.append(row)
     return steps + ([Move(moved)] if moved else [])

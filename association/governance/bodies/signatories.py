@@ -36,7 +36,7 @@ def get_signatories(on: date | None = None) -> dict[int, Signatory]:
         Mandate.objects.active(on)
         .filter(
             kind=Mandate.Kind.HOLDER,
-            person__gone_on=None,
+            person__departed_on=None,
             seat__body__in_use=True,
             seat__body__kind__in=SIGNING_BODY_KINDS,
         )
@@ -59,7 +59,7 @@ def get_people_mistakable_for(signatory: Signatory) -> list[Person]:
         kind=Mandate.Kind.HOLDER, seat__office=signatory.office, seat__body__kind__in=SIGNING_BODY_KINDS
     )
     officers = set(same_office.values_list("person", flat=True))
-    people = Person.objects.filter(pk__in=Mandate.objects.values("person"), gone_on=None)
+    people = Person.objects.filter(pk__in=Mandate.objects.values("person"), departed_on=None)
     return [
         person for person in people if person.pk in officers or is_lookalike_name(person, signatory.person)
     ]

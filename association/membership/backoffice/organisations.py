@@ -49,7 +49,7 @@ def get_last_confirmation_date(organisation: Organisation) -> date | str:
 
 
 class MemberOrganisationInspectView(OrganisationInspectView):
-    followed = [("Confirmée le", get_last_confirmation_date), *TRACKING_FIELDS]
+    tracking_fields = [("Confirmée le", get_last_confirmation_date), *TRACKING_FIELDS]
 
     def get_action_buttons(self):
         actions = get_representative_buttons(self.object, self.representatives, self.request.user)

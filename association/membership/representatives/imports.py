@@ -53,15 +53,18 @@ class RepresentativesFormat(TermFormat):
     record_noun = "le représentant"
     icon = "user"
     related = ("organisation", "person")
-    found_by = ("organisation", "person", "start_on")
-    changing = ("kind", "start_on", "end_on", "decision")
-    needed = {"start_on": "Indiquez depuis quand.", "kind": "Indiquez la qualité : titulaire ou suppléant."}
+    match_fields = ("organisation", "person", "start_on")
+    updatable_fields = ("kind", "start_on", "end_on", "decision")
+    required_fields = {
+        "start_on": "Indiquez depuis quand.",
+        "kind": "Indiquez la qualité : titulaire ou suppléant.",
+    }
 
-    def understand(self, cells, finding, known):
+    def resolve_cells(self, cells, finding, known):
         organisation = known.organisation(cells, finding)
         person = known.person(cells, finding, organisation)
         values = {"organisation": organisation and organisation.pk, "person": person and person.pk}
-        return values | {name: cells[name] for name in self.changing if name in cells}
+        return values | {name: cells[name] for name in self.updatable_fields if name in cells}
 
     def warn(self, record, known, finding):
         if (record.person_id, record.organisation_id) not in known.works:

@@ -7,23 +7,23 @@ from association.membership.models import Membership
 from association.membership.representatives.models import Representative
 from association.membership.representatives.rules import MergedTerm, resolve_term_conflicts
 from association.membership.rules.lifecycle import Status
-from association.merging.steps import Add, Change, Collision, Drop, Move, Sides
+from association.merging.steps import Add, Change, ConflictNotice, Drop, MergeSides, Move
 from association.organisations.models import Organisation
 from association.records.terms import DEPUTY, HOLDER
 
 
-def merge_representatives(sides: Sides) -> list[Drop | Change | Move | Add | Collision]:
+def merge_representatives(sides: MergeSides) -> list[Drop | Change | Move | Add | ConflictNotice]:
     """Return the steps that merge the representatives of two records.
 
     Duplicate terms become one. A person is not a deputy on the days when they are the holder. If an
-    organisation would have two holders on a day, the kept record's holder stays and the other becomes a
+    organisation would have two holders on a day, the surviving record's holder stays and the other becomes a
     deputy.
     """
-    merging_people = not isinstance(sides.kept, Organisation)
+    merging_people = not isinstance(sides.survivor, Organisation)
     discarded = [] if merging_people else _get_applicant_terms(sides)
-    rows = {row.pk: row for row in [*sides.kept_rows, *sides.absorbed_rows] if row not in discarded}
-    kept_ids = {row.pk for row in sides.kept_rows}
-    terms = [_make_term(row, row.pk in kept_ids, merging_people) for row in rows.values()]
+    rows = {row.pk: row for row in [*sides.survivor_rows, *sides.absorbed_rows] if row not in discarded}
+    survivor_ids = {row.pk for row in sides.survivor_rows}
+    terms = [_make_term(row, row.pk in survivor_ids, merging_people) for row in rows.values()]
     pieces = {key: [] for key in rows}
     for scope in sorted({_get_scope(row, merging_people) for row in rows.values()}):
         for piece in resolve_term_conflicts(
@@ -44,26 +44,30 @@ def merge_representatives(sides: Sides) -> list[Drop | Change | Move | Add | Col
             {"decision": inherited_decisions[key]} if key in inherited_decisions else {}
         )
         adds += [Add(_build_row(row, piece, sides, merging_people)) for piece in others]
-        if key not in kept_ids:
+        if key not in survivor_ids:
             moves.append(Move([row], changes))
         elif changes:
             (shorter if row.kind == DEPUTY else longer).append(Change(row, changes))
     # This order satisfies the database constraints at every step: deputies' terms are shortened first, then
     # holders' terms are extended, then the other rows are moved or added.
-    notices = [Collision(f"« {row} » vient d’une candidature : il n’est pas repris.") for row in discarded]
+    notices = [
+        ConflictNotice(f"« {row} » vient d’une candidature : il n’est pas repris.") for row in discarded
+    ]
     return [*drops, *shorter, *longer, *moves, *adds, *notices, *_describe_collisions(terms, pieces, rows)]
 
 
-def _get_applicant_terms(sides: Sides) -> list[Representative]:
+def _get_applicant_terms(sides: MergeSides) -> list[Representative]:
     """Return the terms to discard because their organisation is only a candidate.
 
     Anybody can apply in the name of another organisation. If both are candidates, only the terms of one that
     applied online are discarded: when staff entered the other with its representatives, or when its
     membership is the one that the merge does not keep.
     """
-    open_memberships = Membership.objects.open().filter(organisation__in=[sides.kept.pk, sides.absorbed.pk])
+    open_memberships = Membership.objects.open().filter(
+        organisation__in=[sides.survivor.pk, sides.absorbed.pk]
+    )
     statuses = dict(open_memberships.values_list("organisation", "status"))
-    all_rows = (*sides.kept_rows, *sides.absorbed_rows)
+    all_rows = (*sides.survivor_rows, *sides.absorbed_rows)
     if set(statuses.values()) <= {Status.CANDIDATE}:
         online_ids = set(
             open_memberships.filter(application__isnull=False).values_list("organisation", flat=True)
@@ -73,7 +77,7 @@ def _get_applicant_terms(sides: Sides) -> list[Representative]:
             return online_rows
         if len(statuses) < 2:
             return []
-        superseded = sides.kept if sides.compared["membership"].taken == "absorbed" else sides.absorbed
+        superseded = sides.survivor if sides.compared["membership"].taken == "absorbed" else sides.absorbed
         return [row for row in online_rows if row.organisation_id == superseded.pk]
     return [row for row in all_rows if statuses.get(row.organisation_id) == Status.CANDIDATE]
 
@@ -93,10 +97,12 @@ def _get_changes(row: Representative, piece: MergedTerm) -> dict[str, str | date
     return {name: value for name, value in values.items() if value != getattr(row, name)}
 
 
-def _build_row(row: Representative, piece: MergedTerm, sides: Sides, merging_people: bool) -> Representative:
+def _build_row(
+    row: Representative, piece: MergedTerm, sides: MergeSides, merging_people: bool
+) -> Representative:
     return Representative(
-        organisation_id=row.organisation_id if merging_people else sides.kept.pk,
-        person_id=sides.kept.pk if merging_people else row.person_id,
+        organisation_id=row.organisation_id if merging_people else sides.survivor.pk,
+        person_id=sides.survivor.pk if merging_people else row.person_id,
         kind=piece.role,
         start_on=piece.start_on,
         end_on=piece.end_on,
@@ -126,17 +132,17 @@ def _get_inherited_decisions(
 ) -> dict[int, str]:
     """Return the decision of a dropped duplicate for each kept row that has none, by primary key."""
     return {
-        kept.pk: dropped.decision
-        for dropped, kept in _find_duplicates(terms, pieces, rows)
-        if dropped.decision and not kept.decision
+        survivor.pk: dropped.decision
+        for dropped, survivor in _find_duplicates(terms, pieces, rows)
+        if dropped.decision and not survivor.decision
     }
 
 
 def _describe_collisions(
     terms: list[MergedTerm], pieces: dict[int, list[MergedTerm]], rows: dict[int, Representative]
-) -> Iterator[Collision]:
-    for _, kept in _find_duplicates(terms, pieces, rows):
-        yield Collision(f"« {kept} » est noté deux fois : le mandat n’en fait plus qu’un.")
+) -> Iterator[ConflictNotice]:
+    for _, survivor in _find_duplicates(terms, pieces, rows):
+        yield ConflictNotice(f"« {survivor} » est noté deux fois : le mandat n’en fait plus qu’un.")
     for term in terms:
         demoted = [piece for piece in pieces[term.key] if term.role == HOLDER != piece.role]
         if demoted:
@@ -148,7 +154,7 @@ def _describe_collisions(
                 and other.person != term.person
                 and _is_holder_on(pieces[other.key], since)
             )
-            yield Collision(
+            yield ConflictNotice(
                 f"{rows[holder.key].person} reste titulaire ; {rows[term.key].person} devient suppléant à "
                 f"partir du {since:%d/%m/%Y}."
             )

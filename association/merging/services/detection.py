@@ -3,10 +3,10 @@
 from django.contrib.contenttypes.models import ContentType
 from django.db import transaction
 
-from association.merging.models import Suspicion
+from association.merging.models import PossibleDuplicate
 from association.merging.registry import get_mergeable
 
-State = Suspicion.State
+State = PossibleDuplicate.State
 BATCH_SIZE = 1000
 
 
@@ -21,24 +21,24 @@ def scan(model_label: str) -> int:
     mergeable = get_mergeable(model_label)
     content_type = ContentType.objects.get_for_model(mergeable.model)
     detected = {(pair.first, pair.second): pair for pair in mergeable.detect()}
-    pairs = Suspicion.objects.filter(content_type=content_type)
+    pairs = PossibleDuplicate.objects.filter(content_type=content_type)
     known = pairs.exclude(state=State.MERGED).select_for_update(of=("self",))
     obsolete_ids, changed = [], []
     existing_ids = set(mergeable.model._base_manager.values_list("pk", flat=True))
     merged = set(pairs.filter(state=State.MERGED).values_list("first_id", "second_id"))
-    for suspicion in known:
-        pair = detected.pop((suspicion.first_id, suspicion.second_id), None)
-        dismissed = suspicion.state == State.DISMISSED
-        if not {suspicion.first_id, suspicion.second_id} <= existing_ids or not (pair or dismissed):
-            obsolete_ids.append(suspicion.pk)
-        elif pair and (suspicion.score, suspicion.reasons) != (pair.score, list(pair.reasons)):
-            suspicion.score, suspicion.reasons = pair.score, list(pair.reasons)
-            changed.append(suspicion)
+    for duplicate in known:
+        pair = detected.pop((duplicate.first_id, duplicate.second_id), None)
+        dismissed = duplicate.state == State.DISMISSED
+        if not {duplicate.first_id, duplicate.second_id} <= existing_ids or not (pair or dismissed):
+            obsolete_ids.append(duplicate.pk)
+        elif pair and (duplicate.score, duplicate.reasons) != (pair.score, list(pair.reasons)):
+            duplicate.score, duplicate.reasons = pair.score, list(pair.reasons)
+            changed.append(duplicate)
     for start in range(0, len(obsolete_ids), BATCH_SIZE):
-        Suspicion.objects.filter(pk__in=obsolete_ids[start : start + BATCH_SIZE]).delete()
-    Suspicion.objects.bulk_update(changed, ["score", "reasons"], batch_size=BATCH_SIZE)
+        PossibleDuplicate.objects.filter(pk__in=obsolete_ids[start : start + BATCH_SIZE]).delete()
+    PossibleDuplicate.objects.bulk_update(changed, ["score", "reasons"], batch_size=BATCH_SIZE)
     new = [
-        Suspicion(
+        PossibleDuplicate(
             content_type=content_type,
             first_id=p.first,
             second_id=p.second,
@@ -49,5 +49,5 @@ def scan(model_label: str) -> int:
         if key not in merged
     ]
     # A concurrent scan may be inserting the same pairs.
-    Suspicion.objects.bulk_create(new, batch_size=BATCH_SIZE, ignore_conflicts=True)
+    PossibleDuplicate.objects.bulk_create(new, batch_size=BATCH_SIZE, ignore_conflicts=True)
     return len(new)

@@ -33,7 +33,7 @@ class Journal:
         for row in rows:
             before = serialize_row(row, values)
             self.entries.append(
-                {"act": CHANGE, "model": model._meta.label_lower, "pk": row.pk, "before": before}
+                {"action": CHANGE, "model": model._meta.label_lower, "pk": row.pk, "before": before}
             )
             self._watched[model._meta.label_lower, row.pk] = watched
         model._base_manager.filter(pk__in=[row.pk for row in rows]).update(**values)
@@ -42,7 +42,7 @@ class Journal:
         """Delete a row. See steps.Drop for into and covered_by."""
         label = row._meta.label_lower
         self._covering |= {(label, covering_row.pk) for covering_row in covered_by}
-        entry = {"act": DROP, "model": label, "pk": row.pk, "before": serialize_row(row)}
+        entry = {"action": DROP, "model": label, "pk": row.pk, "before": serialize_row(row)}
         self.entries.append(entry | ({"into": into.pk} if into else {}))
         self._watched.pop((label, row.pk), None)
         # If the replacing row is later changed or deleted, an undo would restore data removed on purpose.
@@ -52,7 +52,7 @@ class Journal:
 
     def add(self, row: Model) -> None:
         row.save(force_insert=True)
-        self.entries.append({"act": ADD, "model": row._meta.label_lower, "pk": row.pk})
+        self.entries.append({"action": ADD, "model": row._meta.label_lower, "pk": row.pk})
         self._watched[row._meta.label_lower, row.pk] = None
 
     def get_row_hashes(self) -> list[list]:
@@ -96,9 +96,13 @@ def _get_batch_key(entry: dict) -> tuple:
     """Return a key that groups entries with the same action, model and previous values."""
     before = entry.get("before", {})
     return (
-        entry["act"],
+        entry["action"],
         entry["model"],
-        (tuple(sorted(before.items())) if entry["act"] == CHANGE and _has_only_scalars(before) else before),
+        (
+            tuple(sorted(before.items()))
+            if entry["action"] == CHANGE and _has_only_scalars(before)
+            else before
+        ),
     )
 
 

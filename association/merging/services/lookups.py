@@ -8,15 +8,17 @@ from django.contrib.contenttypes.models import ContentType
 from django.db.models import Exists, Model, OuterRef, QuerySet, TextField
 from django.db.models.functions import Cast
 
-from association.merging.models import Merge, Suspicion
+from association.merging.models import Merge, PossibleDuplicate
 from association.merging.registry import Mergeable, get_mergeables
 from association.merging.services.journal import DROP
 
 
-def get_suspicions(mergeable: Mergeable, state: str = Suspicion.State.WAITING) -> QuerySet[Suspicion]:
+def get_possible_duplicates(
+    mergeable: Mergeable, state: str = PossibleDuplicate.State.WAITING
+) -> QuerySet[PossibleDuplicate]:
     """Return a model's pairs in a given state, highest score first, if both records still exist."""
     records = mergeable.model._base_manager
-    return Suspicion.objects.filter(
+    return PossibleDuplicate.objects.filter(
         Exists(records.filter(pk=OuterRef("first_id"))),
         Exists(records.filter(pk=OuterRef("second_id"))),
         content_type=ContentType.objects.get_for_model(mergeable.model),
@@ -47,7 +49,7 @@ def _get_absorbing_pk(model: type[Model], key: int) -> int | None:
     active_merges = Merge.objects.filter(
         content_type=ContentType.objects.get_for_model(model), undone_at=None
     )
-    return active_merges.filter(absorbed_id=key).values_list("kept_id", flat=True).first()
+    return active_merges.filter(absorbed_id=key).values_list("survivor_id", flat=True).first()
 
 
 def _get_replacing_pk(model: type[Model], key: int) -> int | None:
@@ -65,15 +67,15 @@ def iter_absorbed_records(model: type[Model]) -> Iterator[tuple[int, dict]]:
     """Yield (surviving pk, {column: former value}) for each absorbed record whose journal still exists."""
     content_type = ContentType.objects.get_for_model(model)
     merges = Merge.objects.filter(content_type=content_type, undone_at=None).values_list(
-        "absorbed_id", "kept_id", "journal"
+        "absorbed_id", "survivor_id", "journal"
     )
-    merged_into = {absorbed: kept for absorbed, kept, _ in merges}
-    for absorbed, kept, journal in merges:
-        while kept in merged_into:
-            kept = merged_into[kept]
+    merged_into = {absorbed: survivor for absorbed, survivor, _ in merges}
+    for absorbed, survivor, journal in merges:
+        while survivor in merged_into:
+            survivor = merged_into[survivor]
         for entry in journal["entries"] if journal else ():
-            if (entry["act"], entry["model"], entry["pk"]) == (DROP, model._meta.label_lower, absorbed):
-                yield kept, entry["before"]
+            if (entry["action"], entry["model"], entry["pk"]) == (DROP, model._meta.label_lower, absorbed):
+                yield survivor, entry["before"]
 
 
 def get_absorbed_pks(record: Model) -> list[int]:
@@ -87,7 +89,8 @@ def get_absorbed_pks(record: Model) -> list[int]:
     latest = {record.pk}
     while latest:
         latest = (
-            set(active_merges.filter(kept_id__in=latest).values_list("absorbed_id", flat=True)) - absorbed_ids
+            set(active_merges.filter(survivor_id__in=latest).values_list("absorbed_id", flat=True))
+            - absorbed_ids
         )
         absorbed_ids |= latest
     return sorted(absorbed_ids)
@@ -104,7 +107,12 @@ def order_by_completeness(mergeable: Mergeable, first: Model, second: Model) -> 
         # Fields that the site fills in itself, such as what remains to be confirmed, do not count.
         fields = [field for field in mergeable.model._meta.concrete_fields if field.editable]
         filled = sum(getattr(record, field.attname) not in (None, "") for field in fields)
-        return (mergeable.credit(record), getattr(record, "user_id", None) is not None, filled, -record.pk)
+        return (
+            mergeable.verification_rank(record),
+            getattr(record, "user_id", None) is not None,
+            filled,
+            -record.pk,
+        )
 
     return (first, second) if weight(first) >= weight(second) else (second, first)
 

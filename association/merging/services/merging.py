@@ -11,7 +11,7 @@ from django.db.models import ForeignObjectRel, Max, Model
 
 from association.merging.models import Merge
 from association.merging.registry import Mergeable, Relation, get_mergeable, get_relations
-from association.merging.services import suspicions
+from association.merging.services import possible_duplicates
 from association.merging.services.columns import get_columns, state_hash
 from association.merging.services.journal import Journal
 from association.merging.services.plan import MergePlan, get_final_values, plan_merge
@@ -32,11 +32,11 @@ RECORD_MISSING_MESSAGE = "Une des deux fiches n’existe plus : elle a sans dou
 def merge(
     *,
     model: type[Model] | str,
-    kept_id: int,
+    survivor_id: int,
     absorbed_id: int,
     user: AbstractUser | None,
     chosen: Mapping[str, str] | None = None,
-    mark: str | None = None,
+    expected_hash: str | None = None,
 ) -> Merge:
     """Merge a record into another of the same model.
 
@@ -44,69 +44,69 @@ def merge(
 
     Args:
         model: A mergeable model class or its label.
-        chosen: {field code: "kept", "absorbed" or "both"}. Omitted fields take the proposed value
+        chosen: {field code: "survivor", "absorbed" or "both"}. Omitted fields take the proposed value
             (services.plan).
-        mark: The state_hash() of the two records as the user saw them.
+        expected_hash: The state_hash() of the two records as the user saw them.
 
     Raises:
-        BusinessRuleError: A rule or a constraint blocks the merge, or the records no longer match mark.
+        BusinessRuleError: A rule or a constraint blocks the merge, or the records no longer match the hash.
         LookupError: An unregistered table refers to the absorbed record.
     """
     mergeable = get_mergeable(model)
-    kept, absorbed = get_record_pair(mergeable, kept_id, absorbed_id, lock=True)
-    if mark and mark != state_hash(kept, absorbed):
+    survivor, absorbed = get_record_pair(mergeable, survivor_id, absorbed_id, lock=True)
+    if expected_hash and expected_hash != state_hash(survivor, absorbed):
         raise BusinessRuleError("Une des deux fiches vient d’être modifiée : relisez la comparaison.")
-    plan = plan_merge(mergeable, kept, absorbed, chosen)
+    plan = plan_merge(mergeable, survivor, absorbed, chosen)
     if plan.obstacles:
         raise BusinessRuleError(" ".join(plan.obstacles))
-    changes, remembered = get_final_values(plan), mergeable.remember(kept, absorbed)
+    changes, snapshot = get_final_values(plan), mergeable.snapshot(survivor, absorbed)
     merge_row = Merge.objects.create(
         content_type=ContentType.objects.get_for_model(mergeable.model),
-        kept_id=kept.pk,
+        survivor_id=survivor.pk,
         absorbed_id=absorbed.pk,
         merged_by_id=user.pk if user else None,
     )
-    log_merge(merge_row, kept, absorbed, changes, user)
+    log_merge(merge_row, survivor, absorbed, changes, user)
     journal = Journal()
     try:
         with transaction.atomic():
             apply_plan(plan, changes, journal)
     except IntegrityError:
         raise BusinessRuleError(CONFLICT_MESSAGE) from None
-    mergeable.afterwards(mergeable.model._base_manager.get(pk=kept.pk), remembered)
+    mergeable.after_merge(mergeable.model._base_manager.get(pk=survivor.pk), snapshot)
     merge_row.journal = {
         "entries": journal.entries,
-        "prints": journal.get_row_hashes(),
-        "latest": {relation.code: get_max_pk(relation) for relation in get_relations(mergeable.model)},
-        "suspicions": suspicions.update_after_merge(merge_row, user),
+        "row_hashes": journal.get_row_hashes(),
+        "max_pks": {relation.code: get_max_pk(relation) for relation in get_relations(mergeable.model)},
+        "possible_duplicates": possible_duplicates.update_after_merge(merge_row, user),
     }
     merge_row.save(update_fields=["journal"])
     return merge_row
 
 
 def get_record_pair(
-    mergeable: Mergeable, kept_id: int, absorbed_id: int, *, lock: bool = False
+    mergeable: Mergeable, survivor_id: int, absorbed_id: int, *, lock: bool = False
 ) -> tuple[Model, Model]:
-    """Return (kept, absorbed). Raise BusinessRuleError if one no longer exists or they are the same."""
-    if kept_id == absorbed_id:
+    """Return (survivor, absorbed). Raise BusinessRuleError if one no longer exists or they are the same."""
+    if survivor_id == absorbed_id:
         raise BusinessRuleError("Une fiche ne se fusionne pas avec elle-même.")
     rows = mergeable.model._base_manager.select_related(*mergeable.select_related)
     if lock:
         rows = rows.select_for_update(of=("self",))
-    records = {row.pk: row for row in rows.filter(pk__in=[kept_id, absorbed_id]).order_by("pk")}
+    records = {row.pk: row for row in rows.filter(pk__in=[survivor_id, absorbed_id]).order_by("pk")}
     if len(records) < 2:
         raise BusinessRuleError(RECORD_MISSING_MESSAGE)
-    return records[kept_id], records[absorbed_id]
+    return records[survivor_id], records[absorbed_id]
 
 
 def apply_plan(plan: MergePlan, changes: dict[str, object], journal: Journal) -> None:
-    """Write the related rows, then delete the absorbed record, then update the kept one.
+    """Write the related rows, then delete the absorbed record, then update the surviving one.
 
-    The order matters because a unique identifier may pass from the absorbed record to the kept one.
+    The order matters because a unique identifier may pass from the absorbed record to the surviving one.
     """
     for relation, step in plan.steps:
         if isinstance(step, Move):
-            target = {relation.attname: plan.kept.pk}
+            target = {relation.attname: plan.survivor.pk}
             journal.change(step.rows, target | step.changes, watched=relation.watched)
         elif isinstance(step, Change):
             journal.change([step.row], step.changes, watched=step.watched)
@@ -116,9 +116,11 @@ def apply_plan(plan: MergePlan, changes: dict[str, object], journal: Journal) ->
             journal.add(step.row)
     ensure_unreferenced(plan.absorbed)
     journal.drop(plan.absorbed)
-    unwatched = get_mergeable(type(plan.kept)).unwatched
-    watched = tuple(column.name for column in get_columns(type(plan.kept)) if column.name not in unwatched)
-    journal.change([plan.kept], changes, watched=watched)
+    unwatched = get_mergeable(type(plan.survivor)).unwatched
+    watched = tuple(
+        column.name for column in get_columns(type(plan.survivor)) if column.name not in unwatched
+    )
+    journal.change([plan.survivor], changes, watched=watched)
 
 
 def ensure_unreferenced(record: Model) -> None:
@@ -144,15 +146,15 @@ def get_max_pk(relation: Relation) -> int:
 
 
 def log_merge(
-    merge_row: Merge, kept: Model, absorbed: Model, changes: dict[str, object], user: AbstractUser | None
+    merge_row: Merge, survivor: Model, absorbed: Model, changes: dict[str, object], user: AbstractUser | None
 ) -> None:
-    """Add an audit log entry to each record. The kept record's history shows both entries."""
+    """Add an audit log entry to each record. The surviving record's history shows both entries."""
     logged_changes = {}
-    for column in get_columns(type(kept), changes):
+    for column in get_columns(type(survivor), changes):
         if column.editable or column.remote_field:
-            values = [getattr(kept, column.attname), changes[column.attname]]
+            values = [getattr(survivor, column.attname), changes[column.attname]]
             names = [get_related_label(column, value) for value in values] if column.remote_field else values
             logged_changes[column.name] = names
-    data = {"merge": merge_row.pk, "kept": kept.pk, "absorbed": absorbed.pk}
+    data = {"merge": merge_row.pk, "survivor": survivor.pk, "absorbed": absorbed.pk}
     audit.record(absorbed, "merging.absorbed", user=user, data=data)
-    audit.record(kept, "merging.merge", user=user, data=data, changes=logged_changes)
+    audit.record(survivor, "merging.merge", user=user, data=data, changes=logged_changes)

@@ -11,36 +11,38 @@ from django.utils import timezone
 from association.merging.registry import Mergeable, MergeField, Relation, get_relations
 from association.merging.rules import is_empty
 from association.merging.services.columns import get_attname, get_columns
-from association.merging.steps import Collision, Move, Obstacle, Sides, move_all_rows
+from association.merging.steps import ConflictNotice, MergeSides, Move, Obstacle, move_all_rows
 from cms.backoffice.display import display_value
 
-KEPT, ABSORBED, BOTH = "kept", "absorbed", "both"
+SURVIVOR, ABSORBED, BOTH = "survivor", "absorbed", "both"
 
 
 @dataclass
 class FieldComparison:
-    """The values of one field in both records. proposed and taken are "kept", "absorbed" or "both"."""
+    """The values of one field in both records. proposed and taken are "survivor", "absorbed" or "both"."""
 
-    choice: MergeField
-    kept: tuple
+    merge_field: MergeField
+    survivor: tuple
     absorbed: tuple
-    kept_shown: object
-    absorbed_shown: object
-    conflict: bool
+    survivor_display: object
+    absorbed_display: object
+    is_conflict: bool
     proposed: str
     taken: str
 
     @property
     def options(self) -> list[tuple[str, object]]:
         """Return the (code, label) options that resolve a conflict."""
-        options = [(KEPT, self.kept_shown), (ABSORBED, self.absorbed_shown)]
-        return [*options, (BOTH, "Les deux, l’un après l’autre")] if self.choice.both else options
+        options = [(SURVIVOR, self.survivor_display), (ABSORBED, self.absorbed_display)]
+        return (
+            [*options, (BOTH, "Les deux, l’un après l’autre")] if self.merge_field.can_keep_both else options
+        )
 
     def values(self) -> tuple:
-        """Return the values that the field's columns will have in the kept record after the merge."""
+        """Return the values that the field's columns will have in the surviving record after the merge."""
         if self.taken == BOTH:
-            return tuple("\n".join(pair) for pair in zip(self.kept, self.absorbed, strict=True))
-        return self.absorbed if self.taken == ABSORBED else self.kept
+            return tuple("\n".join(pair) for pair in zip(self.survivor, self.absorbed, strict=True))
+        return self.absorbed if self.taken == ABSORBED else self.survivor
 
 
 @dataclass
@@ -48,7 +50,7 @@ class MergePlan:
     """Everything a merge would do."""
 
     mergeable: Mergeable
-    kept: Model
+    survivor: Model
     absorbed: Model
     compared: list[FieldComparison]
     values: dict[str, object]
@@ -59,10 +61,10 @@ class MergePlan:
 
     @property
     def conflicts(self) -> list[FieldComparison]:
-        return [comparison for comparison in self.compared if comparison.conflict]
+        return [comparison for comparison in self.compared if comparison.is_conflict]
 
-    def following(self) -> list[tuple[int, str]]:
-        """Return (count, French name) for the rows that move to the kept record: (3, "affiliations")."""
+    def get_moved_row_counts(self) -> list[tuple[int, str]]:
+        """Return (count, French name) for the rows that move to the surviving record: (3, "affiliations")."""
         counts: dict[Relation, int] = {}
         for relation, step in self.steps:
             if isinstance(step, Move) and relation.plural:
@@ -74,36 +76,42 @@ class MergePlan:
 
 
 def plan_merge(
-    mergeable: Mergeable, kept: Model, absorbed: Model, chosen: Mapping[str, str] | None = None
+    mergeable: Mergeable, survivor: Model, absorbed: Model, chosen: Mapping[str, str] | None = None
 ) -> MergePlan:
     """Compute the plan for merging one record into another.
 
     The number of queries depends on the number of tables, never on the number of rows.
 
     Args:
-        chosen: {field code: "kept", "absorbed" or "both"}, for conflicts. An omitted field takes the value of
-            the better verified record, or else the more complete value.
+        chosen: {field code: "survivor", "absorbed" or "both"}, for conflicts. An omitted field takes the
+            value of the better verified record, or else the more complete value.
     """
     chosen = chosen or {}
-    kept_credit, absorbed_credit = mergeable.credit(kept), mergeable.credit(absorbed)
-    lead = (absorbed_credit > kept_credit) - (absorbed_credit < kept_credit)
+    survivor_rank, absorbed_rank = (
+        mergeable.verification_rank(survivor),
+        mergeable.verification_rank(absorbed),
+    )
+    rank_difference = (absorbed_rank > survivor_rank) - (absorbed_rank < survivor_rank)
     compared = [
-        compare_field(item, kept, absorbed, chosen.get(item.code), lead) for item in mergeable.choices
+        compare_field(item, survivor, absorbed, chosen.get(item.code), rank_difference)
+        for item in mergeable.fields
     ]
-    by_code = {item.choice.code: item for item in compared}
+    by_code = {item.merge_field.code: item for item in compared}
     values: dict[str, object] = {}
     for item in compared:
-        if item.choice.read:
+        if item.merge_field.read:
             continue
-        names = [column.attname for column in get_ordered_columns(mergeable.model, item.choice.columns)]
+        names = [column.attname for column in get_ordered_columns(mergeable.model, item.merge_field.columns)]
         values |= dict(zip(names, item.values(), strict=True))
-    for name, settle in (mergeable.settled or {}).items():
-        values[get_attname(mergeable.model, name)] = settle(kept, absorbed)
-    plan = MergePlan(mergeable, kept, absorbed, compared, values)
-    plan.obstacles += mergeable.obstacles(kept, absorbed, values)
+    for name, compute in (mergeable.automatic_values or {}).items():
+        values[get_attname(mergeable.model, name)] = compute(survivor, absorbed)
+    plan = MergePlan(mergeable, survivor, absorbed, compared, values)
+    plan.obstacles += mergeable.obstacles(survivor, absorbed, values)
     for relation in get_relations(mergeable.model):
-        _add_steps(plan, relation, relation.plan(load_sides(mergeable, relation, kept, absorbed, by_code)))
-    extra_steps = mergeable.deeds(kept, absorbed, by_code)
+        _add_steps(
+            plan, relation, relation.plan(load_sides(mergeable, relation, survivor, absorbed, by_code))
+        )
+    extra_steps = mergeable.extra_steps(survivor, absorbed, by_code)
     _add_steps(plan, Relation(mergeable.label, ""), extra_steps)
     return plan
 
@@ -111,42 +119,55 @@ def plan_merge(
 def _add_steps(plan: MergePlan, relation: Relation, steps: Iterable) -> None:
     for step in steps:
         if isinstance(step, Obstacle):
-            plan.obstacles.append(step.sentence)
-        elif isinstance(step, Collision):
-            plan.collisions.append(step.sentence)
+            plan.obstacles.append(step.message)
+        elif isinstance(step, ConflictNotice):
+            plan.collisions.append(step.message)
         else:
             plan.steps.append((relation, step))
 
 
 def compare_field(
-    choice: MergeField, kept: Model, absorbed: Model, taken: str | None = None, lead: int = 0
+    merge_field: MergeField,
+    survivor: Model,
+    absorbed: Model,
+    taken: str | None = None,
+    rank_difference: int = 0,
 ) -> FieldComparison:
     """Compare one field of two records and decide which value is taken.
 
     Args:
         taken: The user's choice. It is ignored if it is invalid or there is no conflict.
-        lead: 1 if the absorbed record is better verified than the kept one, -1 if it is less so, else 0.
+        rank_difference: 1 if the absorbed record is better verified than the surviving one, -1 if it is less
+            so, else 0.
     """
-    kept_values, absorbed_values = get_field_values(choice, kept), get_field_values(choice, absorbed)
-    conflict = kept_values != absorbed_values and not is_empty(kept_values) and not is_empty(absorbed_values)
-    if not conflict:
-        proposed = ABSORBED if is_empty(kept_values) else KEPT
-    elif choice.both:
+    survivor_values, absorbed_values = (
+        get_field_values(merge_field, survivor),
+        get_field_values(merge_field, absorbed),
+    )
+    is_conflict = (
+        survivor_values != absorbed_values and not is_empty(survivor_values) and not is_empty(absorbed_values)
+    )
+    if not is_conflict:
+        proposed = ABSORBED if is_empty(survivor_values) else SURVIVOR
+    elif merge_field.can_keep_both:
         proposed = BOTH
     else:
         proposed = (
-            ABSORBED if lead > 0 or (lead == 0 and choice.fuller(kept_values, absorbed_values)) else KEPT
+            ABSORBED
+            if rank_difference > 0
+            or (rank_difference == 0 and merge_field.is_absorbed_better(survivor_values, absorbed_values))
+            else SURVIVOR
         )
-    possible = (KEPT, ABSORBED, BOTH) if choice.both else (KEPT, ABSORBED)
+    valid_choices = (SURVIVOR, ABSORBED, BOTH) if merge_field.can_keep_both else (SURVIVOR, ABSORBED)
     return FieldComparison(
-        choice,
-        kept_values,
+        merge_field,
+        survivor_values,
         absorbed_values,
-        format_field_values(choice, kept, kept_values),
-        format_field_values(choice, absorbed, absorbed_values),
-        conflict,
+        format_field_values(merge_field, survivor, survivor_values),
+        format_field_values(merge_field, absorbed, absorbed_values),
+        is_conflict,
         proposed,
-        taken if conflict and taken and taken in possible else proposed,
+        taken if is_conflict and taken and taken in valid_choices else proposed,
     )
 
 
@@ -155,22 +176,22 @@ def get_ordered_columns(model: type[Model], names: Iterable[str]) -> list[Field]
     return [by_name[name] for name in names]
 
 
-def get_field_values(choice: MergeField, record: Model) -> tuple:
-    if choice.read:
-        return choice.read(record)
+def get_field_values(merge_field: MergeField, record: Model) -> tuple:
+    if merge_field.read:
+        return merge_field.read(record)
     return tuple(
-        getattr(record, column.attname) for column in get_ordered_columns(type(record), choice.columns)
+        getattr(record, column.attname) for column in get_ordered_columns(type(record), merge_field.columns)
     )
 
 
-def format_field_values(choice: MergeField, record: Model, values: tuple) -> object:
+def format_field_values(merge_field: MergeField, record: Model, values: tuple) -> object:
     """Format a field of a record as a detail page would. An empty field gives an empty string."""
     if is_empty(values):
         return ""
-    if choice.shown:
-        return choice.shown(record)
+    if merge_field.display:
+        return merge_field.display(record)
     parts = []
-    for name in choice.columns:
+    for name in merge_field.columns:
         display = getattr(record, f"get_{name}_display", None)
         value = display() if display else getattr(record, name)
         if value not in (None, ""):
@@ -181,32 +202,36 @@ def format_field_values(choice: MergeField, record: Model, values: tuple) -> obj
 def load_sides(
     mergeable: Mergeable,
     relation: Relation,
-    kept: Model,
+    survivor: Model,
     absorbed: Model,
     compared: dict[str, FieldComparison],
-) -> Sides:
+) -> MergeSides:
     """Load the rows of a relation's table for both records."""
     rows = relation.model_class._base_manager.select_related(*relation.related).order_by("pk")
-    if relation.kind_field:
-        rows = rows.filter(**{f"{relation.kind_field}__app_label": mergeable.model._meta.app_label,
-                              f"{relation.kind_field}__model": mergeable.model._meta.model_name})  # fmt: skip
+    if relation.content_type_field:
+        prefix, meta = relation.content_type_field, mergeable.model._meta
+        rows = rows.filter(**{f"{prefix}__app_label": meta.app_label, f"{prefix}__model": meta.model_name})
     if relation.watched is not None and relation.plan is move_all_rows:
         rows = rows.only("pk", relation.field, *relation.watched)
-    # The default plan does not need the kept record's rows.
-    kept_rows = [] if relation.plan is move_all_rows else list(rows.filter(**{relation.field: kept.pk}))
-    return Sides(kept, absorbed, kept_rows, list(rows.filter(**{relation.field: absorbed.pk})), compared)
+    # The default plan does not need the surviving record's rows.
+    survivor_rows = (
+        [] if relation.plan is move_all_rows else list(rows.filter(**{relation.field: survivor.pk}))
+    )
+    return MergeSides(
+        survivor, absorbed, survivor_rows, list(rows.filter(**{relation.field: absorbed.pk})), compared
+    )
 
 
 def get_final_values(plan: MergePlan) -> dict[str, object]:
-    """Return {column: value} for the columns of the kept record that the merge changes."""
-    mergeable, kept = plan.mergeable, plan.kept
-    record = mergeable.model(pk=kept.pk)
+    """Return {column: value} for the columns of the surviving record that the merge changes."""
+    mergeable, survivor = plan.mergeable, plan.survivor
+    record = mergeable.model(pk=survivor.pk)
     for column in get_columns(mergeable.model):
-        setattr(record, column.attname, plan.values.get(column.attname, getattr(kept, column.attname)))
+        setattr(record, column.attname, plan.values.get(column.attname, getattr(survivor, column.attname)))
     mergeable.prepare(record)
     new_values = {column.attname: getattr(record, column.attname) for column in get_columns(mergeable.model)}
     auto_now_columns = [
         column.attname for column in get_columns(mergeable.model) if getattr(column, "auto_now", False)
     ]
     new_values |= dict.fromkeys(auto_now_columns, timezone.now())
-    return {name: value for name, value in new_values.items() if value != getattr(kept, name)}
+    return {name: value for name, value in new_values.items() if value != getattr(survivor, name)}

@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from association.merging.models import Merge
 from association.merging.registry import Relation, get_mergeable, get_relations
-from association.merging.services import suspicions
+from association.merging.services import possible_duplicates
 from association.merging.services.columns import deserialize_values, get_columns, value_hashes
 from association.merging.services.journal import ADD, DROP, revert_entries
 from cms.backoffice.link_permissions import can_view_model
@@ -47,9 +47,9 @@ class UndoPreview:
 
     blockers: list = field(default_factory=list)
     #: (count, French name) of the rows that go back to the restored record.
-    going_back: list = field(default_factory=list)
-    #: (count, French name) of the rows added to the kept record since the merge, which stay with it.
-    staying: list = field(default_factory=list)
+    restored_counts: list = field(default_factory=list)
+    #: (count, French name) of the rows added to the surviving record since the merge, which stay with it.
+    added_counts: list = field(default_factory=list)
     #: The {column: value} of the restored record.
     record: dict = field(default_factory=dict)
 
@@ -61,7 +61,9 @@ def preview_undo(merge: Merge) -> UndoPreview:
         return result
     entries = merge.undo_data["entries"]
     absorbed = next(
-        e for e in entries if (e["act"], e["pk"]) == (DROP, merge.absorbed_id) and _is_merged_model(e, merge)
+        e
+        for e in entries
+        if (e["action"], e["pk"]) == (DROP, merge.absorbed_id) and _is_merged_model(e, merge)
     )
     result.record = absorbed["before"]
     touched = {(entry["model"], entry["pk"]) for entry in entries}
@@ -74,9 +76,11 @@ def preview_undo(merge: Merge) -> UndoPreview:
             entry["model"] == label and entry.get("before", {}).get(column) == merge.absorbed_id
             for entry in entries
         )
-        later = _get_kept_rows(relation, merge).filter(pk__gt=merge.undo_data["latest"].get(relation.code, 0))
-        staying = sum((label, key) not in touched for key in later.values_list("pk", flat=True))
-        for number, counts in ((returning, result.going_back), (staying, result.staying)):
+        later = _get_survivor_rows(relation, merge).filter(
+            pk__gt=merge.undo_data["max_pks"].get(relation.code, 0)
+        )
+        added = sum((label, key) not in touched for key in later.values_list("pk", flat=True))
+        for number, counts in ((returning, result.restored_counts), (added, result.added_counts)):
             if number:
                 counts.append((number, relation.singular if number == 1 else relation.plural))
     return result
@@ -86,8 +90,8 @@ def preview_undo(merge: Merge) -> UndoPreview:
 def undo(*, merge: Merge, user: AbstractUser) -> Model:
     """Undo a merge and return the restored record.
 
-    The record gets back its pk and its timestamps. Rows added to the kept record since the merge stay with
-    it.
+    The record gets back its pk and its timestamps. Rows added to the surviving record since the merge stay
+    with it.
 
     Raises:
         UndoBlockedError: Something blocks the undo. Nothing is changed.
@@ -95,30 +99,32 @@ def undo(*, merge: Merge, user: AbstractUser) -> Model:
     mergeable = get_mergeable(merge.record_model)
     # The record is locked before the merge, in the same order as in an erasure, to avoid a deadlock.
     locked_record = (
-        mergeable.model._base_manager.select_for_update(of=("self",)).filter(pk=merge.kept_id).first()
+        mergeable.model._base_manager.select_for_update(of=("self",)).filter(pk=merge.survivor_id).first()
     )
     merge = Merge.objects.select_for_update(of=("self",)).select_related("content_type").get(pk=merge.pk)
     if reasons := get_undo_blockers(merge):
         raise UndoBlockedError(reasons)
-    remembered = mergeable.remember(locked_record, locked_record)
+    snapshot = mergeable.snapshot(locked_record, locked_record)
     journal = merge.undo_data
     try:
         with transaction.atomic():
             revert_entries(journal["entries"], missing=find_missing_references(journal["entries"], merge)[1])
     except IntegrityError:
         raise UndoBlockedError([ROW_CONFLICT_MESSAGE]) from None
-    suspicions.restore_suspicions(journal["suspicions"])
+    possible_duplicates.restore_pairs(journal["possible_duplicates"])
     merge.journal, merge.undone_by, merge.undone_at = None, user, timezone.now()
     merge.save(update_fields=["journal", "undone_by", "undone_at"])
-    kept = mergeable.model._base_manager.get(pk=merge.kept_id)
+    survivor = mergeable.model._base_manager.get(pk=merge.survivor_id)
     absorbed = mergeable.model._base_manager.get(pk=merge.absorbed_id)
-    data = {"merge": merge.pk, "kept": kept.pk, "absorbed": absorbed.pk}
-    # The copied values belong to the other person again, so they must not appear in the kept person's
+    data = {"merge": merge.pk, "survivor": survivor.pk, "absorbed": absorbed.pk}
+    # The copied values belong to the other person again, so they must not appear in the surviving person's
     # personal data.
-    AuditEntry.objects.for_instance(kept).filter(action="merging.merge", data__merge=merge.pk).erase_values()
-    for record in (kept, absorbed):
+    AuditEntry.objects.for_instance(survivor).filter(
+        action="merging.merge", data__merge=merge.pk
+    ).erase_values()
+    for record in (survivor, absorbed):
         audit.record(record, "merging.undo", user=user, data=data)
-    mergeable.separated(kept, absorbed, remembered, merge.merged_at)
+    mergeable.after_undo(survivor, absorbed, snapshot, merge.merged_at)
     return absorbed
 
 
@@ -141,17 +147,17 @@ def get_undo_blockers(merge: Merge) -> list[str]:
 
 def _check_relation_rules(merge: Merge) -> Iterator[str]:
     for relation in get_relations(merge.record_model):
-        if relation.against_undoing and (
-            message := relation.against_undoing(_get_kept_rows(relation, merge))
+        if relation.get_undo_blocker and (
+            message := relation.get_undo_blocker(_get_survivor_rows(relation, merge))
         ):
             yield message
 
 
 def _check_later_merges(merge: Merge) -> list[str]:
     """Report the later merges of the same records, which must be undone first."""
-    keys = (merge.kept_id, merge.absorbed_id)
+    keys = (merge.survivor_id, merge.absorbed_id)
     later_merges = Merge.objects.filter(
-        Q(kept_id__in=keys) | Q(absorbed_id__in=keys),
+        Q(survivor_id__in=keys) | Q(absorbed_id__in=keys),
         content_type=merge.content_type_id,
         undone_at=None,
         pk__gt=merge.pk,
@@ -166,7 +172,7 @@ def _check_later_merges(merge: Merge) -> list[str]:
 def _check_changed_rows(merge: Merge) -> list[str]:
     """Report the rows changed or deleted since the merge, naming the first few of each table."""
     messages = []
-    for label, group in groupby(merge.undo_data["prints"], lambda row_hashes: row_hashes[0]):
+    for label, group in groupby(merge.undo_data["row_hashes"], lambda row_hashes: row_hashes[0]):
         hashes_by_pk = {key: hashes for _, key, hashes in group}
         model = apps.get_model(label)
         rows = model._base_manager.in_bulk(list(hashes_by_pk))
@@ -186,7 +192,7 @@ def _describe_changed_row(
     merge: Merge, model: type[Model], key: int, row: Model | None, changed_columns: list[str]
 ) -> str:
     kind = str(model._meta.verbose_name)
-    if model is merge.record_model and key == merge.kept_id:
+    if model is merge.record_model and key == merge.survivor_id:
         name = "La fiche gardée"
     else:
         name = f"« {row} » ({kind})" if row and can_view_model(model) else f"Une ligne ({kind})"
@@ -202,7 +208,7 @@ def _check_unique_values(entries: list[dict], merge: Merge) -> list[str]:
     """Report the unique values of the rows to restore that another row now uses."""
     messages = []
     for entry in entries:
-        if entry["act"] != DROP:
+        if entry["action"] != DROP:
             continue
         model = apps.get_model(entry["model"])
         before = deserialize_values(model, entry["before"])
@@ -220,7 +226,7 @@ def _check_unique_values(entries: list[dict], merge: Merge) -> list[str]:
 
 
 def _is_released_by_undo(entries: list[dict], model: type[Model], column: Field, value: object) -> bool:
-    """Return whether the value is held by a row that the undo reverts, such as the kept record."""
+    """Return whether the value is held by a row that the undo reverts, such as the surviving record."""
     changed = [
         e["pk"]
         for e in entries
@@ -238,14 +244,14 @@ def find_missing_references(entries: list[dict], merge: Merge) -> tuple[list[str
     """
     needed: dict[type[Model], dict[object, list]] = {}
     for entry in entries:
-        if entry["act"] == ADD:
+        if entry["action"] == ADD:
             continue
         model = apps.get_model(entry["model"])
         for column in get_columns(model, entry["before"]):
             value = entry["before"].get(column.attname)
             if column.remote_field and value is not None:
                 needed.setdefault(column.remote_field.model, {}).setdefault(value, []).append((model, column))
-    restored = {(entry["model"], entry["pk"]) for entry in entries if entry["act"] == DROP}
+    restored = {(entry["model"], entry["pk"]) for entry in entries if entry["action"] == DROP}
     messages, missing = [], set()
     for target, values in needed.items():
         present = set(target._base_manager.filter(pk__in=list(values)).values_list("pk", flat=True))
@@ -266,6 +272,10 @@ def _is_merged_model(entry: dict, merge: Merge) -> bool:
     return apps.get_model(entry["model"]) is merge.record_model
 
 
-def _get_kept_rows(relation: Relation, merge: Merge) -> QuerySet:
-    rows = relation.model_class._base_manager.filter(**{relation.field: merge.kept_id})
-    return rows.filter(**{relation.kind_field: merge.content_type}) if relation.kind_field else rows
+def _get_survivor_rows(relation: Relation, merge: Merge) -> QuerySet:
+    rows = relation.model_class._base_manager.filter(**{relation.field: merge.survivor_id})
+    return (
+        rows.filter(**{relation.content_type_field: merge.content_type})
+        if relation.content_type_field
+        else rows
+    )

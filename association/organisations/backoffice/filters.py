@@ -28,15 +28,15 @@ class OrganisationFilterSet(AsOfDateFilterSet):
     sector = django_filters.MultipleChoiceFilter(
         label="Secteur", choices=Organisation.Sector, widget=CHECKBOXES
     )
-    alone = checkbox_filter("Site sans entité juridique", "filter_alone")
-    lost = checkbox_filter("Sans position sur la carte", "filter_lost")
+    without_parent = checkbox_filter("Site sans entité juridique", "filter_without_parent")
+    without_position = checkbox_filter("Sans position sur la carte", "filter_without_position")
 
     class Meta:
         model = Organisation
         fields = []
 
-    def filter_alone(self, queryset, name, value):
+    def filter_without_parent(self, queryset, name, value):
         return queryset.filter(kind=Organisation.Kind.SITE, parent__isnull=True) if value else queryset
 
-    def filter_lost(self, queryset, name, value):
+    def filter_without_position(self, queryset, name, value):
         return queryset.without_map_position() if value else queryset

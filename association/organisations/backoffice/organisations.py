@@ -71,12 +71,12 @@ class OrganisationForm(WagtailAdminModelForm):
     It rejects attaching an organisation to a legal entity while it has an open membership of its own.
     """
 
-    held_fields = forms.MultipleChoiceField(
+    manual_fields = forms.MultipleChoiceField(
         label="Tenu à la main",
-        choices=Organisation.Held,
+        choices=Organisation.ManualFieldGroup,
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text=Organisation._meta.get_field("held_fields").help_text,
+        help_text=Organisation._meta.get_field("manual_fields").help_text,
     )
 
     def clean(self):
@@ -132,7 +132,7 @@ PANELS = [
     ),
     MultiFieldPanel(
         [
-            FieldRowPanel([FieldPanel(one) for one in CONTACT_FIELD_NAMES[:2]]),
+            FieldRowPanel([FieldPanel(name) for name in CONTACT_FIELD_NAMES[:2]]),
             *map(FieldPanel, CONTACT_FIELD_NAMES[2:]),
         ],
         heading="Coordonnées générales",
@@ -145,7 +145,7 @@ PANELS = [
             FieldPanel("suspended_until"),
             FieldRowPanel([FieldPanel("source"), FieldPanel("source_date")]),
             FieldPanel("notes"),
-            FieldPanel("held_fields"),
+            FieldPanel("manual_fields"),
         ],
         heading="Suivi",
     ),
@@ -175,7 +175,7 @@ TRACKING_FIELDS = [
 class OrganisationInspectView(RecordInspectView):
     """The detail page of an organisation. The menu opens the list view of association.membership."""
 
-    followed = TRACKING_FIELDS
+    tracking_fields = TRACKING_FIELDS
 
     def get_object_queryset(self):
         related = ("type", "parent", "department")
@@ -217,7 +217,7 @@ class OrganisationInspectView(RecordInspectView):
         sections.append(licences_section(organisation))
         sections += [self.contacts_section(), self.partnerships_section()]
         sections += get_extra_sections(organisation, self.request.user)
-        sections.append(self.facts("Suivi", self.followed))
+        sections.append(self.facts("Suivi", self.tracking_fields))
         return sections
 
     def get_membership_sections(self) -> list:
@@ -281,7 +281,7 @@ def format_email_link(organisation: Organisation) -> str:
 
 
 CONTACT_FACTS = [
-    ("Adresse e-mail", format_email_link) if one == "email" else one for one in CONTACT_FIELD_NAMES
+    ("Adresse e-mail", format_email_link) if name == "email" else name for name in CONTACT_FIELD_NAMES
 ]
 
 

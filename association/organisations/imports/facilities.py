@@ -92,9 +92,9 @@ class FacilitiesFormat(BaseOrganisationFormat):
     proposed = frozenset({"display_name", "kind", "type"})
     loose = frozenset({"name", "street", "address_extra", "city"})
 
-    def notes(self, found, unused):
+    def notes(self, matched_headings, unused):
         return [
-            *super().notes(found, unused),
+            *super().notes(matched_headings, unused),
             "Le fichier ne donne que des sites : leur entité juridique n’y est pas, elle se rattache "
             "ensuite, sur la fiche de chaque site.",
         ]

@@ -6,10 +6,10 @@ from cms.imports.formats import INFO, LineResult
 
 def skip_manual_fields(values: dict, record: Organisation | None, finding: LineResult) -> None:
     """Remove the hand-maintained fields from a line's values, and report those that differ."""
-    if record is None or not record.held_fields:
+    if record is None or not record.manual_fields:
         return
-    for group in Organisation.Held:
-        if group.value not in record.held_fields:
+    for group in Organisation.ManualFieldGroup:
+        if group.value not in record.manual_fields:
             continue
         skipped = [name for name in Organisation.MANUAL_FIELDS_BY_GROUP[group.value] if name in values]
         differing = [name for name in skipped if _differs(values[name], record, name)]

@@ -42,7 +42,7 @@ class Organisation(ClusterableModel):
         NONE = "none", "Ni autorisé ni associé"
         UNKNOWN = "unknown", "Non renseigné"
 
-    class Held(models.TextChoices):
+    class ManualFieldGroup(models.TextChoices):
         """The groups of fields that staff can maintain by hand, which imports of published files skip."""
 
         NAME = "name", "Nom reçu"
@@ -54,16 +54,16 @@ class Organisation(ClusterableModel):
         CONTACT = "contact", "Téléphone, adresse e-mail et site"
         CLOSING = "closing", "Fermeture"
 
-    #: The model fields that each Held choice protects from imports.
+    #: The model fields that each ManualFieldGroup choice protects from imports.
     MANUAL_FIELDS_BY_GROUP = {
-        Held.NAME: ("name",),
-        Held.SIRET: ("siret",),
-        Held.SECTOR: ("sector",),
-        Held.CANCER_STATUS: ("cancer_status",),
-        Held.ADDRESS: ("street", "address_extra", "postcode", "city", "department"),
-        Held.POSITION: ("latitude", "longitude"),
-        Held.CONTACT: tuple(detail.name for detail in CONTACT_DETAILS),
-        Held.CLOSING: ("closed_on",),
+        ManualFieldGroup.NAME: ("name",),
+        ManualFieldGroup.SIRET: ("siret",),
+        ManualFieldGroup.SECTOR: ("sector",),
+        ManualFieldGroup.CANCER_STATUS: ("cancer_status",),
+        ManualFieldGroup.ADDRESS: ("street", "address_extra", "postcode", "city", "department"),
+        ManualFieldGroup.POSITION: ("latitude", "longitude"),
+        ManualFieldGroup.CONTACT: tuple(detail.name for detail in CONTACT_DETAILS),
+        ManualFieldGroup.CLOSING: ("closed_on",),
     }
 
     kind = models.CharField("nature", max_length=15, choices=Kind, default=Kind.LEGAL_ENTITY)
@@ -168,7 +168,7 @@ class Organisation(ClusterableModel):
     source_date = models.DateField("date de la source", null=True, blank=True)
     notes = models.TextField("notes internes", blank=True)
 
-    held_fields = models.JSONField(
+    manual_fields = models.JSONField(
         "tenu à la main",
         default=list,
         blank=True,
@@ -294,7 +294,7 @@ class Organisation(ClusterableModel):
 
     def describe_manual_fields(self) -> str:
         """Return the labels of the field groups maintained by hand, such as « Adresse, Position »."""
-        return ", ".join(group.label for group in self.Held if group.value in self.held_fields)
+        return ", ".join(group.label for group in self.ManualFieldGroup if group.value in self.manual_fields)
 
     @property
     def contact_details(self) -> list[tuple[ContactDetail, str]]:

@@ -32,18 +32,22 @@ class OrganisationNameIndex:
     """
 
     def __init__(self) -> None:
-        self._labels, self._signs = {}, {}
-        self._certain, self._by_word, self._by_town = defaultdict(set), defaultdict(set), defaultdict(set)
+        self._labels, self._features = {}, {}
+        self._by_exact_name, self._by_word, self._by_town = (
+            defaultdict(set),
+            defaultdict(set),
+            defaultdict(set),
+        )
         former_names = _get_former_names()
         for values in Organisation.objects.values_list(*COLUMNS).order_by().iterator():
             row = dict(zip(COLUMNS, values, strict=True))
             pk, features = row["pk"], build_features_from_row(row)
             features = replace(features, names=features.names | former_names[pk])
-            self._signs[pk] = features
+            self._features[pk] = features
             self._labels[pk] = ", ".join(filter(None, (row["display_name"], row["city"])))
             self._by_town[features.town].add(pk)
             for name_key in get_exact_name_keys(features):
-                self._certain[name_key].add(pk)
+                self._by_exact_name[name_key].add(pk)
             for word in _get_index_words(features):
                 self._by_word[word].add(pk)
 
@@ -59,9 +63,9 @@ class OrganisationNameIndex:
         matches = {
             pk
             for pk in self._get_exact_matches(features)
-            if can_be_same_organisation(features, self._signs[pk])
+            if can_be_same_organisation(features, self._features[pk])
         }
-        top_level = [pk for pk in matches if self._signs[pk].parent not in matches]
+        top_level = [pk for pk in matches if self._features[pk].parent not in matches]
         return top_level[0] if len(top_level) == 1 else None
 
     def find_similar(self, features: OrganisationFeatures, min_score: int = MIN_DUPLICATE_SCORE) -> list[int]:
@@ -73,9 +77,9 @@ class OrganisationNameIndex:
                 if len(pks := self._by_word.get(word, ())) <= MAX_ORGANISATIONS_PER_WORD
             )
         )
-        scores = {key: score_organisation_pair(features, self._signs[key])[0] for key in candidates}
+        scores = {key: score_organisation_pair(features, self._features[key])[0] for key in candidates}
         similar = [key for key, score in scores.items() if score >= min_score]
-        return sorted(similar, key=lambda key: (-scores[key], bool(self._signs[key].parent), key))[
+        return sorted(similar, key=lambda key: (-scores[key], bool(self._features[key].parent), key))[
             :MAX_SUGGESTIONS
         ]
 
@@ -86,7 +90,9 @@ class OrganisationNameIndex:
 
     def _get_exact_matches(self, features: OrganisationFeatures) -> set[int]:
         town = frozenset(features.town.split())
-        return {pk for name in features.names for pk in self._certain.get((features.town, name - town), ())}
+        return {
+            pk for name in features.names for pk in self._by_exact_name.get((features.town, name - town), ())
+        }
 
 
 def _get_former_names() -> defaultdict[int, frozenset]:

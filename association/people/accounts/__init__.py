@@ -1,6 +1,6 @@
 """Authentication: allauth customisation, second factors, Pro Santé Connect, and staff roles.
 
-Staff hold each role between two dates (`RoleHolding`), and the groups of their account are synchronised with
-those roles. Every back office request requires a current role and, in production, a second factor
+Staff hold each role between two dates (`RoleAssignment`), and the groups of their account are synchronised
+with those roles. Every back office request requires a current role and, in production, a second factor
 (middleware.py). The allauth entry points are `adapter.AccountAdapter` and `second_factors.MFAAdapter`.
 """

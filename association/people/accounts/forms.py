@@ -35,8 +35,8 @@ class SignupForm(forms.Form):
 
     def signup(self, request, user):
         """Mark the name as unverified. allauth saves the name fields itself."""
-        user.name_unchecked = True
-        user.save(update_fields=["name_unchecked"])
+        user.is_name_unverified = True
+        user.save(update_fields=["is_name_unverified"])
 
 
 class ValidatedCredentialForm(forms.Form):

@@ -2,4 +2,4 @@
 
 from cms.backoffice.roles import Role, grant
 
-grant(Role.NETWORK_ADMINISTRATOR, "people.view_roleholding", "people.manage_roleholding")
+grant(Role.NETWORK_ADMINISTRATOR, "people.view_roleassignment", "people.manage_roleassignment")

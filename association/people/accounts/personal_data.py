@@ -114,7 +114,7 @@ declare_table(
     erase=erase_sessions,
 )
 declare_table(
-    "people.RoleHolding",
+    "people.RoleAssignment",
     "Rôles confiés dans l’équipe du réseau",
     why="Donner à chacun les droits de sa fonction, et eux seuls",
     kept=SIGN_IN_POLICY["kept"],

@@ -18,7 +18,7 @@ from cms.security import security_log
 from cms.security.models import SecurityEvent
 
 Kind = SecurityEvent.Kind
-MANAGE_STAFF_PERMISSION = "people.manage_roleholding"
+MANAGE_STAFF_PERMISSION = "people.manage_roleassignment"
 
 
 @hooks.register("register_admin_urls")

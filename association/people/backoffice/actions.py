@@ -64,7 +64,7 @@ class ConsentForm(forms.Form):
     )
     source = forms.ChoiceField(
         label="Recueillie par",
-        choices=[(one.value, one.label) for one in (Consent.Source.PAPER, Consent.Source.SPOKEN)],
+        choices=[(source.value, source.label) for source in (Consent.Source.PAPER, Consent.Source.SPOKEN)],
     )
     on = DatePickerField("Le", initial=today)
 

@@ -28,7 +28,7 @@ class ChooseAddressForm(forms.Form):
 
 
 class RemoveAddressForm(ChooseAddressForm):
-    not_theirs = forms.BooleanField(
+    is_compromised = forms.BooleanField(
         label="Quelqu’un d’autre lit cette boîte",
         required=False,
         help_text="Les liens déjà envoyés à la personne (convocations, inscriptions) cessent de servir, et "
@@ -99,7 +99,7 @@ class RemoveEmailView(PersonEmailActionView):
         ]
 
     def perform(self, data):
-        remove = account_detaching.remove_compromised_email if data["not_theirs"] else emails.remove_email
+        remove = account_detaching.remove_compromised_email if data["is_compromised"] else emails.remove_email
         return remove(email=data["email"], user=self.request.user)
 
 

@@ -44,7 +44,7 @@ def expired_declarations_panel(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="people.manage_roleholding")
+@dashboard.register(permission="people.manage_roleassignment")
 def unlinked_accounts_panel(user: User) -> dashboard.DashboardPanel:
     accounts = get_unlinked_accounts()
     return dashboard.DashboardPanel(
@@ -56,4 +56,4 @@ def unlinked_accounts_panel(user: User) -> dashboard.DashboardPanel:
 
 
 dashboard.register_quick_link("Personnes", "person:index", icon="user", permission="people.change_person")
-dashboard.register_quick_link("Équipe", "staff", icon="group", permission="people.manage_roleholding")
+dashboard.register_quick_link("Équipe", "staff", icon="group", permission="people.manage_roleassignment")

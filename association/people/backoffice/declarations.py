@@ -89,16 +89,18 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
     def people(self) -> QuerySet[Person]:
         current_affiliations = Affiliation.objects.filter(active_on_q(), person=OuterRef("pk"))
         declared = InterestDeclaration.objects.filter(person=OuterRef("pk"))
-        people = Person.objects.filter(Exists(current_affiliations) | Exists(declared)).matching(self.words)
+        people = Person.objects.filter(Exists(current_affiliations) | Exists(declared)).matching(
+            self.search_query
+        )
         people = annotate_latest_declaration(people).order_by("search_text", "pk")
-        return filter_by_declaration_status(people, self.standing) if self.standing else people
+        return filter_by_declaration_status(people, self.status_filter) if self.status_filter else people
 
     @property
-    def words(self) -> str:
+    def search_query(self) -> str:
         return normalize_text(self.request.GET.get("q", ""))[:100]
 
     @property
-    def standing(self) -> str:
+    def status_filter(self) -> str:
         wanted = self.request.GET.get("etat", "")
         return wanted if wanted in STATUS_FILTER_LABELS else ""
 
@@ -134,9 +136,9 @@ class DeclarationListView(DeclarationViewMixin, TemplateView):
                 )
                 for person in page
             ],
-            "standings": STATUS_FILTER_LABELS,
-            "standing": self.standing,
-            "q": self.words,
+            "status_labels": STATUS_FILTER_LABELS,
+            "status_filter": self.status_filter,
+            "q": self.search_query,
             "may_ask": user.has_perm("people.add_interestdeclaration"),
             "may_read": user.has_perm("people.read_interestdeclaration"),
             "may_open_people": user.has_perm("people.view_person"),

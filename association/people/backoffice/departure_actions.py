@@ -10,7 +10,9 @@ from cms.core.dated import today
 
 
 class DepartureForm(forms.Form):
-    because = forms.ChoiceField(label="Ce qui est arrivé", choices=Person.Gone, widget=forms.RadioSelect)
+    reason = forms.ChoiceField(
+        label="Ce qui est arrivé", choices=Person.DepartureReason, widget=forms.RadioSelect
+    )
     on = DatePickerField(
         "Depuis le", initial=today, help_text="Ce jour-là, la personne ne participe plus au réseau."
     )
@@ -22,7 +24,7 @@ class RecordDepartureView(TransitionView):
     serious = True
     service, subject = staticmethod(departures.record_departure), "person"
     done_message = "tout a pris fin."
-    template_name = "backoffice/people/gone.html"
+    template_name = "backoffice/people/departure.html"
     outcome = [
         "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne.",
         "Sauf si elle représente un adhérent ou occupe un siège : son adresse reçoit un avis de fin de "

@@ -59,7 +59,7 @@ class NewPersonForm(forms.Form):
         data["last_name"], data["first_name"] = names
         data["organisation"] = self.resolve_workplace(data["workplace"])
         if not self.errors:
-            data["known"] = self.recognised(data)
+            data["known"] = self.resolve_existing_person(data)
         return data
 
     def resolve_workplace(self, query: str) -> Organisation | None:
@@ -79,24 +79,26 @@ class NewPersonForm(forms.Form):
             (str(organisation.pk), ", ".join(filter(None, (str(organisation), organisation.town))))
             for organisation in matches
         ]
-        key = self.answer("which_workplace", "Où, exactement ?", choices)
+        key = self.ask_follow_up("which_workplace", "Où, exactement ?", choices)
         return next((organisation for organisation in matches if str(organisation.pk) == key), None)
 
-    def recognised(self, data: Mapping[str, Any]) -> Person | None:
+    def resolve_existing_person(self, data: Mapping[str, Any]) -> Person | None:
         """Ask whether a similar existing person is the one described, and return the one that staff chose."""
         criteria = {name: data[name] for name in ("last_name", "first_name", "email", "organisation")}
         keys = find_similar_person_ids(**criteria)
         if not keys:
             return None
-        people = Person.objects.with_main_post().prefetch_related("professions", "emails").in_bulk(keys)
+        people = (
+            Person.objects.with_main_affiliation().prefetch_related("professions", "emails").in_bulk(keys)
+        )
         choices = [(str(key), format_person_with_email(people[key])) for key in keys]
         # The value includes the ids shown, so the question is asked again if the matches change.
         none_of_them = f"aucune-{'-'.join(map(str, keys))}"
         choices.append((none_of_them, "Non, c’est quelqu’un d’autre"))
-        key = self.answer("same_person", "Est-ce une personne déjà enregistrée ?", choices)
+        key = self.ask_follow_up("same_person", "Est-ce une personne déjà enregistrée ?", choices)
         return people.get(int(key)) if key and key != none_of_them else None
 
-    def answer(self, name: str, question: str, choices: list[tuple[str, str]]) -> str | None:
+    def ask_follow_up(self, name: str, question: str, choices: list[tuple[str, str]]) -> str | None:
         """Add a radio field for a follow-up question and return its value. If unanswered, add an error."""
         self.fields[name] = forms.ChoiceField(label=question, choices=choices, widget=forms.RadioSelect)
         value = self.data.get(self.add_prefix(name))

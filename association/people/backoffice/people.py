@@ -126,7 +126,7 @@ class PersonInspectView(RecordInspectView):
         if self.object.is_erased:
             return [Notice("Fiche effacée : il n’en reste que ce qui doit être conservé.", tone="info")]
         if self.object.has_departed():
-            departure = f"{self.object.get_gone_because_display()} : {self.object.departure_message}"
+            departure = f"{self.object.get_departure_reason_display()} : {self.object.departure_message}"
             return [Notice(f"{departure} Rien ne lui est plus écrit.", tone="info")]
         notices = []
         if self.object.needs_staff_confirmation:
@@ -152,7 +152,7 @@ class PersonInspectView(RecordInspectView):
         emails = [
             email
             for email in self.object.emails.all()
-            if not (email.is_unverified_third_party or email.awaits_proof)
+            if not (email.is_unverified_third_party or email.awaits_verification)
         ]
         third_party = [email for email in emails if email.source in PersonEmail.THIRD_PARTY_SOURCES]
         others = [email for email in emails if email not in third_party]
@@ -279,7 +279,7 @@ class PersonCreateView(PrefillFromRppsMixin, RecordCreateView):
         similar_ids = find_similar_person_ids(
             last_name=new_person.last_name, first_name=new_person.first_name
         )
-        for person in Person.objects.with_main_post().filter(pk__in=similar_ids):
+        for person in Person.objects.with_main_affiliation().filter(pk__in=similar_ids):
             messages.warning(
                 self.request,
                 f"Une fiche lui ressemble : {format_person_with_work(person)}. Est-ce la même personne ?",
@@ -309,7 +309,7 @@ class PersonEditView(PrefillFromRppsMixin, RecordEditView):
     def save_instance(self):
         previous_email = Person.objects.get(pk=self.object.pk).preferred_email
         addresses = PersonEmail.objects.filter(person=self.object).values_list("address", flat=True)
-        reliable_addresses = set(addresses.sure())
+        reliable_addresses = set(addresses.reliable())
         # Rows are saved one by one, so clear the old preferred flag first to satisfy the unique constraint.
         forms = self.form.formsets["emails"].initial_forms
         non_preferred_ids = [form.instance.pk for form in forms if not form.cleaned_data["preferred"]]
@@ -369,7 +369,7 @@ class PersonViewSet(RecordViewSet):
         declared = InterestDeclaration.objects.filter(person=OuterRef("pk"), declared_on__lte=day or today())
         return (
             Person.objects.known(day)
-            .with_main_post(day)
+            .with_main_affiliation(day)
             .select_related("user")
             .prefetch_related("professions", "specialties", "emails")
             .annotate(

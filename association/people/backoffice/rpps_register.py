@@ -105,7 +105,8 @@ class RppsFileView(BaseRppsView):
         load.refresh_from_db()
         if load.status == RppsLoad.Status.DONE:
             messages.success(
-                self.request, f"Le fichier est en place : {format_professional_count(load.kept)}."
+                self.request,
+                f"Le fichier est en place : {format_professional_count(load.professional_count)}.",
             )
         else:
             messages.error(self.request, load.error)
@@ -127,11 +128,11 @@ class RppsSearchView(BaseRppsView):
         return super().get_context_data(**kwargs) | {
             "q": query,
             "more": len(entries) > MAX_SEARCH_RESULTS,
-            "found": [
+            "results": [
                 {
                     "entry": entry,
                     "known": people_by_rpps.get(entry.number),
-                    "job": labels.job(entry),
+                    "job": labels.describe_job(entry),
                     "places": [_format_workplace(workplace) for workplace in entry.workplaces[:3]],
                 }
                 for entry in entries[:MAX_SEARCH_RESULTS]
@@ -151,16 +152,16 @@ class RppsCodeLabels:
         self.professions = dict(Profession.objects.values_list("code", "label"))
         self.specialties = dict(Specialty.objects.values_list("code", "label"))
 
-    def of(self, entry: RppsEntry) -> tuple[dict[str, str], dict[str, str]]:
+    def get_labels(self, entry: RppsEntry) -> tuple[dict[str, str], dict[str, str]]:
         """Return the professions and the specialties of an entry, each as {code: label}."""
         professions = {
             entry.profession_code: self.professions.get(entry.profession_code, entry.profession_code)
         }
         return professions, {code: self.specialties.get(code, code) for code in entry.specialty_codes}
 
-    def job(self, entry: RppsEntry) -> str:
+    def describe_job(self, entry: RppsEntry) -> str:
         """Return the profession and specialties of an entry on one line."""
-        professions, specialties = self.of(entry)
+        professions, specialties = self.get_labels(entry)
         return ", ".join([*professions.values(), *specialties.values()])
 
 
@@ -210,7 +211,7 @@ def build_rpps_comparison_section(person: Person, user: User) -> TableSection | 
     entry = RppsEntry.objects.filter(number=person.rpps).first()
     if entry is None:
         return None
-    professions, specialties = RppsCodeLabels().of(entry)
+    professions, specialties = RppsCodeLabels().get_labels(entry)
     record = {
         "last_name": person.last_name,
         "first_name": person.first_name,

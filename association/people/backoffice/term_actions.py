@@ -77,7 +77,7 @@ class TermActionView(TransitionView):
 
     terms = None
 
-    def act(self, service: Callable[..., Model], data: Mapping[str, Any]) -> Model:
+    def call_service(self, service: Callable[..., Model], data: Mapping[str, Any]) -> Model:
         """Call a TermService method on this term with the form's data, and send the notifications."""
         with self.terms.warning(getattr(self.object, self.terms.within)):
             return service(row=self.object, user=self.request.user, **data)
@@ -104,7 +104,7 @@ class ReplaceView(UnfinishedTermActionView):
         return super().get_form_kwargs() | {"known": {within: getattr(self.object, within)}}
 
     def perform(self, data):
-        return self.act(self.terms.replace, data)
+        return self.call_service(self.terms.replace, data)
 
 
 class EndView(UnfinishedTermActionView):
@@ -113,7 +113,7 @@ class EndView(UnfinishedTermActionView):
     done_message = "la fin est enregistrée."
 
     def perform(self, data):
-        return self.act(self.terms.end, data)
+        return self.call_service(self.terms.end, data)
 
 
 class CorrectView(TermActionView):
@@ -137,4 +137,4 @@ class CorrectView(TermActionView):
         ]
 
     def perform(self, data):
-        return self.act(self.terms.correct, data)
+        return self.call_service(self.terms.correct, data)

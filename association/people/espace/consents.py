@@ -20,7 +20,7 @@ class ConsentsView(PersonalAreaMixin, TemplateView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "standings": get_consent_statuses(self.person),
+            "statuses": get_consent_statuses(self.person),
             "answers": self.person.consents.select_related("text")[:MAX_CONSENTS_SHOWN],
         }
 

@@ -65,7 +65,7 @@ def declaration_panel(request: HttpRequest) -> EspacePanel | None:
         reverse("espace_declare"),
         action="Déclarer" if status == "missing" else "Renouveler",
         due=declaration.valid_until if status == "expiring" else None,
-        pressing=status == "expired",
+        is_urgent=status == "expired",
     )
 
 
@@ -77,11 +77,11 @@ class DeclarationsView(PersonalAreaMixin, TemplateView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "readable": set(get_own_declarations(self.request.user).values_list("pk", flat=True)),
-            "declarations": self.person.declarations.prefetch_related("links", "readings__reader")[
+            "declarations": self.person.declarations.prefetch_related("links", "accesses__reader")[
                 :MAX_DECLARATIONS_SHOWN
             ],
             "shown": MAX_DECLARATIONS_SHOWN,
-            "standing": get_person_declaration_status(self.person),
+            "status": get_person_declaration_status(self.person),
             "today": today(),
         }
 
@@ -94,7 +94,7 @@ class DeclarationView(PersonalAreaMixin, TemplateView):
     needs_person = True
 
     def get_context_data(self, **kwargs):
-        declarations = get_own_declarations(self.request.user).prefetch_related("links", "readings__reader")
+        declarations = get_own_declarations(self.request.user).prefetch_related("links", "accesses__reader")
         return super().get_context_data(**kwargs) | {
             "declaration": get_object_or_404(declarations, pk=self.kwargs["pk"]),
             "today": today(),

@@ -97,7 +97,7 @@ class ProfileView(ProfileViewMixin, TemplateView):
 class ServiceFormView(ProfileViewMixin, FormView):
     """A form view whose perform() calls a service. A BusinessRuleError is shown as a form error."""
 
-    done = "C’est enregistré."
+    success_message = "C’est enregistré."
 
     @locks_own_person
     def form_valid(self, form):
@@ -108,7 +108,7 @@ class ServiceFormView(ProfileViewMixin, FormView):
         except BusinessRuleError as error:
             form.add_error(None, str(error))
             return self.form_invalid(form)
-        messages.success(self.request, self.done)
+        messages.success(self.request, self.success_message)
         if was_published and not published.exists():
             messages.info(self.request, "Votre fiche publique reparaîtra quand le réseau l’aura confirmé.")
         return redirect(self.get_success_url())
@@ -139,7 +139,7 @@ class AddEmailView(ServiceFormView):
     title = "Ajouter une adresse"
     template_name = "espace/form.html"
     form_class = EmailForm
-    done = "Reste à la confirmer : ouvrez le lien du message écrit à cette adresse."
+    success_message = "Reste à la confirmer : ouvrez le lien du message écrit à cette adresse."
 
     def perform(self, data):
         email_verification.add_own_email(person=self.person, address=data["address"], user=self.request.user)
@@ -149,7 +149,7 @@ class VerifyEmailView(ProfileViewMixin, TemplateView):
     """The page behind a verification link. It requires a POST, since opening a link proves nothing."""
 
     title = "Confirmer une adresse"
-    template_name = "espace/prove_email.html"
+    template_name = "espace/verify_email.html"
 
     @locks_own_person
     def post(self, request, token):
@@ -169,8 +169,8 @@ class EmailActionView(ProfileViewMixin, View):
     unattended session must not be enough to redirect them.
     """
 
-    act = None
-    done = ""
+    service = None
+    success_message = ""
 
     @method_decorator(reauthentication_required)
     @locks_own_person
@@ -179,11 +179,11 @@ class EmailActionView(ProfileViewMixin, View):
         if is_rate_limited(request, "change_person_email"):
             return too_many_requests(request)
         try:
-            self.act(email=email, user=request.user)
+            self.service(email=email, user=request.user)
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:
-            messages.success(request, self.done)
+            messages.success(request, self.success_message)
         return redirect(self.get_success_url())
 
 
@@ -198,7 +198,7 @@ class FindOrganisationView(ProfileViewMixin, TemplateView):
         matches = get_selectable_organisations().matching(query)[: MAX_SEARCH_RESULTS + 1] if query else []
         return super().get_context_data(**kwargs) | {
             "q": query,
-            "found": matches[:MAX_SEARCH_RESULTS],
+            "organisations": matches[:MAX_SEARCH_RESULTS],
             "more": len(matches) > MAX_SEARCH_RESULTS,
         }
 
@@ -207,7 +207,7 @@ class BeginAffiliationView(ServiceFormView):
     title = "Ajouter un lieu d’exercice"
     template_name = "espace/form.html"
     form_class = AffiliationForm
-    done = "Le lieu d’exercice est ajouté."
+    success_message = "Le lieu d’exercice est ajouté."
 
     @property
     def organisation(self):
@@ -232,7 +232,7 @@ class EndAffiliationView(ServiceFormView):
     title = "Je n’y travaille plus"
     template_name = "espace/form.html"
     form_class = EndOwnAffiliationForm
-    done = "La fin est notée."
+    success_message = "La fin est notée."
 
     @property
     def affiliation(self):

@@ -34,11 +34,11 @@ class EspacePanel:
     #: The label of the button. Empty if the panel is only informative.
     action: str = ""
     due: date | None = None
-    pressing: bool = False
+    is_urgent: bool = False
 
 
 @dataclass(frozen=True)
-class Entry:
+class EspaceMenuEntry:
     label: str
     url_name: str
     order: int
@@ -49,7 +49,7 @@ class Entry:
         return reverse(self.url_name)
 
 
-_entries: list[Entry] = []
+_entries: list[EspaceMenuEntry] = []
 _panels: list[tuple[int, Callable]] = []
 
 
@@ -70,7 +70,7 @@ def register_entry(
     label: str, url_name: str, *, order: int, shown: Callable[[HttpRequest], bool] = lambda request: True
 ) -> None:
     """Add an entry to the menu of Mon espace. It is displayed when `shown(request)` is true."""
-    _entries.append(Entry(label, url_name, order, shown))
+    _entries.append(EspaceMenuEntry(label, url_name, order, shown))
 
 
 def register_espace_panel(*, order: int) -> Callable[[Callable], Callable]:
@@ -83,7 +83,7 @@ def register_espace_panel(*, order: int) -> Callable[[Callable], Callable]:
     return add
 
 
-def get_menu_entries(request: HttpRequest) -> list[Entry]:
+def get_menu_entries(request: HttpRequest) -> list[EspaceMenuEntry]:
     """Return the menu entries visible to the user, in order."""
     return [entry for entry in sorted(_entries, key=lambda entry: entry.order) if entry.shown(request)]
 
@@ -96,6 +96,6 @@ def get_espace_panels(request: HttpRequest) -> tuple[list[EspacePanel], list[Esp
         panels += result if isinstance(result, list) else [result] if result else []
     tasks = sorted(
         (panel for panel in panels if panel.action),
-        key=lambda panel: (not panel.pressing, panel.due or date.max),
+        key=lambda panel: (not panel.is_urgent, panel.due or date.max),
     )
     return tasks, [panel for panel in panels if not panel.action]

@@ -16,9 +16,11 @@ if TYPE_CHECKING:
 
 
 prefer_email_view = profile.EmailActionView.as_view(
-    act=emails.set_preferred_email, done="C’est l’adresse à utiliser."
+    service=emails.set_preferred_email, success_message="C’est l’adresse à utiliser."
 )
-remove_email_view = profile.EmailActionView.as_view(act=emails.remove_email, done="L’adresse est retirée.")
+remove_email_view = profile.EmailActionView.as_view(
+    service=emails.remove_email, success_message="L’adresse est retirée."
+)
 
 
 def resend_verification(*, email: PersonEmail, user: User) -> None:
@@ -27,7 +29,7 @@ def resend_verification(*, email: PersonEmail, user: User) -> None:
 
 
 resend_verification_view = profile.EmailActionView.as_view(
-    act=resend_verification, done="Un autre message est écrit à cette adresse."
+    service=resend_verification, success_message="Un autre message est écrit à cette adresse."
 )
 
 urlpatterns = [

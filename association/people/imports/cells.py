@@ -10,16 +10,16 @@ PERSON_REFERENCE = re.compile(r"P0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECAS
 class PersonReference(CellWidget):
     """A widget that reads a reference such as P00012 as a primary key, ignoring any text after a dash."""
 
-    def __init__(self, called: str = "La référence d’une personne") -> None:
-        """Store `called`, the French name of the cell with which the error message starts."""
+    def __init__(self, subject_label: str = "La référence d’une personne") -> None:
+        """Store `subject_label`, the French name of the cell with which the error message starts."""
         super().__init__()
-        self.called = called
+        self.subject_label = subject_label
 
     def clean(self, value, row=None, **kwargs):
         if not value:
             return None
         if not (match := PERSON_REFERENCE.fullmatch(value)):
-            raise ValueError(f"{self.called} s’écrit P suivi du numéro : P00012.")
+            raise ValueError(f"{self.subject_label} s’écrit P suivi du numéro : P00012.")
         return int(match[1])
 
     def render(self, value, obj=None, **kwargs):

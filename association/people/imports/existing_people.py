@@ -33,12 +33,12 @@ class ExistingPeople:
         self.by_name = defaultdict(list)
         for person in people:
             self.by_name[person.name_key].append(person)
-        self.with_address = defaultdict(list)
+        self.with_email = defaultdict(list)
         for address, pk in addresses:
-            self.with_address[address].append(self.by_pk[pk])
+            self.with_email[address].append(self.by_pk[pk])
 
     @classmethod
-    def of(cls, cells_list: list[dict]) -> Self:
+    def from_cells(cls, cells_list: list[dict]) -> Self:
         """Load, in a few queries, the people who match a reference, RPPS number, address or name."""
         addresses = list(
             PersonEmail.objects.trusted()
@@ -84,7 +84,7 @@ class ExistingPeople:
 
     def _by_address(self, cells: dict, finding: LineResult) -> Person | None:
         """Return the person who has one of the addresses and also the name, since addresses can be shared."""
-        owners = {person for address in cells.get("emails") or () for person in self.with_address[address]}
+        owners = {person for address in cells.get("emails") or () for person in self.with_email[address]}
         namesakes = [
             person
             for person in owners
@@ -145,7 +145,7 @@ class ExistingPeople:
         return None
 
     @staticmethod
-    def posts(person: Person | None) -> list[AffiliationData]:
+    def get_affiliations(person: Person | None) -> list[AffiliationData]:
         """Return a person's affiliations in the form that compare_affiliation() takes."""
         return [
             AffiliationData(
@@ -184,7 +184,7 @@ def get_people_export_rows(on: date | None = None) -> list[SimpleNamespace]:
     Args:
         on: Export only the people known and the affiliations held on that day. None exports everything.
     """
-    reliable_emails = Prefetch("emails", PersonEmail.objects.sure())
+    reliable_emails = Prefetch("emails", PersonEmail.objects.reliable())
     people = (
         Person.objects.known(on)
         .order_by("pk")

@@ -181,7 +181,7 @@ def _refresh_earlier_effects(batch: ImportBatch, written: list, related: Mapping
 class PersonReader(LineReader):
     def compare(self, findings, cells_list):
         cells_list = [self._split_name_cell(cells) for cells in cells_list]
-        recorded = ExistingPeople.of(cells_list)
+        recorded = ExistingPeople.from_cells(cells_list)
         named = OrganisationMatcher(cells_list, self.columns)
         for finding, cells in zip(findings, cells_list, strict=True):
             self._read(finding, cells, recorded, named)
@@ -280,7 +280,7 @@ class PersonReader(LineReader):
                 "Adresses e-mail",
             )
         for address in plan.emails:
-            if others := [owner for owner in recorded.with_address[address] if owner != person]:
+            if others := [owner for owner in recorded.with_email[address] if owner != person]:
                 finding.warn(
                     f"Cette adresse est aussi celle de « {others[0]} » ({others[0].reference}) : si c’est la "
                     "même personne, indiquez sa référence.",
@@ -316,11 +316,11 @@ class PersonReader(LineReader):
             cells.get("service") or "",
             cells.get("practice_mode") or "",
         )
-        outcome = compare_affiliation(recorded.posts(person), imported)
+        outcome = compare_affiliation(recorded.get_affiliations(person), imported)
         for reason in outcome.reasons:
             finding.refuse(reason)
-        if outcome.begun or outcome.changes:
-            affiliation = outcome.target or outcome.begun
+        if outcome.to_create or outcome.changes:
+            affiliation = outcome.target or outcome.to_create
             plan.post = _serialize_dates(vars(affiliation)) | {
                 "name": str(organisation),
                 "changes": {name: _serialize_dates(pair) for name, pair in outcome.changes.items()},

@@ -30,18 +30,18 @@ class TermFormat(RecordFormat):
 
     Attributes:
         terms: The TermService of the back-office views, whose rules also apply to imports.
-        found_by: The fields that match a line with an existing term.
-        changing: The fields that a line can update on an existing term.
-        needed: The fields required for a new term, each with the error message for an empty cell.
+        match_fields: The fields that match a line with an existing term.
+        updatable_fields: The fields that a line can update on an existing term.
+        required_fields: The fields required for a new term, each with the error message for an empty cell.
     """
 
     exportable = True
     outside = frozenset({"ends"})
     deletes_first = True
     terms = None
-    found_by = ()
-    changing = ()
-    needed = {}
+    match_fields = ()
+    updatable_fields = ()
+    required_fields = {}
 
     @property
     def held(self):
@@ -50,7 +50,7 @@ class TermFormat(RecordFormat):
     def reader(self, headings):
         return TermReader(self, headings)
 
-    def understand(self, cells: dict, finding: LineResult, known: RecordLookup) -> dict[str, Any]:
+    def resolve_cells(self, cells: dict, finding: LineResult, known: RecordLookup) -> dict[str, Any]:
         """Return {field: value} for a line, with records as primary keys. Unknown records reject it."""
         raise NotImplementedError
 
@@ -59,23 +59,23 @@ class TermFormat(RecordFormat):
         if record.person_id not in known.reachable:
             finding.warn(f"{record.person} n’a pas d’adresse e-mail : ajoutez-la sur sa fiche.")
 
-    def recorded(self, keys: Collection[int]) -> dict[int, list[Model]]:
+    def get_existing_terms(self, keys: Collection[int]) -> dict[int, list[Model]]:
         """Return the existing terms of these organisations or groups, by primary key."""
         rows = list(self.model.objects.filter(**{f"{self.terms.within}__in": keys}))
         prefetch_related_objects(rows, *self.related)
         terms_by_parent = defaultdict(list)
         for row in rows:
-            terms_by_parent[self.place(row)].append(row)
+            terms_by_parent[self.get_parent_id(row)].append(row)
         return terms_by_parent
 
-    def place(self, record: Model) -> int | None:
+    def get_parent_id(self, record: Model) -> int | None:
         """Return the primary key of the organisation or group that a term belongs to."""
         return getattr(record, f"{self.terms.within}_id")
 
     def described(self, rows):
         """Return each row's changes and the people it replaces. The holder is already in the row's title."""
         columns = {name: column for name, column in self.record_columns().items() if name not in TITLE_FIELDS}
-        if "organisation" in self.changing:
+        if "organisation" in self.updatable_fields:
             keys = {
                 key
                 for row in rows
@@ -102,7 +102,7 @@ class TermFormat(RecordFormat):
 
     def check(self, written):
         """End the terms that the new ones replace."""
-        recorded = self.recorded({self.place(result.record) for result in written})
+        recorded = self.get_existing_terms({self.get_parent_id(result.record) for result in written})
         terms_by_id = {row.pk: row for rows in recorded.values() for row in rows}
         previous_values = {
             key: {name: to_json_value(getattr(row, name)) for name in ("end_on", "updated_at")}
@@ -162,8 +162,10 @@ class TermReader(LineReader):
 
     def compare(self, findings, cells_list):
         lookup = RecordLookup(cells_list, self.columns)
-        lines = [self.format.understand(*item, lookup) for item in zip(cells_list, findings, strict=True)]
-        recorded = self.format.recorded({values[self.format.terms.within] for values in lines} - {None})
+        lines = [self.format.resolve_cells(*item, lookup) for item in zip(cells_list, findings, strict=True)]
+        recorded = self.format.get_existing_terms(
+            {values[self.format.terms.within] for values in lines} - {None}
+        )
         existing_terms = [self._find(values, recorded) for values in lines]
         records = [self._record(*item) for item in zip(lines, existing_terms, strict=True)]
         prefetch_related_objects(records, *self.format.related)
@@ -172,13 +174,13 @@ class TermReader(LineReader):
             finding.title = ", ".join(str(item) for item in title_parts if item)[:250]
             self._reject_missing_values(finding, record)
             if not finding.refused:
-                self._validate_and_compare(finding, record, row, recorded[self.format.place(record)])
+                self._validate_and_compare(finding, record, row, recorded[self.format.get_parent_id(record)])
             if finding.state == State.NEW:
                 self.format.warn(record, lookup, finding)
 
     def _find(self, values: dict, recorded: Mapping[int, list[Model]]) -> Model | None:
         """Return the existing term that a line refers to, or None."""
-        names = self.format.found_by
+        names = self.format.match_fields
         for row in recorded.get(values[self.format.terms.within], ()):
             if all(getattr(row, self.format._attname(name)) == values.get(name) for name in names):
                 return row
@@ -186,14 +188,14 @@ class TermReader(LineReader):
 
     def _record(self, values: dict, row: Model | None) -> Model:
         """Return an unsaved term with the line's values. An empty cell keeps the existing value."""
-        record = copy(row) if row else self.format.model(**dict.fromkeys(self.format.needed))
+        record = copy(row) if row else self.format.model(**dict.fromkeys(self.format.required_fields))
         for name, value in values.items():
             field = self.format.model._meta.get_field(name)
             setattr(record, field.attname, "" if value is None and field.empty_strings_allowed else value)
         return record
 
     def _reject_missing_values(self, finding: LineResult, record: Model) -> None:
-        for name, text in self.format.needed.items():
+        for name, text in self.format.required_fields.items():
             if not getattr(record, self.format._attname(name)):
                 finding.refuse(text, self.columns[name].column_name)
 
@@ -203,9 +205,9 @@ class TermReader(LineReader):
         """Validate a line against the term rules, then compare it with `row`, the existing term if any."""
         values = {
             name: to_json_value(getattr(record, self.format._attname(name)))
-            for name in dict.fromkeys([*self.format.found_by, *self.format.changing])
+            for name in dict.fromkeys([*self.format.match_fields, *self.format.updatable_fields])
         }
-        finding.keys = [f"{self.format.name}:{self.format.place(record)}"]
+        finding.keys = [f"{self.format.name}:{self.format.get_parent_id(record)}"]
         others = [other for other in recorded if other is not row]
         ending = (
             self.format.terms.get_superseded_terms(record, others)
@@ -219,7 +221,8 @@ class TermReader(LineReader):
         if row:
             finding.object_id = row.pk
             current = {
-                name: to_json_value(getattr(row, self.format._attname(name))) for name in self.format.changing
+                name: to_json_value(getattr(row, self.format._attname(name)))
+                for name in self.format.updatable_fields
             }
             finding.changes = {
                 name: [old, values[name]] for name, old in current.items() if old != values[name]

@@ -5,12 +5,12 @@ It also holds the lists of professions and specialties, and the local copy of th
 
 from association.people.models.affiliations import Affiliation
 from association.people.models.consents import Consent, ConsentPurpose, ConsentText
-from association.people.models.interests import InterestDeclaration, InterestLink, InterestReading
+from association.people.models.interests import DeclarationAccess, InterestDeclaration, InterestLink
 from association.people.models.people import Person, PersonEmail
 from association.people.models.profiles import PublicProfile
 from association.people.models.reference import Profession, Specialty
 from association.people.models.rpps import RppsEntry, RppsLoad
-from association.people.models.staff import Invitation, RoleHolding
+from association.people.models.staff import Invitation, RoleAssignment
 from association.people.models.user import User, UserManager
 
 __all__ = [
@@ -20,13 +20,13 @@ __all__ = [
     "ConsentText",
     "InterestDeclaration",
     "InterestLink",
-    "InterestReading",
+    "DeclarationAccess",
     "Invitation",
     "Person",
     "PersonEmail",
     "Profession",
     "PublicProfile",
-    "RoleHolding",
+    "RoleAssignment",
     "RppsEntry",
     "RppsLoad",
     "Specialty",

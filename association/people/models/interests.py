@@ -29,7 +29,9 @@ class DeclarationQuerySet(models.QuerySet):
             addresses: The e-mail addresses that the reader is known to control.
             account: The primary key of the reader's account, if any.
         """
-        is_own = Q(known_at__in=[hash_declarant_email(address) for address in addresses if address])
+        is_own = Q(
+            declarant_email_hash__in=[hash_declarant_email(address) for address in addresses if address]
+        )
         if account:
             is_own |= Q(recorded_by=account, source=self.model.Source.SPACE)
         return self.filter(is_own)
@@ -52,7 +54,7 @@ class InterestDeclaration(models.Model):
     recorded_by = account_field("saisie par", editable=True)
     recorded_at = models.DateTimeField("saisie le", auto_now_add=True)
     #: Hash of the person's e-mail address on the day of the declaration (hash_declarant_email), or empty.
-    known_at = models.CharField(max_length=64, blank=True, editable=False)
+    declarant_email_hash = models.CharField(max_length=64, blank=True, editable=False)
 
     objects = DeclarationQuerySet.as_manager()
 
@@ -128,23 +130,23 @@ class InterestLink(models.Model):
         return f"{self.company} : {self.get_nature_display()}"
 
 
-class InterestReading(models.Model):
+class DeclarationAccess(models.Model):
     """An access log entry for a declaration. The declarant can see who read it and when."""
 
     declaration = models.ForeignKey(
-        InterestDeclaration, models.CASCADE, related_name="readings", verbose_name="déclaration"
+        InterestDeclaration, models.CASCADE, related_name="accesses", verbose_name="déclaration"
     )
     reader = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="lue par"
     )
     reason = models.CharField("pour quelle raison", max_length=200)
-    at = models.DateTimeField("le", auto_now_add=True)
+    accessed_at = models.DateTimeField("le", auto_now_add=True)
 
     class Meta:
         verbose_name = "consultation d’une déclaration"
         verbose_name_plural = "consultations de déclarations"
-        ordering = ["-at", "-id"]
+        ordering = ["-accessed_at", "-id"]
         default_permissions = ()
 
     def __str__(self):
-        return f"{self.reader}, le {self.at:%d/%m/%Y}"
+        return f"{self.reader}, le {self.accessed_at:%d/%m/%Y}"

@@ -49,7 +49,7 @@ class Person(ClusterableModel):
         IDENTITY = "identity", "Nom et titre"
         WORK = "work", "Profession ou lieu d’exercice"
 
-    class Gone(models.TextChoices):
+    class DepartureReason(models.TextChoices):
         """The reason why a person no longer takes part in the network."""
 
         DIED = "died", "Décès"
@@ -100,11 +100,13 @@ class Person(ClusterableModel):
     )
     profile_confirmed_on = models.DateField("fiche confirmée le", null=True, blank=True, editable=False)
     #: When somebody else's account or mailbox was last detached. Personal links sent earlier are invalid.
-    handed_back_at = models.DateTimeField("reprise à un autre compte le", null=True, editable=False)
-    gone_on = models.DateField("ne participe plus depuis le", null=True, blank=True, editable=False)
-    gone_because = models.CharField("parce que", max_length=4, choices=Gone, blank=True, editable=False)
+    links_revoked_at = models.DateTimeField("reprise à un autre compte le", null=True, editable=False)
+    departed_on = models.DateField("ne participe plus depuis le", null=True, blank=True, editable=False)
+    departure_reason = models.CharField(
+        "parce que", max_length=4, choices=DepartureReason, blank=True, editable=False
+    )
     #: The rows ended by the death or departure, so that they can be restored if it was a mistake.
-    ended_rows = models.JSONField(null=True, editable=False)
+    departure_undo_data = models.JSONField(null=True, editable=False)
     source = models.CharField("source", max_length=200, blank=True)
     notes = models.TextField(
         "notes internes", blank=True, help_text="Lues par l’équipe seule. Jamais de donnée de santé."
@@ -155,9 +157,9 @@ class Person(ClusterableModel):
     @property
     def preferred_contact(self) -> PersonEmail | None:
         """The PersonEmail behind `preferred_email`. Unverified third-party addresses are chosen last."""
-        if self.gone_on:
+        if self.departed_on:
             return None
-        usable_emails = [email for email in self.emails.all() if not email.awaits_proof]
+        usable_emails = [email for email in self.emails.all() if not email.awaits_verification]
         return min(
             usable_emails,
             key=lambda email: (email.is_unverified_third_party, not email.preferred, email.pk or 0),
@@ -179,12 +181,12 @@ class Person(ClusterableModel):
 
     def has_departed(self, until: date | None = None) -> bool:
         """Return whether the person died or left the profession before `until`, or at all if it is None."""
-        return self.gone_on is not None and (until is None or until > self.gone_on)
+        return self.departed_on is not None and (until is None or until > self.departed_on)
 
     @property
     def departure_message(self) -> str:
         """The French sentence that says since when the person no longer takes part in the network."""
-        return f"{self} ne participe plus au réseau depuis le {french_date(self.gone_on)}."
+        return f"{self} ne participe plus au réseau depuis le {french_date(self.departed_on)}."
 
     @property
     def needs_staff_confirmation(self) -> bool:
@@ -292,7 +294,7 @@ class PersonEmail(models.Model):
         return self.address
 
     @property
-    def awaits_proof(self) -> bool:
+    def awaits_verification(self) -> bool:
         """Whether the person typed this address in Mon espace and has not verified it yet."""
         return self.source == self.FROM_SPACE and self.verified_at is None
 

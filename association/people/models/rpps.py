@@ -50,9 +50,9 @@ class RppsLoad(models.Model):
     file_name = models.CharField("nom du fichier", max_length=200)
     file_date = models.DateField("date du fichier")
     status = models.CharField("état", max_length=10, choices=Status, default=Status.WAITING)
-    lines = models.PositiveIntegerField("lignes lues", default=0)
-    kept = models.PositiveIntegerField("professionnels gardés", default=0)
-    unreadable = models.PositiveIntegerField("lignes illisibles", default=0)
+    line_count = models.PositiveIntegerField("lignes lues", default=0)
+    professional_count = models.PositiveIntegerField("professionnels gardés", default=0)
+    unreadable_count = models.PositiveIntegerField("lignes illisibles", default=0)
     error = models.TextField("erreur", blank=True)
     created_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="chargé par"

@@ -9,11 +9,11 @@ from cms.core.account_field import account_field
 from cms.core.dated import Dated, end_after_start_constraint
 
 
-class RoleHolding(Dated):
+class RoleAssignment(Dated):
     """A role assigned to an account for a period. The account's groups are derived from these rows."""
 
     user = models.ForeignKey(
-        settings.AUTH_USER_MODEL, models.CASCADE, related_name="role_holdings", verbose_name="compte"
+        settings.AUTH_USER_MODEL, models.CASCADE, related_name="role_assignments", verbose_name="compte"
     )
     role = models.CharField("rôle", max_length=30, choices=Role)
     granted_by = account_field("confié par", editable=True)
@@ -23,15 +23,15 @@ class RoleHolding(Dated):
         verbose_name_plural = "rôles confiés"
         ordering = ["role", "-start_on", "id"]
         constraints = [
-            end_after_start_constraint("role_holding_ends_after_it_starts"),
+            end_after_start_constraint("role_assignment_ends_after_it_starts"),
             models.UniqueConstraint(
                 fields=["user", "role"],
                 condition=Q(end_on__isnull=True),
-                name="role_holding_open_once",
+                name="role_assignment_open_once",
                 violation_error_message="Ce rôle est déjà confié à cette personne.",
             ),
         ]
-        permissions = [("manage_roleholding", "Gérer équipe")]
+        permissions = [("manage_roleassignment", "Gérer équipe")]
 
     def __str__(self):
         return f"{self.get_role_display()} : {self.user}"

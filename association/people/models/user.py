@@ -50,7 +50,7 @@ class User(AbstractUser):
     username = None
     email = models.EmailField("adresse e-mail", unique=True)
     #: Anybody can sign up under any name, so an unverified name is always displayed with a warning.
-    name_unchecked = models.BooleanField("nom non vérifié", default=False, editable=False)
+    is_name_unverified = models.BooleanField("nom non vérifié", default=False, editable=False)
     #: History pages show an account's current name, so the name of current or former staff is no longer
     #: synchronised with their Person.
     was_staff = models.BooleanField("a eu un rôle dans l’équipe", default=False, editable=False)
@@ -83,7 +83,7 @@ class User(AbstractUser):
 
     def get_full_name(self):
         name = super().get_full_name()
-        return f"{name} {UNVERIFIED_NAME_SUFFIX}" if name and self.name_unchecked else name
+        return f"{name} {UNVERIFIED_NAME_SUFFIX}" if name and self.is_name_unverified else name
 
     def save(self, **options):
         """Save the account, leaving out the ACCESS_FIELDS that have not changed since it was loaded.

@@ -51,13 +51,13 @@ class AffiliationComparison:
     Attributes:
         target: The existing affiliation that the row refers to.
         changes: The changes to `target`, as {field: [old, new]}.
-        begun: The affiliation to create.
+        to_create: The affiliation to create.
         reasons: French error messages that reject the row.
     """
 
     target: AffiliationData | None = None
     changes: dict = field(default_factory=dict)
-    begun: AffiliationData | None = None
+    to_create: AffiliationData | None = None
     reasons: list = field(default_factory=list)
 
 
@@ -81,7 +81,7 @@ def compare_affiliation(
     elif any(_periods_overlap(affiliation, new_affiliation) for affiliation in same_position):
         outcome.reasons.append(OVERLAP_MESSAGE if imported.start_on else START_DATE_REQUIRED_MESSAGE)
     else:
-        outcome.begun = new_affiliation
+        outcome.to_create = new_affiliation
     return outcome
 
 

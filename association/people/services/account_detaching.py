@@ -45,8 +45,8 @@ def detach_account(*, person: Person, user: User, keep: Iterable[PersonEmail] | 
     staff.check_not_staff(account)
     if staff.get_rank_if_active(account):
         raise BusinessRuleError("Ce compte fermé a encore un rôle dans l’équipe : mettez-y fin d’abord.")
-    kept_ids = [email.pk for email in (get_likely_own_emails(person) if keep is None else keep)]
-    emails_to_remove = get_emails_verified_by_account(person) | person.emails.exclude(pk__in=kept_ids)
+    retained_ids = [email.pk for email in (get_likely_own_emails(person) if keep is None else keep)]
+    emails_to_remove = get_emails_verified_by_account(person) | person.emails.exclude(pk__in=retained_ids)
     removed_addresses = list(emails_to_remove.values_list("address", flat=True))
     changes: dict[str, list] = {"user": [account.email, None], "emails": [removed_addresses, None]}
     if person.rpps:
@@ -114,9 +114,9 @@ def secure_reclaimed_person(person: Person) -> None:
 
     Call this after somebody else's account or mailbox has been removed from the record.
     """
-    Person.objects.filter(pk=person.pk).update(handed_back_at=timezone.now())
+    Person.objects.filter(pk=person.pk).update(links_revoked_at=timezone.now())
     for profile in PublicProfile.objects.filter(person=person, published=True):
         profile.published = False
         profile.save(update_fields=["published"])  # Saving also removes it from the search index.
     if address := Person.objects.get(pk=person.pk).preferred_email:
-        send_account_notice(person, address, "people/record_handed_back")
+        send_account_notice(person, address, "people/record_recovered")

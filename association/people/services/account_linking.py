@@ -78,7 +78,7 @@ def notify_account_linked(person: Person) -> None:
     Staff may link the wrong account, by mistake or on purpose, and only the person can notice it.
     """
     account = cast(User, person.user)
-    for email in person.emails.sure().exclude(address__in=get_allauth_verified_addresses(account)):
+    for email in person.emails.reliable().exclude(address__in=get_allauth_verified_addresses(account)):
         send_account_notice(person, email.address, "people/account_linked", account=account.email)
 
 
@@ -146,7 +146,7 @@ def _find_people_by_email(addresses: list[str], user: User) -> QuerySet[Person] 
     not keep its real owner from being linked.
     """
     trusted_emails = PersonEmail.objects.trusted().filter(address__in=addresses)
-    reliable_emails = trusted_emails.sure()
+    reliable_emails = trusted_emails.reliable()
     if reliable_emails.exists():
         return _lock_email_owners(reliable_emails)
     # Only third-party addresses are left. They identify nobody if the record was merged since, or if several

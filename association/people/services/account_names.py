@@ -16,15 +16,15 @@ def sync_account_name(*, user: User) -> None:
     if person and not person.has_unverified_identity:
         set_verified_name(user=user, named=person)
     elif not user.was_staff:
-        User.objects.filter(pk=user.pk).update(name_unchecked=True)
+        User.objects.filter(pk=user.pk).update(is_name_unverified=True)
 
 
 def set_verified_name(*, user: User, named: Person | Invitation) -> None:
     """Give an account the name of `named`, unless it already has a verified staff name."""
     names = {"first_name": named.first_name, "last_name": named.last_name}
-    renamed = User.objects.filter(pk=user.pk).exclude(was_staff=True, name_unchecked=False)
-    if renamed.update(**names, name_unchecked=False):
-        user.refresh_from_db(fields=[*names, "name_unchecked", "was_staff"])
+    renamed = User.objects.filter(pk=user.pk).exclude(was_staff=True, is_name_unverified=False)
+    if renamed.update(**names, is_name_unverified=False):
+        user.refresh_from_db(fields=[*names, "is_name_unverified", "was_staff"])
         if user.was_staff:
             notify_namesakes(user)
 
@@ -34,7 +34,9 @@ def clear_account_name(*, user: User) -> None:
 
     Without a name, signing in creates no Person: staff have to give the account one.
     """
-    User.objects.filter(pk=user.pk, was_staff=False).update(first_name="", last_name="", name_unchecked=True)
+    User.objects.filter(pk=user.pk, was_staff=False).update(
+        first_name="", last_name="", is_name_unverified=True
+    )
 
 
 def mark_as_staff(*, user: User) -> None:
@@ -46,9 +48,9 @@ def mark_as_staff(*, user: User) -> None:
 
 def notify_namesakes(user: User) -> None:
     """E-mail the other accounts with a lookalike name, since this account's actions will look like theirs."""
-    if user.name_unchecked:
+    if user.is_name_unverified:
         return
-    others = User.objects.filter(name_unchecked=False).exclude(pk=user.pk)
+    others = User.objects.filter(is_name_unverified=False).exclude(pk=user.pk)
     for other in others.only("email", "first_name", "last_name"):
         if is_lookalike_name(other, user):
             context = {"account": user.email, "name": str(user)}

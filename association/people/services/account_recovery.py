@@ -22,36 +22,38 @@ def get_addresses_to_check(user: User) -> set[str]:
 
 
 @transaction.atomic
-def recover_account(*, user: User, theirs: Iterable[str], by: User, intruded: bool = False) -> User:
+def recover_account(
+    *, user: User, confirmed_addresses: Iterable[str], by: User, is_compromised: bool = False
+) -> User:
     """Remove an account's second factors and the addresses that its owner does not recognise.
 
     Args:
-        theirs: The addresses from get_addresses_to_check() that the owner confirmed. No address is ever
-            added, because `by` could supply their own.
+        confirmed_addresses: The addresses from get_addresses_to_check() that the owner confirmed. No address
+            is ever added, because `by` could supply their own.
         by: The administrator who performs the recovery.
-        intruded: Invalidate the personal links sent so far, even if no address is removed.
+        is_compromised: Invalidate the personal links sent so far, even if no address is removed.
 
     Raises:
         BusinessRuleError: No confirmed address is a sign-in address, or staff.remove_second_factors()
             refuses.
     """
     user, by = staff.lock_accounts(user, by)
-    kept_addresses = get_sign_in_addresses(user) & set(theirs)
-    if not kept_addresses:
+    remaining_addresses = get_sign_in_addresses(user) & set(confirmed_addresses)
+    if not remaining_addresses:
         raise BusinessRuleError(
             "Aucune des adresses cochées n’ouvre ce compte : fermez-le, ou détachez-le de sa fiche."
         )
     person = Person.objects.select_for_update().filter(user=user).first()
     staff.revoke_received_invitations(user=user)
-    if unknown_addresses := sorted(get_addresses_to_check(user) - set(theirs)):
+    if unknown_addresses := sorted(get_addresses_to_check(user) - set(confirmed_addresses)):
         remove_addresses(
             user,
             unknown_addresses,
-            main=user.email if user.email in kept_addresses else min(kept_addresses),
+            main=user.email if user.email in remaining_addresses else min(remaining_addresses),
             by=by,
         )
         _notify_removed_addresses(user, unknown_addresses)
-    if person and (unknown_addresses or intruded):
+    if person and (unknown_addresses or is_compromised):
         secure_reclaimed_person(person)
     return staff.remove_second_factors(user=user, by=by)
 

@@ -28,7 +28,7 @@ class DeclarationLink(PersonalLink):
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Person]:
-        return Person.objects.filter(gone_on=None)
+        return Person.objects.filter(departed_on=None)
 
     def get_recipient(self) -> Person:
         return self.target

@@ -9,7 +9,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 
-from association.people.models import InterestDeclaration, InterestLink, InterestReading, Person, User
+from association.people.models import DeclarationAccess, InterestDeclaration, InterestLink, Person, User
 from association.people.models.interests import hash_declarant_email
 from association.people.rules.declarations import EXPIRY_NOTICE_PERIOD, get_declaration_expiry
 from association.people.services.email_verification import get_all_verified_addresses
@@ -32,7 +32,7 @@ def declare_interests(
     source: str,
     on: date | None = None,
     user: User | None = None,
-    known_at: str | None = None,
+    declarant_email_hash: str | None = None,
 ) -> InterestDeclaration:
     """Record a declaration of interests, valid for one year.
 
@@ -41,8 +41,8 @@ def declare_interests(
     Args:
         links: One dict per link, with the keys in LINK_FIELDS.
         on: The date of the declaration, today by default.
-        known_at: The declarant's address, hashed with hash_declarant_email(). It defaults to the address of
-            their account, or else their preferred address.
+        declarant_email_hash: The declarant's address, hashed with hash_declarant_email(). It defaults to the
+            address of their account, or else their preferred address.
 
     Raises:
         BusinessRuleError: Both or neither of `nothing_to_declare` and `links` are given, the date is in the
@@ -67,7 +67,9 @@ def declare_interests(
         valid_until=get_declaration_expiry(on),
         source=source,
         recorded_by=user,
-        known_at=hash_declarant_email(declarant_email) if known_at is None else known_at,
+        declarant_email_hash=hash_declarant_email(declarant_email)
+        if declarant_email_hash is None
+        else declarant_email_hash,
     )
     InterestLink.objects.bulk_create(_build_interest_link(declaration, link) for link in links)
     audit.record(person, "people.declare_interests", user=user, data={"declaration": declaration.pk})
@@ -90,7 +92,9 @@ def _build_interest_link(declaration: InterestDeclaration, values: Mapping[str, 
 
 
 @transaction.atomic
-def log_declaration_access(*, declaration: InterestDeclaration, reader: User, reason: str) -> InterestReading:
+def log_declaration_access(
+    *, declaration: InterestDeclaration, reader: User, reason: str
+) -> DeclarationAccess:
     """Record who read a declaration and why. The declarant can see this entry.
 
     Raises:
@@ -98,11 +102,11 @@ def log_declaration_access(*, declaration: InterestDeclaration, reader: User, re
     """
     if not reason.strip():
         raise BusinessRuleError("Dites pour quelle raison vous consultez cette déclaration.")
-    reading = InterestReading.objects.create(declaration=declaration, reader=reader, reason=reason.strip())
+    access = DeclarationAccess.objects.create(declaration=declaration, reader=reader, reason=reason.strip())
     audit.record(
         declaration.person, "people.read_interests", user=reader, data={"declaration": declaration.pk}
     )
-    return reading
+    return access
 
 
 def get_latest_declaration(person: Person, on: date | None = None) -> InterestDeclaration | None:

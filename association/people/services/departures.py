@@ -12,27 +12,27 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 
-#: The key of `Person.ended_rows` that stores the person's last preferred e-mail address.
+#: The key of `Person.departure_undo_data` that stores the person's last preferred e-mail address.
 LAST_EMAIL_KEY = "address"
-DEPARTURE_FIELDS = ("gone_on", "gone_because", "ended_rows", "updated_at")
+DEPARTURE_FIELDS = ("departed_on", "departure_reason", "departure_undo_data", "updated_at")
 
 
 def preview_departure(person: Person) -> tuple[list[str], list[str]]:
     """Return two lists of French lines: what would end today, and what others would have to take over."""
     return (
-        [line for ending in get_departure_handlers() for line in ending.lines(person)],
-        [line for ending in get_departure_handlers() for line in ending.vacant(person)],
+        [line for handler in get_departure_handlers() for line in handler.describe(person)],
+        [line for handler in get_departure_handlers() for line in handler.describe_vacancies(person)],
     )
 
 
 @transaction.atomic
-def record_departure(*, person: Person, because: str, on: date, user: User | None = None) -> Person:
+def record_departure(*, person: Person, reason: str, on: date, user: User | None = None) -> Person:
     """Record that a person died or left the profession on a date, and end everything they hold.
 
     A person who had voting rights gets a last e-mail, because staff could now give their vote to anybody.
 
     Args:
-        because: A `Person.Gone` value.
+        reason: A `Person.DepartureReason` value.
 
     Raises:
         BusinessRuleError: The date is in the future, a departure is already recorded, or the person is on the
@@ -45,15 +45,25 @@ def record_departure(*, person: Person, because: str, on: date, user: User | Non
         raise BusinessRuleError("Ce jour n’est pas encore venu : notez-le alors.")
     check_not_staff(person.user)
     email = person.preferred_email
-    offices = [line for ending in get_departure_handlers() if ending.votes for line in ending.lines(person)]
+    offices = [
+        line
+        for handler in get_departure_handlers()
+        if handler.carries_vote
+        for line in handler.describe(person)
+    ]
     # The departure is saved first, so that code which notifies the person of an ending finds no e-mail
     # address.
-    person.gone_on, person.gone_because = on, because
+    person.departed_on, person.departure_reason = on, reason
     person.save(update_fields=DEPARTURE_FIELDS)
-    undo_data = {ending.code: ending.end(person, on, user) for ending in get_departure_handlers()}
-    person.ended_rows = {code: rows for code, rows in undo_data.items() if rows} | {LAST_EMAIL_KEY: email}
+    undo_data = {handler.code: handler.end(person, on, user) for handler in get_departure_handlers()}
+    person.departure_undo_data = {code: rows for code, rows in undo_data.items() if rows} | {
+        LAST_EMAIL_KEY: email
+    }
     person.save(update_fields=DEPARTURE_FIELDS)
-    changes: dict[str, list] = {"gone_on": [None, on], "gone_because": ["", Person.Gone(because).label]}
+    changes: dict[str, list] = {
+        "departed_on": [None, on],
+        "departure_reason": ["", Person.DepartureReason(reason).label],
+    }
     audit.record(person, "people.gone", user=user, changes=changes)
     if email and offices:
         send_account_notice(person, email, "people/offices_ended", offices=offices)
@@ -76,21 +86,21 @@ def cancel_departure(*, person: Person, user: User | None = None) -> tuple[Perso
     person = Person.objects.locked(person)
     if not person.has_departed():
         raise BusinessRuleError("Aucun départ n’est noté pour cette personne.")
-    undo_data, departed_on = person.ended_rows or {}, person.gone_on
-    person.gone_on, person.gone_because, person.ended_rows = None, "", None
+    undo_data, departed_on = person.departure_undo_data or {}, person.departed_on
+    person.departed_on, person.departure_reason, person.departure_undo_data = None, "", None
     person.save(update_fields=DEPARTURE_FIELDS)
-    audit.record(person, "people.not_gone", user=user, changes={"gone_on": [departed_on, None]})
+    audit.record(person, "people.not_gone", user=user, changes={"departed_on": [departed_on, None]})
     warnings = [
-        ending.give_back(person, undo_data[ending.code], user)
-        for ending in get_departure_handlers()
-        if ending.code in undo_data
+        handler.restore(person, undo_data[handler.code], user)
+        for handler in get_departure_handlers()
+        if handler.code in undo_data
     ]
     notify_former_address(person, undo_data.get(LAST_EMAIL_KEY))
     if email := person.preferred_email:
-        send_account_notice(person, email, "people/not_gone")
+        send_account_notice(person, email, "people/departure_undone")
     return person, [sentence for sentences in warnings for sentence in sentences]
 
 
 def get_email_before_departure(person: Person) -> str | None:
     """Return the preferred e-mail address that the person had when their departure was recorded, if any."""
-    return (person.ended_rows or {}).get(LAST_EMAIL_KEY)
+    return (person.departure_undo_data or {}).get(LAST_EMAIL_KEY)

@@ -62,7 +62,7 @@ def find_similar_person_ids(
         frozenset({canonical_email(email)} if email else ()),
         frozenset({organisation.pk} if organisation else ()),
     )
-    same_email = Q(pk__in=Person.objects.with_address(email).values("pk")) if email else Q()
+    same_email = Q(pk__in=Person.objects.with_email(email).values("pk")) if email else Q()
     features_by_id = load_person_features(
         Person.objects.not_erased().filter(same_email | _build_shared_word_filter(new_features.name_key))
     )

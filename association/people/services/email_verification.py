@@ -52,7 +52,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
         BusinessRuleError: The address needs no verification, or the daily limit is reached.
     """
     person = Person.objects.select_for_update(of=("self",)).get(pk=email.person_id)
-    if not email.awaits_proof:
+    if not email.awaits_verification:
         raise BusinessRuleError("Cette adresse n’a pas à être confirmée.")
     since = timezone.now() - timedelta(days=1)
     sent = Message.objects.filter(kind=VERIFICATION_EMAIL_KIND, recipient_id=person.pk, created_at__gte=since)
@@ -61,7 +61,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
     queue_email(
         kind=VERIFICATION_EMAIL_KIND,
         to=email.address,
-        template="people/prove_address",
+        template="people/verify_email",
         context={"person": person, "token": EmailVerificationLink(email).token},
         recipient=person,
     )

@@ -57,7 +57,7 @@ def set_preferred_email(*, email: PersonEmail, user: User | None = None) -> Pers
     """
     person = Person.objects.locked(email.person)
     email = PersonEmail.objects.get(pk=email.pk, person=person)
-    if email.awaits_proof:
+    if email.awaits_verification:
         raise BusinessRuleError(
             "Cette adresse attend d’être confirmée : le lien est dans le message qui y est parti."
         )
@@ -86,7 +86,7 @@ def remove_email(*, email: PersonEmail, user: User | None = None) -> Person:
     person = Person.objects.locked(email.person)
     email = PersonEmail.objects.get(pk=email.pk, person=person)
     others = person.emails.trusted().exclude(pk=email.pk).order_by("pk")
-    if person.user_id and not email.awaits_proof and not others.exists():
+    if person.user_id and not email.awaits_verification and not others.exists():
         raise BusinessRuleError("C’est la seule adresse de cette personne : ajoutez-en une autre d’abord.")
     check_not_sign_in_address(person, email.address, user)
     was_preferred, previous_email = email.preferred, person.preferred_email
@@ -94,7 +94,7 @@ def remove_email(*, email: PersonEmail, user: User | None = None) -> Person:
     # Notify a reliable address that somebody else removes, because it will no longer be warned when an
     # account is linked (account_linking.notify_account_linked).
     address_to_notify = (
-        email.address if by_another and person.emails.sure().contains(email) else previous_email
+        email.address if by_another and person.emails.reliable().contains(email) else previous_email
     )
     audit.record(person, "people.remove_email", user=user, changes={"emails": [email.address, None]})
     email.delete()
@@ -151,7 +151,7 @@ def notify_new_addresses(email_ids: Iterable[int] | QuerySet) -> None:
     The account may have been opened from a wrong address before the right one was known. The account's own
     sign-in addresses are skipped.
     """
-    new_emails = PersonEmail.objects.sure().filter(pk__in=email_ids, person__user__is_active=True)
+    new_emails = PersonEmail.objects.reliable().filter(pk__in=email_ids, person__user__is_active=True)
     sign_in_addresses = EmailAddress.objects.filter(
         user=OuterRef("person__user"), email=OuterRef("address"), verified=True
     )

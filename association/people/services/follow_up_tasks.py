@@ -29,7 +29,7 @@ def notify_responsible(task: FollowUpTask, overdue: bool = False) -> None:
         overdue: Send the reminder instead of the message that assigns the task.
     """
     person, kind = cast(HasResponsible, task).responsible, task._meta.label_lower
-    if person and person.preferred_email and not (task.done_on or person.gone_on):
+    if person and person.preferred_email and not (task.done_on or person.departed_on):
         queue_email(
             kind=kind,
             to=person.preferred_email,

@@ -101,7 +101,7 @@ def get_published_profiles() -> QuerySet[PublicProfile]:
     """
     consents = Consent.objects.filter(person=OuterRef("person"), purpose=ConsentPurpose.PUBLIC_PROFILE)
     latest_consent = Subquery(consents.order_by("-at", "-pk").values("given")[:1])
-    profiles = PublicProfile.objects.filter(published=True, person__to_confirm="", person__gone_on=None)
+    profiles = PublicProfile.objects.filter(published=True, person__to_confirm="", person__departed_on=None)
     return profiles.annotate(agreed=latest_consent).filter(agreed=True)
 
 

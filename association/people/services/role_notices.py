@@ -13,11 +13,11 @@ from cms.backoffice.roles import Role
 from cms.mail.services import queue_email
 
 if TYPE_CHECKING:
-    from association.people.models import RoleHolding, User
+    from association.people.models import RoleAssignment, User
 
 
 @transaction.atomic
-def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | None = None) -> RoleHolding:
+def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | None = None) -> RoleAssignment:
     """Grant a role from today to a user who did not ask for it, and notify them by e-mail.
 
     A user who is new to the staff is signed out everywhere. Otherwise a session left open on a shared
@@ -27,7 +27,7 @@ def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | Non
         BusinessRuleError: See `staff.grant_role`.
     """
     is_new_staff = not staff.is_staff(user)
-    holding = staff.grant_role(user=user, role=role, by=by, end_on=end_on)
+    assignment = staff.grant_role(user=user, role=role, by=by, end_on=end_on)
     if is_new_staff:
         staff.end_sessions(user=user)
     context = {
@@ -37,14 +37,14 @@ def grant_role_and_notify(*, user: User, role: str, by: User, end_on: date | Non
         "other_ways": describe_other_sign_in_methods(user),
     }
     _send_account_notice(user, "account/role_given", context)
-    return holding
+    return assignment
 
 
 @transaction.atomic
-def end_role_and_notify(*, holding: RoleHolding, by: User) -> None:
+def end_role_and_notify(*, assignment: RoleAssignment, by: User) -> None:
     """End a role today and notify its holder by e-mail. See `staff.end_role` for the errors."""
-    user = staff.end_role(holding=holding, by=by)
-    context = {"by": by, "role": Role(holding.role).label}
+    user = staff.end_role(assignment=assignment, by=by)
+    context = {"by": by, "role": Role(assignment.role).label}
     _send_account_notice(user, "account/role_ended", context)
 
 

@@ -18,7 +18,7 @@ from dataclasses import asdict, dataclass
 from datetime import date
 from itertools import groupby, islice
 from pathlib import Path
-from typing import IO
+from typing import IO, BinaryIO
 
 from django.db import transaction
 
@@ -51,19 +51,19 @@ class RppsLoadCounts:
     """The counters of one load.
 
     Attributes:
-        lines: Lines read, excluding the header.
-        kept: Professionals stored.
-        unreadable: Malformed lines that were skipped.
+        line_count: Lines read, excluding the header.
+        professional_count: Professionals stored.
+        unreadable_count: Malformed lines that were skipped.
     """
 
-    lines: int = 0
-    kept: int = 0
-    unreadable: int = 0
+    line_count: int = 0
+    professional_count: int = 0
+    unreadable_count: int = 0
 
 
 def load_rpps(
     *,
-    stream: IO[bytes],
+    stream: BinaryIO,
     departments: Collection[str],
     file_date: date,
     progress: Callable[[RppsLoadCounts], object] | None = None,
@@ -85,10 +85,10 @@ def load_rpps(
         )
     counts = RppsLoadCounts()
     with tempfile.TemporaryDirectory() as folder:
-        staging_db = sqlite3.connect(Path(folder) / "kept.sqlite3")
+        staging_db = sqlite3.connect(Path(folder) / "staging.sqlite3")
         try:
             staging_db.execute("PRAGMA synchronous=OFF")
-            staging_db.execute("CREATE TABLE kept (number TEXT, line INTEGER, activity TEXT)")
+            staging_db.execute("CREATE TABLE activities (number TEXT, line INTEGER, activity TEXT)")
             _stage_activities(open_register_file(stream), staging_db, set(departments), counts, progress)
             _replace_entries(staging_db, file_date, counts)
         finally:
@@ -106,7 +106,7 @@ def get_file_date(name: str) -> date:
     return today()
 
 
-def open_register_file(stream: IO[bytes]) -> IO[bytes]:
+def open_register_file(stream: BinaryIO) -> IO[bytes]:
     """Rewind the stream and return it or, for a ZIP archive, a stream of the text file inside.
 
     Raises:
@@ -142,7 +142,7 @@ def _find_register_entry(archive: zipfile.ZipFile) -> zipfile.ZipInfo:
     return candidates[0]
 
 
-def check_header(stream: IO[bytes]) -> None:
+def check_header(stream: BinaryIO) -> None:
     """Raise BusinessRuleError unless the file starts with the register's header, then rewind the stream."""
     _read_column_positions(_iter_lines(open_register_file(stream)))
     stream.seek(0)
@@ -190,21 +190,21 @@ def _stage_activities(
     column_positions = _read_column_positions(lines)
     rows = []
     for line in lines:
-        counts.lines += 1
+        counts.line_count += 1
         try:
             activity = parse_activity_line(line, column_positions, departments)
         except ValueError:
-            counts.unreadable += 1
+            counts.unreadable_count += 1
             activity = None
         if activity:
-            rows.append((activity.number, counts.lines, json.dumps(asdict(activity))))
+            rows.append((activity.number, counts.line_count, json.dumps(asdict(activity))))
         if len(rows) >= INSERT_BATCH_SIZE:
-            staging_db.executemany("INSERT INTO kept VALUES (?, ?, ?)", rows)
+            staging_db.executemany("INSERT INTO activities VALUES (?, ?, ?)", rows)
             rows.clear()
-        if progress and counts.lines % PROGRESS_INTERVAL_LINES == 0:
+        if progress and counts.line_count % PROGRESS_INTERVAL_LINES == 0:
             progress(counts)
-    staging_db.executemany("INSERT INTO kept VALUES (?, ?, ?)", rows)
-    staging_db.execute("CREATE INDEX kept_number ON kept (number, line)")
+    staging_db.executemany("INSERT INTO activities VALUES (?, ?, ?)", rows)
+    staging_db.execute("CREATE INDEX activities_number ON activities (number, line)")
 
 
 @transaction.atomic
@@ -212,19 +212,19 @@ def _replace_entries(staging_db: sqlite3.Connection, file_date: date, counts: Rp
     """Replace all RppsEntry rows with the contents of the temporary database."""
     RppsEntry.objects.all()._raw_delete(RppsEntry.objects.db)
     entries, buffered_activities = [], 0
-    cursor = staging_db.execute("SELECT number, activity FROM kept ORDER BY number, line")
+    cursor = staging_db.execute("SELECT number, activity FROM activities ORDER BY number, line")
     for _, rows in groupby(cursor, key=lambda row: row[0]):
         activities = [
             Activity(**json.loads(text)) for _, text in islice(rows, MAX_ACTIVITIES_PER_PROFESSIONAL)
         ]
         entries.append(_build_entry(activities, file_date))
         buffered_activities += len(activities)
-        counts.kept += 1
+        counts.professional_count += 1
         if buffered_activities >= INSERT_BATCH_SIZE:
             RppsEntry.objects.bulk_create(entries)
             entries, buffered_activities = [], 0
     RppsEntry.objects.bulk_create(entries)
-    if not counts.kept:
+    if not counts.professional_count:
         raise BusinessRuleError("Personne de ces départements n’est dans ce fichier : rien n’a été remplacé.")
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from datetime import date
 from pathlib import Path, PurePath
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, BinaryIO, cast
 
 from django.db import transaction
 from django.utils import timezone
@@ -49,7 +49,7 @@ def store_upload(*, file: UploadedFile, user: User) -> RppsLoad:
     if RppsLoad.objects.filter(status__in=(Status.WAITING, Status.READING)).exists():
         raise BusinessRuleError("Un fichier est déjà en cours de lecture : attendez qu’il soit fini.")
     load = RppsLoad(file_name=file_name[:200], file_date=get_file_date(file_name), created_by=user)
-    check_header(file)
+    check_header(cast(BinaryIO, file))
     load.file.save(PurePath(file_name).name[-60:], file, save=False)
     load.save()
     return load
@@ -68,7 +68,7 @@ def process_load(load_pk: int) -> None:
                 stream=stream,
                 departments=department_codes(),
                 file_date=load.file_date,
-                progress=lambda counts: RppsLoad.objects.filter(pk=load_pk).update(lines=counts.lines),
+                progress=lambda counts: RppsLoad.objects.filter(pk=load_pk).update(lines=counts.line_count),
             )
     except BusinessRuleError as error:
         mark_load_failed(load_pk, str(error))
@@ -103,13 +103,17 @@ def mark_load_failed(load_pk: int, error: str) -> None:
     load = RppsLoad.objects.filter(pk=load_pk, status__in=(Status.WAITING, Status.READING)).first()
     if load:
         load.error = error
-        _finish(load, Status.FAILED, RppsLoadCounts(lines=load.lines))
+        _finish(load, Status.FAILED, RppsLoadCounts(lines=load.line_count))
 
 
 @transaction.atomic
 def _finish(load: RppsLoad, status: str, counts: RppsLoadCounts) -> None:
     load.status, load.finished_at = status, timezone.now()
-    load.lines, load.kept, load.unreadable = counts.lines, counts.kept, counts.unreadable
+    load.line_count, load.professional_count, load.unreadable_count = (
+        counts.line_count,
+        counts.professional_count,
+        counts.unreadable_count,
+    )
     if load.file:
         name, storage = load.file.name, load.file.storage
         load.file = ""
@@ -117,7 +121,10 @@ def _finish(load: RppsLoad, status: str, counts: RppsLoadCounts) -> None:
     load.save()
     if status == Status.DONE:
         audit.record(
-            load, LOAD_AUDIT_ACTION, user=load.created_by, data={"kept": counts.kept, "lines": counts.lines}
+            load,
+            LOAD_AUDIT_ACTION,
+            user=load.created_by,
+            data={"kept": counts.professional_count, "lines": counts.line_count},
         )
 
 

@@ -1,8 +1,8 @@
 """Staff management: granting and ending roles, closing and reopening accounts, and ending sessions.
 
-A user's groups are derived from their role holdings, and no other code should assign them. Nobody may act on
-their own account or on one of higher rank (`rules.staff_ranks`). Staff actions are serialised by a lock, so
-two administrators who end each other's role concurrently cannot both succeed.
+A user's groups are derived from their role assignments, and no other code should assign them. Nobody may act
+on their own account or on one of higher rank (`rules.staff_ranks`). Staff actions are serialised by a lock,
+so two administrators who end each other's role concurrently cannot both succeed.
 
 In these functions, `user` is the account acted on and `by` is the account that acts.
 """
@@ -20,7 +20,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from association.people.models import Invitation, RoleHolding, User
+from association.people.models import Invitation, RoleAssignment, User
 from association.people.rules import staff_ranks
 from cms.backoffice.roles import Role
 from cms.core import audit
@@ -41,11 +41,11 @@ Actor = TypeVar("Actor", User, User | None)
 def get_roles(user: User, on: date | None = None) -> set[str]:
     """Return the roles that a user holds on a date, today by default. A closed account has none.
 
-    This includes a role without a holding, whose group a superuser assigned in Wagtail's user screens.
+    This includes a role without an assignment, whose group a superuser assigned in Wagtail's user screens.
     """
     if not user.is_active:
         return set()
-    roles = set(user.role_holdings.active(on).values_list("role", flat=True))
+    roles = set(user.role_assignments.active(on).values_list("role", flat=True))
     return roles | _get_manually_assigned_roles(user)
 
 
@@ -60,7 +60,7 @@ def get_rank_if_active(user: User) -> int:
     """Return the user's rank or, for a closed account, the rank it would have once reopened."""
     if user.is_active:
         return get_user_rank(user)
-    roles = set(user.role_holdings.active().values_list("role", flat=True))
+    roles = set(user.role_assignments.active().values_list("role", flat=True))
     return staff_ranks.get_highest_rank(roles, superuser=user.is_superuser)
 
 
@@ -82,7 +82,7 @@ def check_not_staff(user: User | None) -> None:
 @transaction.atomic
 def grant_role(
     *, user: User, role: str, by: User | None, start_on: date | None = None, end_on: date | None = None
-) -> RoleHolding:
+) -> RoleAssignment:
     """Grant a role to a user for a period.
 
     Args:
@@ -102,25 +102,25 @@ def grant_role(
             raise BusinessRuleError("Vous ne pouvez pas confier un rôle plus élevé que le vôtre.")
     if not user.is_active:
         raise BusinessRuleError("Ce compte est fermé : rouvrez-le d’abord.")
-    if by is not None and user.name_unchecked:
+    if by is not None and user.is_name_unverified:
         raise BusinessRuleError(
             "Personne n’a vérifié le nom de ce compte : confirmez d’abord son identité, ou invitez-le."
         )
     if end_on and end_on <= start_on:
         raise BusinessRuleError("La fin du rôle vient après son début.")
-    overlapping = user.role_holdings.filter(role=role).exclude(end_on__lte=start_on)
+    overlapping = user.role_assignments.filter(role=role).exclude(end_on__lte=start_on)
     if end_on:
         overlapping = overlapping.filter(start_on__lt=end_on)
     if overlapping.exists():
         raise BusinessRuleError(f"« {Role(role).label} » est déjà confié à {user}.")
-    holding = RoleHolding.objects.create(
+    assignment = RoleAssignment.objects.create(
         user=user, role=role, start_on=start_on, end_on=end_on, granted_by=by
     )
-    audit.record(user, "people.grant_role", user=by, data={"role": role, "holding": holding.pk})
+    audit.record(user, "people.grant_role", user=by, data={"role": role, "assignment": assignment.pk})
     if by is not None and role == Role.NETWORK_ADMINISTRATOR:
         notify_of_new_administrator(user=user, by=by, end_on=end_on)
     sync_groups(user=user)
-    return holding
+    return assignment
 
 
 def notify_of_new_administrator(*, user: User, by: User, end_on: date | None = None) -> None:
@@ -136,7 +136,7 @@ def notify_of_new_administrator(*, user: User, by: User, end_on: date | None = N
 
 
 @transaction.atomic
-def end_role(*, holding: RoleHolding, by: User, on: date | None = None) -> User:
+def end_role(*, assignment: RoleAssignment, by: User, on: date | None = None) -> User:
     """End a role on a date and return its holder. By default it ends today, with immediate effect.
 
     Raises:
@@ -144,25 +144,25 @@ def end_role(*, holding: RoleHolding, by: User, on: date | None = None) -> User:
             the past, or no other network administrator or active superuser would remain.
     """
     on = on or today()
-    user, by = lock_accounts(holding.user, by)
-    holding = RoleHolding.objects.select_for_update().get(pk=holding.pk)
+    user, by = lock_accounts(assignment.user, by)
+    assignment = RoleAssignment.objects.select_for_update().get(pk=assignment.pk)
     _check_can_manage(by, user)
-    if holding.end_on and holding.end_on <= today():
+    if assignment.end_on and assignment.end_on <= today():
         raise BusinessRuleError("Ce rôle est déjà terminé.")
     if on < today():
         raise BusinessRuleError("Un rôle ne se termine pas dans le passé.")
-    if holding.role == Role.NETWORK_ADMINISTRATOR:
+    if assignment.role == Role.NETWORK_ADMINISTRATOR:
         _check_other_administrator_remains(user)
-    if on <= holding.start_on:
-        # The role never took effect, so the holding is deleted. The group is removed here because, without a
-        # holding, it would look manually assigned.
-        holding.delete()
-        user.groups.remove(*Group.objects.filter(name=Role(holding.role).label))
+    if on <= assignment.start_on:
+        # The role never took effect, so the assignment is deleted. The group is removed here because, without
+        # an assignment, it would look manually assigned.
+        assignment.delete()
+        user.groups.remove(*Group.objects.filter(name=Role(assignment.role).label))
     else:
-        holding.end_on = on
-        holding.save(update_fields=["end_on"])
-    audit.record(user, "people.end_role", user=by, data={"role": holding.role, "on": on.isoformat()})
-    revoke_received_invitations(user=user, role=holding.role)
+        assignment.end_on = on
+        assignment.save(update_fields=["end_on"])
+    audit.record(user, "people.end_role", user=by, data={"role": assignment.role, "on": on.isoformat()})
+    revoke_received_invitations(user=user, role=assignment.role)
     sync_groups(user=user)
     return user
 
@@ -234,8 +234,8 @@ def reactivate_account(user: User, by: User | None) -> User:
     audit.record(user, "people.reopen_account", user=by)
     security_log.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=user)
     if by is not None and alerts.get_alert_recipients().contains(user):
-        holding = user.role_holdings.active().filter(role=Role.NETWORK_ADMINISTRATOR).first()
-        notify_of_new_administrator(user=user, by=by, end_on=holding and holding.end_on)
+        assignment = user.role_assignments.active().filter(role=Role.NETWORK_ADMINISTRATOR).first()
+        notify_of_new_administrator(user=user, by=by, end_on=assignment and assignment.end_on)
     return user
 
 
@@ -286,7 +286,7 @@ def _end_and_log_sessions(user: User, sessions: QuerySet[UserSession]) -> int:
 def sync_groups(*, user: User) -> bool:
     """Align the user's groups with the roles they hold today, and return whether the groups changed.
 
-    Groups that a superuser assigned manually, and that match no role holding, are left alone.
+    Groups that a superuser assigned manually, and that match no role assignment, are left alone.
     """
     # The lock prevents a role that is being ended concurrently from getting its group back.
     user = User.objects.select_for_update(no_key=True).filter(pk=user.pk).first() or user
@@ -300,9 +300,9 @@ def sync_groups(*, user: User) -> bool:
 
 
 def sync_all_groups() -> int:
-    """Align every user's groups with today's role holdings, and return the number of users changed."""
+    """Align every user's groups with today's role assignments, and return the number of users changed."""
     users = User.objects.filter(groups__name__in=ROLE_BY_GROUP) | User.objects.filter(
-        role_holdings__in=RoleHolding.objects.active()
+        role_assignments__in=RoleAssignment.objects.active()
     )
     return sum(sync_groups(user=user) for user in users.distinct())
 
@@ -312,8 +312,8 @@ def get_expired_role_groups(user: User) -> list[str]:
     names = _get_role_group_names(user)
     if not names:
         return []
-    holdings = list(user.role_holdings.all())
-    ended = {holding.role for holding in holdings} - {h.role for h in holdings if h.holds()}
+    assignments = list(user.role_assignments.all())
+    ended = {assignment.role for assignment in assignments} - {h.role for h in assignments if h.holds()}
     return [name for name in names if ROLE_BY_GROUP[name] in ended]
 
 
@@ -361,7 +361,7 @@ def get_roles_from_groups(user: User) -> set[str]:
 
 def _get_manually_assigned_roles(user: User) -> set[str]:
     groups = get_roles_from_groups(user)
-    return groups - set(user.role_holdings.values_list("role", flat=True)) if groups else set()
+    return groups - set(user.role_assignments.values_list("role", flat=True)) if groups else set()
 
 
 def _get_role_group_names(user: User) -> list[str]:
@@ -409,7 +409,7 @@ def check_rank_allows_action(by: User, user: User) -> None:
 def _check_other_administrator_remains(user: User) -> None:
     """Raise BusinessRuleError unless another active account can manage the staff."""
     others = User.objects.filter(is_active=True).exclude(pk=user.pk)
-    administrators = RoleHolding.objects.active().filter(role=Role.NETWORK_ADMINISTRATOR, user__in=others)
+    administrators = RoleAssignment.objects.active().filter(role=Role.NETWORK_ADMINISTRATOR, user__in=others)
     if not administrators.exists() and not others.filter(is_superuser=True).exists():
         raise BusinessRuleError(
             "C’est la dernière personne qui administre le réseau : nommez d’abord une autre."

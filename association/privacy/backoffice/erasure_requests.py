@@ -96,7 +96,7 @@ class RequestInspectView(RecordInspectView):
     def get_notices(self):
         request = self.object
         if request.state != WAITING:
-            return [Notice(MANUAL_CORRECTION_NOTICE, "info")] if request.leftovers else []
+            return [Notice(MANUAL_CORRECTION_NOTICE, "info")] if request.remaining_mentions else []
         remaining = format_time_left(request.due_on, today())
         tone = "warning" if is_request_urgent(request.due_on, today()) else "info"
         notices = [Notice(f"Réponse due le {request.due_on:%d/%m/%Y} : {remaining} (RGPD, art. 12.3).", tone)]
@@ -131,7 +131,7 @@ class RequestInspectView(RecordInspectView):
             TableSection(
                 heading,
                 headings,
-                [[line.handling.what, line.number, line.handling.reason] for line in lines],
+                [[line.policy.what, line.number, line.policy.reason] for line in lines],
             )
             for heading, lines in plan.groups
         ]
@@ -151,10 +151,10 @@ class RequestInspectView(RecordInspectView):
 
     def get_remaining_mention_sections(self) -> list[TableSection]:
         """Return the section that lists where the person was still mentioned after the erasure."""
-        if self.object.leftovers is None:
+        if self.object.remaining_mentions is None:
             return []
         finder, rows = AdminURLFinder(self.request.user), []
-        for mention in remaining_mentions.load_remaining_mentions(self.object.leftovers):
+        for mention in remaining_mentions.load_remaining_mentions(self.object.remaining_mentions):
             links = format_html_join(", ", "{}", ((format_record_link(row, finder),) for row in mention.rows))
             table_label = f"{capfirst(mention.model._meta.verbose_name_plural)} ({mention.number})"
             rows.append(
@@ -204,7 +204,7 @@ class EraseView(ReauthenticationRequiredMixin, ErasureDecisionView):
     def consequences(self):
         subject = build_subject(person=self.object.person, user=self.object.user)
         plan = get_erasure_plan(subject)
-        counts = {erasure: sum(line.number for line in plan.under(erasure)) for erasure in Erasure}
+        counts = {erasure: sum(line.number for line in plan.get_lines_for(erasure)) for erasure in Erasure}
         return [
             f"Lignes supprimées : {counts[Erasure.DELETE]}. Rendues anonymes : {counts[Erasure.ANONYMISE]}. "
             f"Conservées : {counts[Erasure.KEEP]}.",
@@ -357,7 +357,10 @@ class RequestViewSet(RecordViewSet):
         AbsoluteDateColumn("due_on", label="Réponse due le", sort_key="due_on"),
         Column("left", label="Délai", accessor=get_time_left_display),
         StatusTagColumn(
-            "state", label="État", accessor="get_state_display", primary=lambda one: one.state == WAITING
+            "state",
+            label="État",
+            accessor="get_state_display",
+            primary=lambda request: request.state == WAITING,
         ),
     ]
     export = [

@@ -17,11 +17,11 @@ from cms.site.pages.models import NetworkSettings
 PRINTED_FIELDS = (
     "purposes",
     "legal_basis",
-    "subjects",
-    "data",
+    "data_subjects",
+    "data_categories",
     "recipients",
     "transfers",
-    "kept",
+    "retention",
     "security",
 )
 PANELS = [
@@ -29,14 +29,19 @@ PANELS = [
         [FieldPanel("name"), FieldPanel("purposes"), FieldPanel("legal_basis")], heading="Traitement"
     ),
     MultiFieldPanel(
-        [FieldPanel("subjects"), FieldPanel("data"), FieldPanel("recipients"), FieldPanel("transfers")],
+        [
+            FieldPanel("data_subjects"),
+            FieldPanel("data_categories"),
+            FieldPanel("recipients"),
+            FieldPanel("transfers"),
+        ],
         heading="Données",
     ),
-    MultiFieldPanel([FieldPanel("kept"), FieldPanel("security")], heading="Durées et sécurité"),
+    MultiFieldPanel([FieldPanel("retention"), FieldPanel("security")], heading="Durées et sécurité"),
     MultiFieldPanel(
         [
-            FieldPanel("in_charge"),
-            FieldRowPanel([FieldPanel("begun_on"), FieldPanel("reviewed_on")]),
+            FieldPanel("responsible_unit"),
+            FieldRowPanel([FieldPanel("started_on"), FieldPanel("reviewed_on")]),
             FieldRowPanel([FieldPanel("code"), FieldPanel("order")]),
             FieldPanel("in_use"),
         ],
@@ -59,35 +64,35 @@ class ProcessingViewSet(RecordViewSet):
     add_label = "Ajouter un traitement"
     index_view_class = RegisterIndexView
     panels = PANELS
-    search_fields = ("name", "purposes", "data")
+    search_fields = ("name", "purposes", "data_categories")
     list_filter = ["legal_basis", "in_use"]
     list_display = [
         "name",
         Column(
             "legal_basis", label="Base légale", accessor="get_legal_basis_display", sort_key="legal_basis"
         ),
-        Column("kept", label="Durées de conservation", classname="bo-wide"),
+        Column("retention", label="Durées de conservation", classname="bo-wide"),
         AbsoluteDateColumn("reviewed_on", label="Revu le", sort_key="reviewed_on"),
         BooleanColumn("in_use", label="En cours", sort_key="in_use"),
     ]
     sections = [
         ("Traitement", ["purposes", "legal_basis"]),
-        ("Données", ["subjects", "data", "recipients", "transfers"]),
-        ("Durées et sécurité", ["kept", "security"]),
-        ("Suivi", ["in_charge", "begun_on", "reviewed_on", "in_use"]),
+        ("Données", ["data_subjects", "data_categories", "recipients", "transfers"]),
+        ("Durées et sécurité", ["retention", "security"]),
+        ("Suivi", ["responsible_unit", "started_on", "reviewed_on", "in_use"]),
     ]
     export = [
         ("Traitement", "name"),
         ("Finalités", "purposes"),
         ("Base légale", "get_legal_basis_display"),
-        ("Personnes concernées", "subjects"),
-        ("Catégories de données", "data"),
+        ("Personnes concernées", "data_subjects"),
+        ("Catégories de données", "data_categories"),
         ("Destinataires", "recipients"),
         ("Transferts hors de l’Union européenne", "transfers"),
-        ("Durées de conservation", "kept"),
+        ("Durées de conservation", "retention"),
         ("Mesures de sécurité", "security"),
-        ("Service chargé de la mise en œuvre", "in_charge"),
-        ("Mis en œuvre le", "begun_on"),
+        ("Service chargé de la mise en œuvre", "responsible_unit"),
+        ("Mis en œuvre le", "started_on"),
         ("Revu le", "reviewed_on"),
         ("En cours", "in_use"),
     ]

@@ -40,7 +40,7 @@ class RetentionPeriodsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Te
         user = self.request.user
         expired_by_rule = get_expired_rows()
         return super().get_context_data(**kwargs) | {
-            "dues": [(expired, expired.number) for expired in expired_by_rule],
+            "dues": [(expired, expired.row_count) for expired in expired_by_rule],
             "may_change": user.has_perm("privacy.change_retentionperiod"),
             "may_purge": user.has_perm("privacy.run_purge"),
         }
@@ -108,7 +108,7 @@ class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
         return ""
 
     def consequences(self):
-        counts = [(expired, number) for expired in get_expired_rows() if (number := expired.number)]
+        counts = [(expired, number) for expired in get_expired_rows() if (number := expired.row_count)]
         if not counts:
             return ["Rien n’a été gardé trop longtemps : il n’y a rien à effacer aujourd’hui."]
         lines = [f"{expired.rule.label} (plus de {expired.period}) : {number}" for expired, number in counts]
@@ -149,7 +149,7 @@ class PurgeViewSet(RecordViewSet):
     select_related = ("ran_by",)
     list_display = [
         "__str__",
-        Column("ran_by", label="Lancée par", accessor=lambda one: one.ran_by or "Automatique"),
+        Column("ran_by", label="Lancée par", accessor=lambda run: run.ran_by or "Automatique"),
         Column("total", label="Lignes effacées", accessor=count_purged_rows),
     ]
     export = [("Passée le", "ran_at"), ("Lignes effacées", count_purged_rows)]

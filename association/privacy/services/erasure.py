@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 class ErasurePlanLine:
     """The policy of one table, and the number of the person's rows that it applies to."""
 
-    handling: object
+    policy: object
     number: int
 
 
@@ -36,8 +36,8 @@ class ErasurePlan:
 
     lines: tuple
 
-    def under(self, erasure: Erasure) -> list[ErasurePlanLine]:
-        return [line for line in self.lines if line.handling.erasure == erasure]
+    def get_lines_for(self, erasure: Erasure) -> list[ErasurePlanLine]:
+        return [line for line in self.lines if line.policy.erasure == erasure]
 
     @property
     def groups(self) -> list[tuple[str, list[ErasurePlanLine]]]:
@@ -47,7 +47,7 @@ class ErasurePlan:
             (Erasure.ANONYMISE, "Ce qui est rendu anonyme"),
             (Erasure.KEEP, "Ce qui est conservé, et pourquoi"),
         )
-        return [(heading, lines) for erasure, heading in headings if (lines := self.under(erasure))]
+        return [(heading, lines) for erasure, heading in headings if (lines := self.get_lines_for(erasure))]
 
 
 def get_erasure_plan(subject: Subject) -> ErasurePlan:

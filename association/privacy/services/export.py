@@ -38,12 +38,12 @@ ON_REQUEST_MESSAGE = "Le réseau vous l’envoie sur demande."
 class ExportSection:
     """The person's data in one table: its policy, and its rows as {label: value}."""
 
-    handling: TablePolicy
+    policy: TablePolicy
     rows: list
 
     @property
     def erasure(self) -> str:
-        return Erasure(self.handling.erasure).label
+        return Erasure(self.policy.erasure).label
 
 
 def get_export_sections(subject: Subject) -> list[ExportSection]:
@@ -124,12 +124,12 @@ def as_json(subject: Subject) -> dict:
         "made_at": timezone.now(),
         "tables": [
             {
-                "table": section.handling.model,
-                "what": section.handling.what,
-                "why": section.handling.why,
-                "kept": section.handling.kept,
-                "erasure": section.handling.erasure,
-                "reason": section.handling.reason,
+                "table": section.policy.model,
+                "what": section.policy.what,
+                "why": section.policy.why,
+                "kept": section.policy.kept,
+                "erasure": section.policy.erasure,
+                "reason": section.policy.reason,
                 "rows": section.rows,
             }
             for section in get_export_sections(subject)

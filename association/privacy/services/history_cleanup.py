@@ -52,7 +52,7 @@ def clear_histories(
     Staff must type these values, because the erasure kept none of them.
 
     Returns:
-        The result of `find_remaining_mentions`, which is also merged into `request.leftovers`.
+        The result of `find_remaining_mentions`, which is also merged into `request.remaining_mentions`.
 
     Raises:
         BusinessRuleError: The erasure has not been done, or MAX_CLEANUPS_PER_DAY is reached.
@@ -88,7 +88,7 @@ def clear_histories(
         Revision.objects.filter(pk=revision.pk).update(content=revision.content | stale)
     audit.record(request, AUDIT_ACTION, user=by)
     remaining = find_remaining_mentions(subject, subject.phones)
-    request.leftovers = merge_search_results(request.leftovers or {}, remaining)
-    request.save(update_fields=["leftovers"])
+    request.remaining_mentions = merge_search_results(request.remaining_mentions or {}, remaining)
+    request.save(update_fields=["remaining_mentions"])
     transaction.on_commit(rebuild_later.enqueue)
     return remaining

@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
-from association.people.models import PersonEmail, RoleHolding, User
+from association.people.models import PersonEmail, RoleAssignment, User
 from association.people.services.account_linking import is_rpps_trusted
 from association.privacy.models import InactivityWarning
 from association.privacy.services.erasure import erase_subject
@@ -30,7 +30,7 @@ LAST_SEEN_AT = Coalesce("last_login", "date_joined")
 
 
 def get_non_staff_accounts() -> QuerySet[User]:
-    has_role = Exists(RoleHolding.objects.active().filter(user=OuterRef("pk")))
+    has_role = Exists(RoleAssignment.objects.active().filter(user=OuterRef("pk")))
     return User.objects.filter(~has_role, is_superuser=False, groups=None)
 
 
@@ -46,7 +46,7 @@ def get_expired_accounts(cutoff: datetime) -> QuerySet[User]:
     Closed accounts need no warning, because their owner cannot keep them by signing in.
     """
     warned = Q(
-        inactivity_warning__last_seen=F("last_seen_at"),
+        inactivity_warning__last_seen_at=F("last_seen_at"),
         inactivity_warning__warned_at__lte=timezone.now() - MIN_NOTICE_PERIOD,
     )
     accounts = get_non_staff_accounts().annotate(last_seen_at=LAST_SEEN_AT)
@@ -77,7 +77,7 @@ def warn_inactive_accounts() -> int:
     now, length = timezone.now(), get_period_lengths()[RETENTION_RULE_CODE]
     since = now - relativedelta(months=max(length - WARNING_LEAD_MONTHS, length // 2, 1))
     existing_warning = InactivityWarning.objects.filter(
-        user=OuterRef("pk"), last_seen=OuterRef("last_seen_at")
+        user=OuterRef("pk"), last_seen_at=OuterRef("last_seen_at")
     )
     accounts = get_non_staff_accounts().annotate(last_seen_at=LAST_SEEN_AT)
     inactive = accounts.filter(~Exists(existing_warning), is_active=True, last_seen_at__lt=since)
@@ -91,7 +91,7 @@ def warn_inactive_accounts() -> int:
 @transaction.atomic
 def _send_warning(user: User, last_seen_at: datetime, now: datetime, retention_months: int) -> None:
     InactivityWarning.objects.update_or_create(
-        user=user, defaults={"last_seen": last_seen_at, "warned_at": now}
+        user=user, defaults={"last_seen_at": last_seen_at, "warned_at": now}
     )
     queue_email(
         kind="privacy.inactive_account",

@@ -31,15 +31,15 @@ class ExpiredRows:
         return self.rule.describe_choice(self.length)
 
     @property
-    def default(self) -> str:
+    def default_period(self) -> str:
         return self.rule.describe_choice(self.rule.default)
 
     @property
-    def changed(self) -> bool:
+    def is_overridden(self) -> bool:
         return self.length != self.rule.default
 
     @property
-    def number(self) -> int:
+    def row_count(self) -> int:
         return self.rows.count()
 
 

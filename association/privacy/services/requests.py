@@ -98,7 +98,7 @@ def refuse_request(*, request: ErasureRequest, reason: str, by: User) -> Erasure
 def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
     """Erase the requester, and e-mail them what was erased and what was kept.
 
-    The remaining mentions of the person are stored in `request.leftovers` for staff to review.
+    The remaining mentions of the person are stored in `request.remaining_mentions` for staff to review.
 
     Raises:
         BusinessRuleError: The request is no longer pending, the person is still on the staff, their account
@@ -123,7 +123,7 @@ def grant_request(*, request: ErasureRequest, by: User) -> ErasureRequest:
     outcome = erase_person(person=request.person, user=request.user)
     transaction.on_commit(rebuild_later.enqueue)
     request = ErasureRequest.objects.get(pk=request.pk)
-    request.outcome, request.leftovers = outcome, find_remaining_mentions(subject, phone_numbers)
+    request.outcome, request.remaining_mentions = outcome, find_remaining_mentions(subject, phone_numbers)
     _close_request(request, ErasureRequest.State.DONE, "privacy.erase", by)
     if email:
         queue_email(
@@ -168,7 +168,7 @@ def _close_request(request: ErasureRequest, state: str, action: str, by: User) -
 
 def _get_requester_email(request: ErasureRequest) -> str | None:
     person, user = request.person, request.user
-    if person and person.gone_because == Person.Gone.DIED:
+    if person and person.departure_reason == Person.DepartureReason.DIED:
         return None
     return (person.preferred_email if person else None) or (user.email if user else None)
 

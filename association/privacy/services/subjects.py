@@ -78,7 +78,7 @@ def _get_shared_emails(addresses: set[str], person: Person | None, user: User | 
     others = PersonEmail.objects.excluding_pending().filter(address__in=addresses)
     # An address that a member or an applicant entered for somebody else does not count against its certain
     # owner.
-    certain = PersonEmail.objects.sure()
+    certain = PersonEmail.objects.reliable()
     own_emails = {
         *get_allauth_verified_addresses(user),
         *certain.filter(person=person).values_list("address", flat=True),
@@ -102,6 +102,6 @@ def _get_shared_emails(addresses: set[str], person: Person | None, user: User | 
 def _get_organisation_emails(addresses: set[str], person: Person | None) -> Iterable[str]:
     """Return the addresses of organisations that only a member or an applicant attributed to the person."""
     uncertain = addresses - set(
-        PersonEmail.objects.sure().filter(person=person).values_list("address", flat=True)
+        PersonEmail.objects.reliable().filter(person=person).values_list("address", flat=True)
     )
     return Organisation.objects.filter(email__in=uncertain if person else ()).values_list("email", flat=True)

@@ -26,7 +26,7 @@ def group_entries_by_contact(entries: Iterable[Entry]) -> dict[str, tuple[Recipi
         get_organisation_recipients(organisation_ids),
         {},
     )
-    rows = Keeper.objects.active().filter(organisation__in=organisation_ids, person__gone_on=None)
+    rows = Keeper.objects.active().filter(organisation__in=organisation_ids, person__departed_on=None)
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if email := row.person.preferred_email:
             secretaries[row.organisation_id].append(Recipient(email, row.person.formal_name, row.person))

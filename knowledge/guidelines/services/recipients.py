@@ -50,7 +50,7 @@ def dispatch_recipients(circle: str) -> dict[str, Recipient]:
         )
     if circle == Circle.TOWN:
         practitioners = _get_person_recipients(
-            Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES, gone_on=None)
+            Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES, departed_on=None)
         )
         opted_out = objections.get_opted_out(
             {email: recipient.record for email, recipient in practitioners.items()}

@@ -75,7 +75,7 @@ def load_recipient_token(token: str, *, to_stop: bool = False) -> tuple[Person |
     )
     must_check_email = subscriber and (
         kind == "c"
-        or subscriber.handed_back_at
+        or subscriber.links_revoked_at
         or (not to_stop and merged_records.get_merged_pks(subscriber))
     )
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):

@@ -178,9 +178,9 @@ def _get_opted_out_emails(
         Q(pk__in=opt_out_rows.values("person")) | Q(pk__in=refused_consents.values("person"))
     )
     # The opt-out of a person who died or left does not apply to a colleague who still uses the same mailbox.
-    active_emails = PersonEmail.objects.filter(person__gone_on=None).values("address")
+    active_emails = PersonEmail.objects.filter(person__departed_on=None).values("address")
     shared = Exists(PersonEmail.objects.filter(address__in=active_emails, person=OuterRef("pk")))
-    people = people.exclude(shared, gone_on__isnull=False)
+    people = people.exclude(shared, departed_on__isnull=False)
     contacts = Contact.objects.filter(pk__in=opt_out_rows.values("contact")).values_list("pk", "address")
     by_email = {}
     for key, address in (

@@ -72,7 +72,7 @@ class ReplaceSentinelView(TransitionView):
 
     def get_initial(self):
         sentinel = self.object
-        successor = Person.objects.with_address(sentinel.successor_email).first()
+        successor = Person.objects.with_email(sentinel.successor_email).first()
         return {"organisation": sentinel.organisation, "role": sentinel.role, "person": successor}
 
     def consequences(self):

@@ -102,7 +102,7 @@ def test_deputy_arrival_noted_by_staff_notifies_the_holder_only(hers):
 
 
 def test_merged_person_is_not_notified_of_their_own_proxy(hers):
-    merge(model="people.Person", kept_id=hers.person_id, absorbed_id=factories.person().pk, user=None)
+    merge(model="people.Person", survivor_id=hers.person_id, absorbed_id=factories.person().pk, user=None)
     proxies.give_proxy(
         giver=hers, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="space", by=hers.person
     )
@@ -114,10 +114,10 @@ def test_holder_is_notified_when_membership_end_ends_term(hers):
     assert mailed(hers.person.preferred_email)[-1].kind == "membership.representatives_changed"
 
 
-@pytest.mark.parametrize("because", Person.Gone.values)
-def test_departed_holder_is_notified_of_end_of_office_without_reason(hers, because):
+@pytest.mark.parametrize("reason", Person.DepartureReason.values)
+def test_departed_holder_is_notified_of_end_of_office_without_reason(hers, reason):
     address = hers.person.preferred_email
-    record_departure(person=hers.person, because=because, on=factories.today())
+    record_departure(person=hers.person, reason=reason, on=factories.today())
     last = mailed(address)[-1]
     assert last.subject.startswith("Fin des fonctions") and "Hôpitaux 1" in last.text
     assert "décès" not in last.text.lower()
@@ -125,7 +125,7 @@ def test_departed_holder_is_notified_of_end_of_office_without_reason(hers, becau
 
 def test_marking_holder_as_departed_does_not_suppress_warning(hers):
     record_departure(
-        person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today()
+        person=Person.objects.get(pk=hers.person_id), reason=Person.DepartureReason.LEFT, on=factories.today()
     )
     proxies.give_proxy(giver=hers, holder=get_participant(hers.meeting, "Hôpitaux 2"), via="staff")
     assert len(get_warning_subjects(hers)) == 1
@@ -135,7 +135,7 @@ def test_departed_holder_is_notified_of_declined_proxy_and_of_deputy(hers):
     proxy_holder = get_participant(hers.meeting, "Hôpitaux 2")
     proxies.give_proxy(giver=hers, holder=proxy_holder, via="space", by=hers.person)
     record_departure(
-        person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today()
+        person=Person.objects.get(pk=hers.person_id), reason=Person.DepartureReason.LEFT, on=factories.today()
     )
     proxies.decline_proxy(holder=proxy_holder, giver=hers)
     opened(hers.meeting)
@@ -174,11 +174,11 @@ def test_holder_is_still_notified_after_member_merge(hers, is_erased):
     for entry in (surviving, hers):
         factories.affiliation(intern, entry.organisation, function="Interne")
     record_departure(
-        person=Person.objects.get(pk=hers.person_id), because=Person.Gone.LEFT, on=factories.today()
+        person=Person.objects.get(pk=hers.person_id), reason=Person.DepartureReason.LEFT, on=factories.today()
     )
     merge(
         model="organisations.Organisation",
-        kept_id=surviving.organisation_id,
+        survivor_id=surviving.organisation_id,
         absorbed_id=hers.organisation_id,
         user=None,
     )
@@ -193,7 +193,7 @@ def test_holder_is_still_notified_after_member_merge(hers, is_erased):
 def test_convened_email_is_warned_without_names_after_record_is_reassigned(hers):
     address = hers.person.preferred_email
     hers.person.emails.update(address="autre@exemple.invalid")
-    Person.objects.filter(pk=hers.person_id).update(handed_back_at=factories.now())
+    Person.objects.filter(pk=hers.person_id).update(links_revoked_at=factories.now())
     proxies.give_proxy(
         giver=get_participant(hers.meeting, "Hôpitaux 1"),
         holder=get_participant(hers.meeting, "Hôpitaux 2"),
@@ -220,10 +220,10 @@ def test_recipient_of_reminder_only_is_also_warned(hers):
 def test_holder_is_notified_when_merged_deputy_departure_is_cancelled(hers):
     empty_organisation = factories.OrganisationFactory()
     insider = create_deputy(empty_organisation)
-    record_departure(person=insider, because=Person.Gone.LEFT, on=factories.today())
+    record_departure(person=insider, reason=Person.DepartureReason.LEFT, on=factories.today())
     merge(
         model="organisations.Organisation",
-        kept_id=hers.organisation_id,
+        survivor_id=hers.organisation_id,
         absorbed_id=empty_organisation.pk,
         user=None,
     )
@@ -236,7 +236,7 @@ def test_holder_is_notified_of_any_member_merge(hers):
     empty_organisation = factories.OrganisationFactory()
     merge(
         model="organisations.Organisation",
-        kept_id=empty_organisation.pk,
+        survivor_id=empty_organisation.pk,
         absorbed_id=hers.organisation_id,
         user=None,
     )
@@ -286,7 +286,7 @@ def test_warning_goes_to_convened_email_after_email_is_changed(hers):
 
 def test_deputy_is_notified_of_membership_end_when_there_is_no_holder(hers):
     deputy = create_deputy(hers.organisation)
-    record_departure(person=hers.person, because=Person.Gone.LEFT, on=factories.today())
+    record_departure(person=hers.person, reason=Person.DepartureReason.LEFT, on=factories.today())
     dissolve(membership=Membership.objects.get(organisation=hers.organisation), on=factories.today())
     assert mailed(deputy.preferred_email)[-1].kind == "membership.representatives_changed"
 

@@ -39,8 +39,8 @@ start = st.integers(0, 20).map(lambda days: DAY + timedelta(days=days))
 span = st.tuples(start, st.none() | st.integers(21, 40).map(lambda days: DAY + timedelta(days=days)))
 
 
-def absorb(kept, absorbed):
-    return merge(model=type(kept), kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+def absorb(survivor, absorbed):
+    return merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 def undone(made, before):

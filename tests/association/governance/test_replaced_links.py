@@ -34,5 +34,7 @@ def test_replacing_link_revokes_forwarded_convocation_and_issues_new_link(site, 
     assert message.subject.startswith("Votre nouveau lien")
     links = (forwarded, link_in(message, "/seances/"), other_link)
     assert list(map(opens, links)) == [False, True, True]
-    merge(model="people.Person", kept_id=factories.person().pk, absorbed_id=participant.person_id, user=None)
+    merge(
+        model="people.Person", survivor_id=factories.person().pk, absorbed_id=participant.person_id, user=None
+    )
     assert list(map(opens, links)) == [False, True, True]

@@ -45,7 +45,7 @@ def test_candidate_cannot_be_merged_before_election(held):
     with pytest.raises(BusinessRuleError, match="après l’élection"):
         merge(
             model=Person,
-            kept_id=factories.person().pk,
+            survivor_id=factories.person().pk,
             absorbed_id=add_candidate(held, "Hôpitaux 1").person_id,
             user=None,
         )

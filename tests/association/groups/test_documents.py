@@ -171,7 +171,7 @@ def test_staff_need_second_factor_and_current_role_to_read_group_files(
     assert client.get(address(document)).status_code == 404
     settings.SECOND_FACTOR_REQUIRED = False
     yesterday = timezone.localdate() - timedelta(days=1)
-    user.role_holdings.update(start_on=yesterday - timedelta(days=1), end_on=yesterday)
+    user.role_assignments.update(start_on=yesterday - timedelta(days=1), end_on=yesterday)
     assert client.get(address(document)).status_code == 404
 
 

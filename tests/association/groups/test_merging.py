@@ -20,8 +20,8 @@ def twice(db):
     return factories.person(last_name="Martin"), factories.person(last_name="Martin")
 
 
-def absorb(kept, absorbed):
-    return merge(model=type(kept), kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+def absorb(survivor, absorbed):
+    return merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 def meeting(group, **fields):

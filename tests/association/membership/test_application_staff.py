@@ -230,7 +230,7 @@ def test_merge_does_not_make_applicant_a_representative(visitor):
     for survivor, absorbed in ((member, applying), (applying, member)):
         plan = plan_merge(registry.get_mergeable(Organisation), survivor, absorbed)
         assert "vient d’une candidature" in " ".join(plan.collisions)
-    merge(model=Organisation, kept_id=member.pk, absorbed_id=applying.pk, user=None)
+    merge(model=Organisation, survivor_id=member.pk, absorbed_id=applying.pk, user=None)
     assert list(member.representatives.all()) == [holder]
 
 

@@ -110,7 +110,7 @@ def test_holder_is_notified_of_representatives_added_by_merge(hospital):
     factories.representative(known(hospital=hospital), hospital)
     other = factories.OrganisationFactory()
     factories.representative(known("Éva", "Durand"), other, kind="deputy")
-    merge(model=type(hospital), kept_id=hospital.pk, absorbed_id=other.pk, user=None)
+    merge(model=type(hospital), survivor_id=hospital.pk, absorbed_id=other.pk, user=None)
     assert "Éva Durand" in mailed("anne.martin@clinique.invalid")[-1].text
 
 

@@ -215,7 +215,7 @@ def test_merged_duplicate_representative_signs_once(anne, membership, campaign):
     duplicate = factories.person(first_name="Anne", last_name="Ancienne")
     link = membership.signing_links.get()
     data = get_signing_form_data(link)
-    merge(model=Person, kept_id=duplicate.pk, absorbed_id=anne.pk, user=factories.UserFactory())
+    merge(model=Person, survivor_id=duplicate.pk, absorbed_id=anne.pk, user=factories.UserFactory())
     link.refresh_from_db()
     assert link.person == duplicate
     assert "C’est signé" in shown(Client().post(get_link_path(link), data, follow=True))

@@ -1,9 +1,9 @@
-"""Fixtures for duplicate records, their merge and their Suspicion."""
+"""Fixtures for duplicate records, their merge and their PossibleDuplicate."""
 
 import pytest
 from django.contrib.contenttypes.models import ContentType
 
-from association.merging.models import Suspicion
+from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from cms.backoffice.roles import Role
 from tests import factories
@@ -27,18 +27,18 @@ def twice():
 def merged(twice):
     """Merge the second duplicate into the first and return the Merge."""
     survivor, absorbed = twice
-    return merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    return merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 @pytest.fixture
 def suspect():
-    """Return a factory: suspect(first, second) creates the Suspicion that the two records are duplicates."""
+    """Return a factory: suspect(first, second) creates a PossibleDuplicate for the two records."""
 
     def make(first, second, **fields):
         first_id, second_id = sorted((first.pk, second.pk))
         values = {"score": 85, "reasons": ["same_name", "same_organisation"]} | fields
         content_type = ContentType.objects.get_for_model(type(first))
-        return Suspicion.objects.create(
+        return PossibleDuplicate.objects.create(
             content_type=content_type, first_id=first_id, second_id=second_id, **values
         )
 

@@ -203,7 +203,7 @@ def reference_edit_distance(first, second):
 
 
 def test_edit_distance_matches_definition_for_short_words():
-    words = ["".join(letters) for length in range(5) for letters in product("abc", repeat=length)]
+    words = ["".join(characters) for length in range(5) for characters in product("abc", repeat=length)]
     assert all(
         edit_distance(*pair, 2) == min(reference_edit_distance(*pair), 3) for pair in product(words, repeat=2)
     )

@@ -63,7 +63,7 @@ def test_application_does_not_replace_membership():
     factories.candidate(survivor)
     factories.member(absorbed)
     with pytest.raises(BusinessRuleError, match="Une candidature ne remplace pas une adhésion"):
-        absorb(survivor, absorbed, membership="kept")
+        absorb(survivor, absorbed, membership="survivor")
     absorb(survivor, absorbed)
     assert survivor.memberships.get().status == "active"
 
@@ -76,7 +76,7 @@ def test_memberships_both_paid_for_same_year_are_not_merged():
         absorb(survivor, absorbed)
 
 
-def test_ended_membership_moves_to_kept_record():
+def test_ended_membership_moves_to_surviving_record():
     survivor, absorbed = organisations()
     factories.member(survivor)
     ended = factories.member(absorbed)
@@ -93,7 +93,7 @@ def test_applicant_using_candidate_name_cannot_sign_or_represent_it(client, site
     accepted(application, college=application.college, on=factories.today())
     application.refresh_from_db()
     impostor = application.membership.organisation
-    merge_record = absorb(real.organisation, impostor, membership="kept", name="kept")
+    merge_record = absorb(real.organisation, impostor, membership="survivor", name="survivor")
     assert list(Representative.objects.all()) == real_representatives
     assert Application.objects.get().membership is None
     undo(merge=merge_record, user=None)

@@ -54,7 +54,7 @@ def test_member_supplied_email_gives_access_to_no_record(made_up_stays):
     address = {"address": "moi@exemple.invalid", "source": PersonEmail.FROM_TRAINING, "preferred": True}
     PersonEmail.objects.create(person=fake, **address)
     survivor, absorbed = (fake, real) if made_up_stays else (real, fake)
-    merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     link_by_verified_address(user=factories.UserFactory(email="moi@exemple.invalid"))
     merged_person = Person.objects.get(pk=survivor.pk)
     assert merged_person.user is None
@@ -102,7 +102,9 @@ def test_owner_of_account_closed_by_merge_is_notified():
         PersonEmail.objects.create(
             person=person, address="commune@exemple.invalid", verified_at=timezone.now()
         )
-    merge(model=Person, kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen={"user": "absorbed"})
+    merge(
+        model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen={"user": "absorbed"}
+    )
     assert Person.objects.get().user == accounts[1]
     assert sorted(get_notified_emails()) == [
         f"{name}@exemple.invalid" for name in ("autre", "commune", "eva")
@@ -119,7 +121,7 @@ def test_person_is_notified_of_account_opened_with_second_email():
 def test_person_is_notified_when_merge_replaces_their_email():
     """A staff user creates a namesake record with their own e-mail address and keeps it in the merge."""
     fake, real = factories.person(email="moi@exemple.invalid"), factories.person(email="eva@chu.invalid")
-    merge(model="people.Person", kept_id=fake.pk, absorbed_id=real.pk, user=None)
+    merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
     assert Message.objects.get(kind="people.address_changed").address == "eva@chu.invalid"
 
 
@@ -127,7 +129,7 @@ def test_undoing_merge_with_fake_record_notifies_real_person():
     """After the undo, the fake record keeps whatever it was granted while merged with the real one."""
     real, fake = factories.person(email="eva@chu.invalid"), factories.person()
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
-    merge_record = merge(model="people.Person", kept_id=fake.pk, absorbed_id=real.pk, user=None)
+    merge_record = merge(model="people.Person", survivor_id=fake.pk, absorbed_id=real.pk, user=None)
     Message.objects.all().delete()
     undo(merge=merge_record, user=None)
     assert get_notified_emails() == ["eva@chu.invalid"]
@@ -144,7 +146,7 @@ def test_link_already_sent_to_unverified_email_gives_no_access(course, made_up_s
     links = [RegistrationLink(registration).token for registration in signed_up(session, fake)]
     assert RegistrationLink.load(links[0]).person == fake
     survivor, absorbed = (fake, real) if made_up_stays else (real, fake)
-    merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert RegistrationLink.load(links[0]) is None
     assert RegistrationLink.load(RegistrationLink(session.registrations.first()).token).person == survivor
 
@@ -158,7 +160,7 @@ def test_footer_link_sent_to_unverified_email_gives_no_access():
     add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     tokens = [letter_links.make_recipient_token(person, newsletter) for person in (second, fake)]
     for other in (second, fake):
-        merge(model="people.Person", kept_id=real.pk, absorbed_id=other.pk, user=None)
+        merge(model="people.Person", survivor_id=real.pk, absorbed_id=other.pk, user=None)
     assert [letter_links.load_recipient_token(token) for token in tokens] == [(real, newsletter), None]
 
 
@@ -169,7 +171,7 @@ def test_unverified_email_is_not_used_even_when_no_other_is_known():
         person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING, preferred=True
     )
     with pytest.raises(BusinessRuleError, match="n’est pas prouvée"):
-        merge(model="people.Person", kept_id=real.pk, absorbed_id=fake.pk, user=None)
+        merge(model="people.Person", survivor_id=real.pk, absorbed_id=fake.pk, user=None)
     link_by_verified_address(user=factories.UserFactory(email="moi@exemple.invalid"))
     real = Person.objects.get(pk=real.pk)
     assert (real.preferred_email, real.user) == (None, None)
@@ -185,7 +187,7 @@ def test_unverified_records_merge_only_with_email_of_the_person(made_up_stays):
     attacker_email = add_email(person=fake, address="moi@exemple.invalid", source=PersonEmail.FROM_TRAINING)
     assert order_by_completeness(registry.get_mergeable(Person), fake, holder) == (holder, fake)
     survivor, absorbed = (fake, holder) if made_up_stays else (holder, fake)
-    merge_args = {"model": Person, "kept_id": survivor.pk, "absorbed_id": absorbed.pk, "user": None}
+    merge_args = {"model": Person, "survivor_id": survivor.pk, "absorbed_id": absorbed.pk, "user": None}
     with pytest.raises(BusinessRuleError, match="Demandez-lui son adresse"):
         merge(**merge_args)
     add_email(person=fake, address="eva@chu.invalid")
@@ -195,7 +197,7 @@ def test_unverified_records_merge_only_with_email_of_the_person(made_up_stays):
     assert list(merged_person.emails.trusted().values_list("address", flat=True)) == ["eva@chu.invalid"]
     second_fake = factories.person(**name, source=PersonEmail.FROM_TRAINING)
     add_email(person=second_fake, address=attacker_email.address, source=PersonEmail.FROM_TRAINING)
-    merge(model=Person, kept_id=merged_person.pk, absorbed_id=second_fake.pk, user=None)
+    merge(model=Person, survivor_id=merged_person.pk, absorbed_id=second_fake.pk, user=None)
     assert merged_person.emails.trusted().count() == 1, "said twice, it is no truer"
 
 
@@ -211,7 +213,7 @@ def test_merge_plan_requires_trusted_email_and_warns_of_revoked_links():
     assert "sont à renvoyer" in str(plan_merge(mergeable, real, unverified).collisions)
     PersonEmail.objects.filter(pk=trusted_email.pk).update(address="eva@chu.invalid")
     assert not plan_merge(mergeable, real, unverified).collisions
-    merge(model="people.Person", kept_id=real.pk, absorbed_id=unverified.pk, user=None)
+    merge(model="people.Person", survivor_id=real.pk, absorbed_id=unverified.pk, user=None)
     assert Person.objects.get(pk=real.pk).preferred_email == "eva@chu.invalid"
 
 
@@ -243,6 +245,6 @@ def test_departed_person_is_notified_of_merge():
         kind="outbox.other", to="moi@exemple.invalid", subject="Un lien", text="…", recipient=fake
     )
     for person in (real, fake):
-        record_departure(person=person, because=Person.Gone.LEFT, on=factories.today())
-    merge(model="people.Person", kept_id=real.pk, absorbed_id=fake.pk, user=None)
+        record_departure(person=person, reason=Person.DepartureReason.LEFT, on=factories.today())
+    merge(model="people.Person", survivor_id=real.pk, absorbed_id=fake.pk, user=None)
     assert Message.objects.filter(address="eva@chu.invalid", kind="people.account_notice").count() == 1

@@ -39,7 +39,7 @@ def find_unregistered_key_columns():
     generic = {
         (relation.model.lower(), relation.field)
         for relation in registry.get_relations("people.Person")
-        if relation.kind_field
+        if relation.content_type_field
     }
     return sorted(
         f"{model._meta.label}.{field.name}"
@@ -67,8 +67,8 @@ def test_every_key_column_has_a_merge_rule():
 
 @pytest.mark.parametrize("kind", registry.get_mergeables(), ids=lambda kind: kind.label)
 def test_every_field_of_mergeable_model_has_a_merge_rule(kind):
-    chosen = {name for choice in kind.choices for name in choice.columns}
-    settled = chosen | {*kind.derived} | {*(kind.settled or {})} | {"id", "created_at", "updated_at"}
+    chosen = {name for choice in kind.fields for name in choice.columns}
+    settled = chosen | {*kind.derived} | {*(kind.automatic_values or {})} | {"id", "created_at", "updated_at"}
     assert {field.name for field in kind.model._meta.concrete_fields} == settled
 
 
@@ -91,7 +91,7 @@ def test_unregistered_table_aborts_merge_without_data_loss(without_consents):
         person=absorbed, purpose="image", text=ConsentText.objects.first(), given=True, at=factories.now()
     )
     with pytest.raises(LookupError, match="Consent.person"):
-        merge(model=Person, kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+        merge(model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert Consent.objects.get().person == absorbed
 
 
@@ -99,7 +99,9 @@ def test_unregistered_table_aborts_merge_without_data_loss(without_consents):
 def test_no_generic_relation_is_overlooked(kind):
     """Every project model with a foreign key to ContentType is registered or explicitly ignored."""
     generic = {
-        relation.model.lower() for relation in registry.get_relations(kind.model) if relation.kind_field
+        relation.model.lower()
+        for relation in registry.get_relations(kind.model)
+        if relation.content_type_field
     }
     ignored = {model for model, _ in registry._ignored_columns}
     generic_models = {

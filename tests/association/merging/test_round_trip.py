@@ -10,7 +10,7 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
 from association.membership.representatives.models import Representative
-from association.merging.models import Suspicion
+from association.merging.models import PossibleDuplicate
 from association.merging.rules import group_overlapping_periods
 from association.merging.services.merging import merge
 from association.merging.services.undoing import undo
@@ -54,10 +54,11 @@ facts = st.one_of(
     st.tuples(st.just("profession"), side, st.integers(0, 3)),
     st.tuples(st.just("specialty"), side, st.integers(0, 3)),
     st.tuples(st.just("profile"), side),
-    st.tuples(st.just("suspicion"), side, st.sampled_from(["waiting", "dismissed"])),
+    st.tuples(st.just("duplicate"), side, st.sampled_from(["waiting", "dismissed"])),
 )  # fmt: skip
 choices = st.fixed_dictionaries(
-    {}, optional={name: st.sampled_from(["kept", "absorbed", "both"]) for name in ("name", "phone", "notes")}
+    {},
+    optional={name: st.sampled_from(["survivor", "absorbed", "both"]) for name in ("name", "phone", "notes")},
 )
 
 
@@ -134,9 +135,9 @@ class PeopleMergeScenario(MergeScenario):
     def profile(self, person):
         PublicProfile.objects.create(person=person, slug=f"fiche-{person.pk}", published=True)
 
-    def suspicion(self, person, state):
+    def duplicate(self, person, state):
         first, second = sorted((person.pk, self.other.pk))
-        Suspicion.objects.create(
+        PossibleDuplicate.objects.create(
             content_type=ContentType.objects.get_for_model(Person),
             first_id=first, second_id=second, score=60, reasons=["same_name"], state=state,
         )  # fmt: skip
@@ -144,13 +145,15 @@ class PeopleMergeScenario(MergeScenario):
 
 @WITHOUT_SHRINKING
 @given(st.lists(facts, max_size=14), st.booleans(), choices)
-def test_undoing_person_merge_restores_both_records(told, swapped, chosen):
+def test_undoing_person_merge_restores_both_records(person_data, swapped, chosen):
     scenario = PeopleMergeScenario()
-    for fact in told:
+    for fact in person_data:
         scenario.add(*fact)
     survivor, absorbed = scenario.sides[::-1] if swapped else scenario.sides
     before, messages = snapshot(), list(Message.objects.values_list("pk", flat=True))
-    merge_record = merge(model=Person, kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen=chosen)
+    merge_record = merge(
+        model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None, chosen=chosen
+    )
     after_merge = snapshot()
     assert not Person.objects.filter(pk=absorbed.pk).exists()
     assert_posts_do_not_overlap(survivor)
@@ -206,15 +209,15 @@ class OrganisationMergeScenario(MergeScenario):
 
 @WITHOUT_SHRINKING
 @given(st.lists(org_facts, max_size=14), st.booleans())
-def test_undoing_organisation_merge_restores_both_records(told, swapped):
+def test_undoing_organisation_merge_restores_both_records(person_data, swapped):
     scenario = OrganisationMergeScenario()
-    for fact in told:
+    for fact in person_data:
         scenario.add(*fact)
     survivor, absorbed = scenario.sides[::-1] if swapped else scenario.sides
     before = snapshot()
     try:
         merge_record = merge(
-            model="organisations.Organisation", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None
+            model="organisations.Organisation", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None
         )
     except BusinessRuleError as error:
         assert "en cours" in str(error) or "attendent" in str(error)

@@ -3,17 +3,17 @@
 import pytest
 from django.contrib.contenttypes.models import ContentType
 
-from association.merging.models import Merge, Suspicion
+from association.merging.models import Merge, PossibleDuplicate
 from association.merging.services.columns import state_hash
 from association.people.models import Affiliation, Person
 from cms.backoffice.roles import Role
 from tests import factories
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.expected_hash.django_db
 
 
-def compare(kept, absorbed, kind="personnes"):
-    return f"/admin/doublons/{kind}/{kept.pk}/{absorbed.pk}/"
+def compare(survivor, absorbed, kind="personnes"):
+    return f"/admin/doublons/{kind}/{survivor.pk}/{absorbed.pk}/"
 
 
 def test_queue_shows_both_records_and_match_reasons(staffer, twice, suspect):
@@ -33,14 +33,14 @@ def test_queue_opens_on_kind_with_pending_pairs(staffer, suspect):
 def test_highest_scoring_pairs_come_first(staffer, suspect):
     for score in (60, 95, 70):
         suspect(factories.person(), factories.person(), score=score)
-    assert [pair["suspicion"].score for pair in staffer.get("/admin/doublons/").context["pairs"]] == [
+    assert [pair["duplicate"].score for pair in staffer.get("/admin/doublons/").context["pairs"]] == [
         95,
         70,
         60,
     ]
 
 
-@pytest.mark.parametrize(
+@pytest.expected_hash.parametrize(
     ("kind", "make"), [("personnes", factories.person), ("organisations", factories.OrganisationFactory)]
 )
 def test_the_queue_of_each_kind_shows_many_pairs(staffer, suspect, kind, make):
@@ -50,11 +50,11 @@ def test_the_queue_of_each_kind_shows_many_pairs(staffer, suspect, kind, make):
 
 
 def test_dismissed_pair_leaves_queue_and_can_be_restored(staffer, twice, suspect):
-    suspicion = suspect(*twice)
-    staffer.post(f"/admin/doublons/{suspicion.pk}/ecarter/")
+    duplicate = suspect(*twice)
+    staffer.post(f"/admin/doublons/{duplicate.pk}/ecarter/")
     assert "Aucun doublon à examiner" in staffer.get("/admin/doublons/").text
     assert "Durand" in staffer.get("/admin/doublons/", {"etat": "ecartes"}).text
-    staffer.post(f"/admin/doublons/{suspicion.pk}/reprendre/")
+    staffer.post(f"/admin/doublons/{duplicate.pk}/reprendre/")
     assert "Durand" in staffer.get("/admin/doublons/").text
 
 
@@ -64,9 +64,9 @@ def test_comparison_shows_conflicts_and_related_rows(staffer, twice):
     Person.objects.filter(pk=absorbed.pk).update(phone="05 36 49 00 02", notes="Rappeler.")
     factories.affiliation(absorbed, function="Interne")
     page = staffer.get(compare(survivor, absorbed))
-    conflicts = {conflict.choice.code: conflict for conflict in page.context["plan"].conflicts}
+    conflicts = {conflict.merge_field.code: conflict for conflict in page.context["plan"].conflicts}
     assert set(conflicts) == {"name", "phone", "notes"}
-    assert conflicts["name"].proposed == "kept"
+    assert conflicts["name"].proposed == "survivor"
     assert conflicts["notes"].proposed == "both"
     assert "1 affiliation suit" in page.text
     assert "1 adresse e-mail suit" in page.text
@@ -74,13 +74,13 @@ def test_comparison_shows_conflicts_and_related_rows(staffer, twice):
 
 def test_merge_keeps_chosen_values_and_moves_related_rows(staffer, twice, suspect):
     survivor, absorbed = twice
-    suspicion = suspect(*twice)
+    duplicate = suspect(*twice)
     Person.objects.filter(pk=survivor.pk).update(phone="05 36 49 00 01")
     Person.objects.filter(pk=absorbed.pk).update(phone="05 36 49 00 02", rpps="10001234567")
     post = factories.affiliation(absorbed, function="Interne", main=True)
-    records_hash = staffer.get(compare(survivor, absorbed)).context["mark"]
+    records_hash = staffer.get(compare(survivor, absorbed)).context["expected_hash"]
     response = staffer.post(
-        compare(survivor, absorbed), {"mark": records_hash, "choix_phone": "absorbed"}, follow=True
+        compare(survivor, absorbed), {"expected_hash": records_hash, "choix_phone": "absorbed"}, follow=True
     )
     assert "n’en font plus qu’une" in response.text
     assert response.redirect_chain[-1][0] == f"/admin/person/inspect/{survivor.pk}/"
@@ -89,13 +89,13 @@ def test_merge_keeps_chosen_values_and_moves_related_rows(staffer, twice, suspec
     assert "10001234567" in survivor.search_text
     assert survivor.preferred_email == "eva@chu.invalid"
     assert Affiliation.objects.get(pk=post.pk).person == survivor
-    suspicion.refresh_from_db()
-    assert suspicion.state == Suspicion.State.MERGED
+    duplicate.refresh_from_db()
+    assert duplicate.state == PossibleDuplicate.State.MERGED
 
 
-def test_double_click_merges_once_and_redirects_to_kept_record(staffer, twice):
+def test_double_click_merges_once_and_redirects_to_surviving_record(staffer, twice):
     survivor, absorbed = twice
-    data = {"mark": staffer.get(compare(survivor, absorbed)).context["mark"]}
+    data = {"expected_hash": staffer.get(compare(survivor, absorbed)).context["expected_hash"]}
     staffer.post(compare(survivor, absorbed), data)
     second_response = staffer.post(compare(survivor, absorbed), data, follow=True)
     assert "déjà été fusionnées" in second_response.text
@@ -105,9 +105,9 @@ def test_double_click_merges_once_and_redirects_to_kept_record(staffer, twice):
 
 def test_record_changed_since_comparison_must_be_reviewed_again(staffer, twice):
     survivor, absorbed = twice
-    stale_hash = staffer.get(compare(survivor, absorbed)).context["mark"]
+    stale_hash = staffer.get(compare(survivor, absorbed)).context["expected_hash"]
     Person.objects.filter(pk=absorbed.pk).update(phone="05 36 49 00 09")
-    response = staffer.post(compare(survivor, absorbed), {"mark": stale_hash})
+    response = staffer.post(compare(survivor, absorbed), {"expected_hash": stale_hash})
     assert "vient d’être modifiée" in response.text
     assert Person.objects.count() == 2
     assert staffer.post(compare(survivor, absorbed), {}).status_code == 200, (
@@ -116,7 +116,7 @@ def test_record_changed_since_comparison_must_be_reviewed_again(staffer, twice):
     assert Person.objects.count() == 2
 
 
-def test_merged_record_url_redirects_to_kept_record(staffer, twice, merged):
+def test_merged_record_url_redirects_to_surviving_record(staffer, twice, merged):
     survivor, absorbed = twice
     page = staffer.get(f"/admin/person/inspect/{absorbed.pk}/", follow=True)
     assert page.redirect_chain == [(f"/admin/person/inspect/{survivor.pk}/", 302)]
@@ -124,14 +124,15 @@ def test_merged_record_url_redirects_to_kept_record(staffer, twice, merged):
     assert staffer.get("/admin/person/inspect/99999999/").status_code == 404
 
 
-def test_kept_record_shows_history_of_both(staffer, twice):
+def test_surviving_record_shows_history_of_both(staffer, twice):
     survivor, absorbed = twice
     affiliate = {"organisation": factories.OrganisationFactory().pk, "function": "Interne",
                  "start_on": "01/11/2023", "service": "", "practice_mode": ""}  # fmt: skip
     staffer.post(f"/admin/person/affilier/{absorbed.pk}/", affiliate)
     before = staffer.get(f"/admin/person/history/{absorbed.pk}/").context["object_list"].count()
     staffer.post(
-        compare(survivor, absorbed), {"mark": staffer.get(compare(survivor, absorbed)).context["mark"]}
+        compare(survivor, absorbed),
+        {"expected_hash": staffer.get(compare(survivor, absorbed)).context["expected_hash"]},
     )
     entries = list(staffer.get(f"/admin/person/history/{survivor.pk}/").context["object_list"])
     actions = [entry.action for entry in entries]
@@ -173,7 +174,7 @@ def test_undo_blockers_are_explained(staffer, twice, merged):
 
 def test_deleted_record_is_shown_by_its_unformatted_id(staffer):
     kind = ContentType.objects.get_for_model(Person)
-    Merge.objects.create(content_type=kind, kept_id=9_000_001, absorbed_id=9_000_000)
+    Merge.objects.create(content_type=kind, survivor_id=9_000_001, absorbed_id=9_000_000)
     assert "Fiche n°&nbsp;9000001" in staffer.get("/admin/doublons/fusions/").text
 
 
@@ -182,7 +183,7 @@ def test_the_list_shows_many_merges(staffer):
     for _ in range(7):
         survivor = factories.person()
         Merge.objects.create(
-            content_type=content_type, kept_id=survivor.pk, absorbed_id=9_000_000, merged_by=user
+            content_type=content_type, survivor_id=survivor.pk, absorbed_id=9_000_000, merged_by=user
         )
     assert staffer.get("/admin/doublons/fusions/").text.count("Défaire…") == 7
 

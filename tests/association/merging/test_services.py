@@ -7,12 +7,12 @@ import pytest
 from django.utils import timezone
 
 from association.membership.representatives.models import Representative
-from association.merging.models import Merge, Suspicion
+from association.merging.models import Merge, PossibleDuplicate
 from association.merging.personal_data import erase_from_merges, get_subject_merges, get_subject_suspicions
 from association.merging.services.detection import scan
 from association.merging.services.lookups import get_absorbed_pks, resolve_merged_pk
 from association.merging.services.merging import merge
-from association.merging.services.suspicions import dismiss
+from association.merging.services.possible_duplicates import dismiss
 from association.merging.services.undoing import UndoBlockedError, preview_undo, undo
 from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person, PersonEmail, PublicProfile, User
@@ -35,10 +35,10 @@ pytestmark = pytest.mark.django_db
 ACCOUNTS = {"people.User", "account.EmailAddress", "outbox.Message"}
 
 
-def absorb(kept, absorbed, **chosen):
+def absorb(survivor, absorbed, **chosen):
     return merge(
-        model=type(kept),
-        kept_id=kept.pk,
+        model=type(survivor),
+        survivor_id=survivor.pk,
         absorbed_id=absorbed.pk,
         user=factories.UserFactory(),
         chosen=chosen,
@@ -52,18 +52,18 @@ def with_account(person, **fields):
     return person.user
 
 
-def test_absorbed_records_account_moves_to_kept_record(twice):
+def test_absorbed_records_account_moves_to_surviving_record(twice):
     survivor, absorbed = twice
     account = with_account(absorbed)
     absorb(survivor, absorbed)
     assert Person.objects.get().user == account
 
 
-@pytest.mark.parametrize("stays", ["kept", "absorbed"])
+@pytest.mark.parametrize("stays", ["survivor", "absorbed"])
 def test_second_account_is_closed_by_merge_and_reopened_by_undo(twice, stays):
     accounts = [with_account(person) for person in twice]
     merge_record = absorb(*twice, user=stays)
-    linked, closed = accounts if stays == "kept" else accounts[::-1]
+    linked, closed = accounts if stays == "survivor" else accounts[::-1]
     assert Person.objects.get().user == linked
     closed.refresh_from_db()
     assert not closed.is_active
@@ -77,7 +77,7 @@ def test_merge_never_closes_staff_account(twice):
     accounts = [with_account(person) for person in twice]
     grant_role(user=accounts[1], role=Role.TRAINING_MANAGER, by=None, start_on=date(2030, 1, 1))
     with pytest.raises(BusinessRuleError, match="a un rôle dans l’équipe"):
-        absorb(*twice, user="kept")
+        absorb(*twice, user="survivor")
     absorb(*twice, user="absorbed")
     assert Person.objects.get().user == accounts[1]
 
@@ -114,7 +114,7 @@ def test_post_without_function_counts_as_same_post(twice):
     assert Affiliation.objects.get().function == "Interne"
 
 
-def test_kept_record_keeps_its_main_post(twice):
+def test_surviving_record_keeps_its_main_post(twice):
     main = factories.affiliation(twice[0], function="Chef", main=True)
     other = factories.affiliation(twice[1], function="Interne", main=True)
     absorb(*twice)
@@ -129,7 +129,7 @@ def test_merge_keeps_one_public_profile(twice):
     assert PublicProfile.objects.get().slug == "eva-0"
 
 
-def test_kept_record_lists_emails_sent_to_both(twice):
+def test_surviving_record_lists_emails_sent_to_both(twice):
     survivor, absorbed = twice
     queue_raw_email(
         kind="people.account_notice", to="x@exemple.invalid", subject="Bonjour", text="…", recipient=absorbed
@@ -153,7 +153,7 @@ def test_a_site_and_its_legal_entity_do_not_merge():
             absorb(*pair)
 
 
-def test_identifier_moves_to_kept_record_and_returns_on_undo():
+def test_identifier_moves_to_surviving_record_and_returns_on_undo():
     survivor, absorbed = organisations()
     Organisation.objects.filter(pk=absorbed.pk).update(finess="310781406")
     merge_record = absorb(survivor, absorbed)
@@ -201,9 +201,9 @@ def test_merge_is_logged_on_both_records(twice, merged):
         assert entry.data["merge"] == merged.pk
 
 
-def test_rows_added_after_merge_stay_with_kept_record(twice, merged):
+def test_rows_added_after_merge_stay_with_surviving_record(twice, merged):
     later = factories.affiliation(twice[0], function="Chef")
-    assert preview_undo(merged).staying == [(1, "affiliation")]
+    assert preview_undo(merged).added_counts == [(1, "affiliation")]
     undo(merge=merged, user=None)
     assert Affiliation.objects.get(pk=later.pk).person == twice[0]
 
@@ -296,16 +296,16 @@ def test_scan_reports_pair_once_and_drops_stale_pairs(twice):
     factories.person(first_name="Paul", last_name="Petit")
     assert scan("people.Person") == 1
     assert scan("people.Person") == 0
-    suspicion = Suspicion.objects.get()
-    assert {suspicion.first_id, suspicion.second_id} == {person.pk for person in twice}
-    assert suspicion.reasons == ["same_name"]
-    dismiss(suspicion=suspicion, user=None)
+    duplicate = PossibleDuplicate.objects.get()
+    assert {duplicate.first_id, duplicate.second_id} == {person.pk for person in twice}
+    assert duplicate.reasons == ["same_name"]
+    dismiss(duplicate=duplicate, user=None)
     assert scan("people.Person") == 0
-    assert Suspicion.objects.get().state == Suspicion.State.DISMISSED
+    assert PossibleDuplicate.objects.get().state == PossibleDuplicate.State.DISMISSED
     assert get_subject_suspicions(Subject(person_id=twice[0].pk)).count() == 1
     twice[1].delete()
     scan("people.Person")
-    assert not Suspicion.objects.exists()
+    assert not PossibleDuplicate.objects.exists()
 
 
 def test_pair_that_no_longer_matches_is_removed(twice):
@@ -313,16 +313,16 @@ def test_pair_that_no_longer_matches_is_removed(twice):
     twice[1].last_name, twice[1].first_name = "Petit", "Paul"
     twice[1].save()
     scan("people.Person")
-    assert not Suspicion.objects.exists()
+    assert not PossibleDuplicate.objects.exists()
 
 
-def test_dismissed_pair_carries_over_to_kept_record(twice, suspect):
+def test_dismissed_pair_carries_over_to_surviving_record(twice, suspect):
     third = factories.person(first_name="Éva", last_name="Durand")
-    dismiss(suspicion=suspect(twice[1], third), user=None)
+    dismiss(duplicate=suspect(twice[1], third), user=None)
     merge_record = absorb(*twice)
     assert scan("people.Person") == 0
     undo(merge=merge_record, user=None)
-    assert {Suspicion.objects.get(state="dismissed").first_id} <= {twice[1].pk, third.pk}
+    assert {PossibleDuplicate.objects.get(state="dismissed").first_id} <= {twice[1].pk, third.pk}
 
 
 @pytest.mark.parametrize("number", [5, 300])
@@ -345,7 +345,7 @@ def test_concurrent_merges_apply_once(crossed):
     survivor, absorbed = factories.person(email="a@chu.invalid"), factories.person(email="b@chu.invalid")
     pairs = [(survivor, absorbed), (absorbed, survivor) if crossed else (survivor, absorbed)]
     calls = (
-        partial(merge, model=Person, kept_id=first.pk, absorbed_id=second.pk, user=None)
+        partial(merge, model=Person, survivor_id=first.pk, absorbed_id=second.pk, user=None)
         for first, second in pairs
     )
     assert run_concurrently(*calls) == ["done", "refused"]
@@ -355,7 +355,7 @@ def test_concurrent_merges_apply_once(crossed):
 
 def test_undo_does_not_reopen_account_closed_by_administrator(twice, staff):
     admin, (_, closed) = staff(Role.NETWORK_ADMINISTRATOR), [with_account(person) for person in twice]
-    merge_record = absorb(*twice, user="kept")
+    merge_record = absorb(*twice, user="survivor")
     close_account(user=reopen_account(user=closed, by=admin), by=admin)
     undo(merge=merge_record, user=None)
     assert not User.objects.get(pk=closed.pk).is_active
@@ -386,7 +386,7 @@ def test_trusted_email_stays_trusted_when_merged_with_unverified_copy():
         person=survivor, address="sure@exemple.invalid", source=PersonEmail.THIRD_PARTY_SOURCES[0]
     )
     absorb(survivor, absorbed)
-    assert PersonEmail.objects.sure().get().preferred
+    assert PersonEmail.objects.reliable().get().preferred
 
 
 def test_representative_term_ended_since_merge_blocks_undo():

@@ -36,8 +36,8 @@ def test_list_filters_members_unattached_sites_and_missing_positions(staffer):
     assert names(staffer, "?membership=member") == ["Membre"]
     assert names(staffer, "?membership=open") == ["Candidate"]
     assert names(staffer, "?membership=none") == ["Entité", "Site rattaché", "Site seul"]
-    assert names(staffer, "?alone=yes") == ["Site seul"]
-    assert names(staffer, "?lost=yes") == ["Site seul"]
+    assert names(staffer, "?without_parent=yes") == ["Site seul"]
+    assert names(staffer, "?without_position=yes") == ["Site seul"]
     assert names(staffer, "?kind=site") == ["Site rattaché", "Site seul"]
 
 

@@ -69,7 +69,7 @@ def test_site_is_imported_with_its_geographical_address(zipped):
 
 
 @pytest.mark.parametrize(
-    ("place", "found"),
+    ("place", "expected"),
     [
         ({"coordonneeX": "43.60450", "coordonneeY": "1.44400"}, ("43.60450", "1.44400")),
         ({"coordonneeX": 1.444, "coordonneeY": 43.6045}, ("43.60450", "1.44400")),
@@ -81,13 +81,13 @@ def test_site_is_imported_with_its_geographical_address(zipped):
         ({}, None),
     ],
 )
-def test_swapped_coordinates_are_fixed_and_zeros_ignored(place, found):
+def test_swapped_coordinates_are_fixed_and_zeros_ignored(place, expected):
     site = ege(1)
     site["adresse"][1]["coordonneesGeographique"] = place
     applied(structures(pmej(1, site)))
     site = Organisation.objects.get()
     position = (site.latitude, site.longitude) if site.has_position else None
-    assert position == (found and pytest.approx(tuple(map(Decimal, found)), abs=Decimal("0.0005")))
+    assert position == (expected and pytest.approx(tuple(map(Decimal, expected)), abs=Decimal("0.0005")))
 
 
 def test_coordinates_accept_south_and_west_letters():
@@ -363,7 +363,7 @@ def test_lost_authorisation_ends_licences_and_is_reported():
 
 
 def test_manual_status_is_kept_and_licences_are_recorded():
-    site = known(1, cancer_status="associated", held_fields=["cancer_status"])
+    site = known(1, cancer_status="associated", manual_fields=["cancer_status"])
     applied(activities(holder(1, (1, [exercised("A")]), licences=[licence("A")])))
     site.refresh_from_db()
     assert site.cancer_status == "associated"

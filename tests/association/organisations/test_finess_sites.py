@@ -137,7 +137,7 @@ def test_existing_display_name_and_kind_are_kept():
 
 
 def test_manually_set_fields_are_kept_and_reported(staffer):
-    existing = known(1, phone="05 61 11 11 11", street="1 rue tenue", held_fields=["contact", "address"])
+    existing = known(1, phone="05 61 11 11 11", street="1 rue tenue", manual_fields=["contact", "address"])
     batch = read(ege(1))
     confirm(batch=batch, user=UserFactory())
     existing.refresh_from_db()

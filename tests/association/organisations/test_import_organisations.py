@@ -102,16 +102,16 @@ def test_two_identifiers_of_two_organisations_are_refused():
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "message"),
     [
         ({"Référence": "O99999"}, "Aucune organisation ne porte cette référence."),
         ({"Référence": "douze"}, "Une référence s’écrit O suivi du numéro : O00012."),
         ({"Latitude": "43,6"}, "Latitude et longitude vont ensemble : il en manque une."),
     ],
 )
-def test_invalid_row_is_refused_with_reason(cells, said):
+def test_invalid_row_is_refused_with_reason(cells, message):
     row = stage_single_row(**BASE | cells)
-    assert said in texts(row)
+    assert message in texts(row)
     assert get_format("organisations").described([row])[0], "the preview shows its cells"
 
 

@@ -14,7 +14,7 @@ from tests.association.organisations.national_files import DAY, ege, exercised, 
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
-KEPT, SHORT, LONG = 400, 20_000, 200_000
+IN_REGION, SHORT, LONG = 400, 20_000, 200_000
 #: The allowed difference between two memory peaks: read buffers only. The files differ by tens of megabytes.
 SLACK = 3 * 1024 * 1024
 
@@ -43,12 +43,12 @@ def json_upload(entities, entity):
 
 
 def structure(rank):
-    return pmej(rank, ege(rank, "31" if rank < KEPT else "75"))
+    return pmej(rank, ege(rank, "31" if rank < IN_REGION else "75"))
 
 
 def activity(rank):
     entity = holder(rank, (rank, [exercised("A")]), licences=[licence("A")])
-    if rank >= KEPT:
+    if rank >= IN_REGION:
         entity["ege"][0]["numFinessEge"] = finess(rank, "75")
     return entity
 
@@ -67,7 +67,7 @@ def measure_import_peak_memory(format_name, file):
     def run():
         batch = staged(format_name, file.name, file, departments=["31"], scope="facilities")
         assert batch.error == ""
-        assert (batch.status, batch.rows.count()) == ("ready", KEPT)
+        assert (batch.status, batch.rows.count()) == ("ready", IN_REGION)
         batch.rows.all().delete()
 
     with file:
@@ -89,7 +89,7 @@ def test_activities_import_memory_is_constant():
             kind="site",
             department_id="31",
         )
-        for rank in range(KEPT)
+        for rank in range(IN_REGION)
     )
     short = measure_import_peak_memory("finess-activites", json_upload(SHORT // 20, activity))
     long = measure_import_peak_memory("finess-activites", json_upload(LONG // 20, activity))

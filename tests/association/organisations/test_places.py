@@ -47,7 +47,7 @@ def test_outline_contains_points_inside_or_near_its_border(longitude, latitude, 
 
 
 @pytest.mark.parametrize(
-    ("typed", "kept"),
+    ("typed", "expected"),
     [
         ("561022400", "05 61 02 24 00"),
         ("05.61.02.24.00", "05 61 02 24 00"),
@@ -60,8 +60,8 @@ def test_outline_contains_points_inside_or_near_its_border(longitude, latitude, 
         ("3677", "3677"),
     ],
 )
-def test_valid_phone_number_is_normalised(typed, kept):
-    assert clean_phone(typed) == kept
+def test_valid_phone_number_is_normalised(typed, expected):
+    assert clean_phone(typed) == expected
 
 
 @pytest.mark.parametrize(

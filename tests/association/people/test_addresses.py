@@ -117,7 +117,7 @@ def test_email_added_in_mon_espace_is_verified_by_link(client, anne):
     reauthenticate(client)
     client.post("/espace/profil/adresses/", {"address": "anne@libre.invalid"})
     added_email = anne.emails.get(address="anne@libre.invalid")
-    assert added_email.awaits_proof
+    assert added_email.awaits_verification
     link = link_in(Message.objects.get(address="anne@libre.invalid"))
     assert client.get(link).status_code == 200
     added_email.refresh_from_db()
@@ -192,7 +192,9 @@ def test_changing_preferred_email_requires_reauthentication(client, anne):
 
 
 def record_test_departure(person):
-    return departures.record_departure(person=person, because=Person.Gone.values[-1], on=factories.today())
+    return departures.record_departure(
+        person=person, reason=Person.DepartureReason.values[-1], on=factories.today()
+    )
 
 
 def test_departure_does_not_cancel_email_change_warning():
@@ -219,7 +221,7 @@ def test_two_phone_numbers_in_one_field_are_refused(client, anne):
 @pytest.mark.parametrize("read_by_another", [False, True])
 def test_removing_email_owned_by_someone_else_revokes_links(staffer, read_by_another):
     person = factories.person(email="erreur@exemple.invalid")
-    data = {"email": person.emails.get().pk, "not_theirs": read_by_another}
+    data = {"email": person.emails.get().pk, "is_compromised": read_by_another}
     staffer.post(f"/admin/person/retirer-adresse/{person.pk}/", data)
     person.refresh_from_db()
-    assert not person.emails.exists() and bool(person.handed_back_at) is read_by_another
+    assert not person.emails.exists() and bool(person.links_revoked_at) is read_by_another

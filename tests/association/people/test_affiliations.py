@@ -15,7 +15,7 @@ from tests.examples import few_examples
 pytestmark = pytest.mark.django_db
 
 DAY = date(2025, 1, 1)
-ACTS = st.lists(
+ACTIONS = st.lists(
     st.tuples(
         st.sampled_from(["begin", "end", "change", "main"]),
         st.integers(0, 1),
@@ -53,12 +53,12 @@ def apply_post_actions(person, hospitals, actions):
 
 
 @few_examples
-@given(ACTS)
-def test_affiliations_never_overlap_and_at_most_one_is_main(acts):
+@given(ACTIONS)
+def test_affiliations_never_overlap_and_at_most_one_is_main(actions):
     person = factories.person()
     hospitals = [factories.OrganisationFactory(), factories.OrganisationFactory()]
     previous_rows = {}
-    for action in acts:
+    for action in actions:
         apply_post_actions(person, hospitals, [action])
         rows = {row.pk: (row.organisation_id, row.start_on) for row in person.affiliations.all()}
         assert previous_rows.items() <= rows.items(), "history was lost or rewritten"

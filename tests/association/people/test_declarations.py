@@ -5,7 +5,7 @@ from uuid import uuid4
 
 import pytest
 
-from association.people.models import InterestDeclaration, InterestReading
+from association.people.models import DeclarationAccess, InterestDeclaration
 from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
 from cms.core.models import AuditEntry
@@ -34,10 +34,10 @@ def test_reading_requires_reason_visible_to_the_person(secretary, client):
     url = f"/admin/declarations/{declaration.pk}/consulter/"
     assert "Laboratoire" not in secretary.get(url).text
     assert "Laboratoire" not in secretary.post(url, {"reason": "  "}).text
-    assert not InterestReading.objects.exists()
+    assert not DeclarationAccess.objects.exists()
     page = secretary.post(url, {"reason": "Relecture du référentiel sein"}).text
     assert "Laboratoire d’essai" in page
-    reading = InterestReading.objects.get()
+    reading = DeclarationAccess.objects.get()
     assert reading.reason == "Relecture du référentiel sein"
     assert AuditEntry.objects.filter(action="people.read_interests").exists()
     declaration.person.user = factories.UserFactory(email=declaration.person.preferred_email)
@@ -68,12 +68,12 @@ def four(db):
     return people
 
 
-@pytest.mark.parametrize("standing", ["valid", "expiring", "expired", "missing"])
-def test_list_is_filtered_by_status(secretary, four, standing):
-    page = secretary.get("/admin/declarations/", {"etat": standing}).text
+@pytest.mark.parametrize("status", ["valid", "expiring", "expired", "missing"])
+def test_list_is_filtered_by_status(secretary, four, status):
+    page = secretary.get("/admin/declarations/", {"etat": status}).text
     for name, person in four.items():
-        assert (str(person) in page) == (name == standing)
-    assert ("Alix Renewed" in page) == (standing == "valid")
+        assert (str(person) in page) == (name == status)
+    assert ("Alix Renewed" in page) == (status == "valid")
     assert "Alix Missing" in secretary.get("/admin/declarations/", {"q": "missing"}).text
 
 
@@ -85,7 +85,7 @@ def test_export_has_names_and_expiry_but_no_content(secretary, four):
     assert any("Alix;" in line and "Expire bientôt" in line for line in lines)
 
 
-def paper_form_data(**fields):
+def signed_form_data(**fields):
     links = {f"liens-0-{name}": value for name, value in {
         "company": "Laboratoire d’essai", "nature": "trial", "subject": "", "start_on": "2025-01-01",
         "end_on": "", "amount_band": "none"}.items()}  # fmt: skip
@@ -96,10 +96,10 @@ def test_signed_paper_form_can_be_entered(secretary):
     person = factories.person()
     url = f"/admin/person/declaration/{person.pk}/"
     assert secretary.get(url).status_code == 200
-    redisplayed = secretary.post(url, paper_form_data(add="")).text
+    redisplayed = secretary.post(url, signed_form_data(add="")).text
     assert "Lien n° 2" in redisplayed
     assert "Laboratoire d’essai" in redisplayed
-    response = secretary.post(url, paper_form_data())
+    response = secretary.post(url, signed_form_data())
     assert response.status_code == 302, response.context["form"].errors
     declaration = InterestDeclaration.objects.get()
     assert (declaration.source, declaration.links.get().nature) == ("paper", "trial")
@@ -107,7 +107,7 @@ def test_signed_paper_form_can_be_entered(secretary):
 
 
 @pytest.mark.parametrize(
-    ("fields", "said"),
+    ("fields", "message"),
     [
         ({"on": "01/06/2099"}, "dans le futur"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
@@ -115,14 +115,16 @@ def test_signed_paper_form_can_be_entered(secretary):
         ({"liens-0-end_on": "2024-01-01"}, "La fin vient après le début"),
     ],
 )
-def test_inconsistent_form_is_refused(secretary, fields, said):
+def test_inconsistent_form_is_refused(secretary, fields, message):
     person = factories.person()
-    assert said in secretary.post(f"/admin/person/declaration/{person.pk}/", paper_form_data(**fields)).text
+    assert (
+        message in secretary.post(f"/admin/person/declaration/{person.pk}/", signed_form_data(**fields)).text
+    )
     assert not InterestDeclaration.objects.exists()
 
 
 def test_paper_declaration_can_state_no_interests(secretary):
     person = factories.person()
-    secretary.post(f"/admin/person/declaration/{person.pk}/", paper_form_data(nothing="on"))
+    secretary.post(f"/admin/person/declaration/{person.pk}/", signed_form_data(nothing="on"))
     assert InterestDeclaration.objects.get().nothing_to_declare
     assert not InterestDeclaration.objects.get().links.exists()

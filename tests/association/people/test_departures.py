@@ -33,7 +33,7 @@ from tests.training.registration.conftest import told_at_once as told_at_once
 from tests.training.registration.writing import professional, signed_up
 from training.registration.services.registering import register
 
-DIED, LEFT = Person.Gone.DIED, Person.Gone.LEFT
+DIED, LEFT = Person.DepartureReason.DIED, Person.DepartureReason.LEFT
 
 
 @pytest.fixture
@@ -82,7 +82,7 @@ def test_departure_ends_everything_with_one_notification(surgeon):
         "Siège 3 – Conseil : plus de titulaire",
     ]
 
-    record_departure(person=surgeon, because=DIED, on=today() - timedelta(days=3))
+    record_departure(person=surgeon, reason=DIED, on=today() - timedelta(days=3))
 
     deceased = Person.objects.get(pk=surgeon.pk)
     assert deceased.preferred_email is None and not deceased.user.is_active
@@ -95,7 +95,7 @@ def test_departure_ends_everything_with_one_notification(surgeon):
 
 
 def test_departed_person_cannot_be_assigned_anything(surgeon, course):
-    record_departure(person=surgeon, because=LEFT, on=today())
+    record_departure(person=surgeon, reason=LEFT, on=today())
     clinic, departed = factories.OrganisationFactory(), Person.objects.get(pk=surgeon.pk)
     assert departed.user.is_active, "who left keeps their certificates"
     assert "Notez-le aussi sur l’autre fiche" in get_merge_obstacles(departed, factories.person(), {})[0]
@@ -103,7 +103,7 @@ def test_departed_person_cannot_be_assigned_anything(surgeon, course):
         lambda: begin_affiliation(person=departed, organisation=clinic, start_on=today()),
         lambda: representatives.designate(person=departed, organisation=clinic, start_on=today()),
         lambda: register(session=session(course), person=departed, by_staff=True),
-        lambda: record_departure(person=departed, because=DIED, on=today()),
+        lambda: record_departure(person=departed, reason=DIED, on=today()),
     ):
         with pytest.raises(BusinessRuleError, match="ne participe plus au réseau depuis le"):
             action()
@@ -111,7 +111,7 @@ def test_departed_person_cannot_be_assigned_anything(surgeon, course):
 
 def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
     term_count, seat = count_active_terms(surgeon), surgeon.mandates.get().seat
-    record_departure(person=surgeon, because=DIED, on=today() - timedelta(days=3))
+    record_departure(person=surgeon, reason=DIED, on=today() - timedelta(days=3))
     successor = factories.person(first_name="Paul", last_name="Petit")
     mandates.designate(seat=seat, person=successor, kind="holder", start_on=today(), origin="election")
 
@@ -128,14 +128,14 @@ def test_undoing_departure_restores_all_but_reassigned_positions(surgeon):
 def test_departed_representatives_are_not_convened(db):
     meeting = making.assembly(convened=False)
     deceased = Person.objects.get(last_name="de Hôpitaux 1")
-    record_departure(person=deceased, because=DIED, on=today())
+    record_departure(person=deceased, reason=DIED, on=today())
     convocation.convene(meeting=meeting)
     assert get_messages_sent_to(deceased).get().subject.startswith("Fin des fonctions")
 
 
 def test_undoing_departure_restores_no_mandate_for_former_member(db):
     holder = making.get_participant(making.assembly(), "Hôpitaux 1").person
-    record_departure(person=holder, because=LEFT, on=today())
+    record_departure(person=holder, reason=LEFT, on=today())
     dissolve(membership=Membership.objects.get(organisation__display_name="Hôpitaux 1"), on=today())
     assert cancel_departure(person=holder)[1] == ["Hôpitaux 1 : Son adhésion a pris fin depuis."]
 
@@ -145,7 +145,7 @@ def test_staff_record_departure_from_detail_page(staff_client, surgeon):
     url = reverse("person:deces-ou-depart", args=[surgeon.pk])
     page = client.get(url).content.decode()
     assert "Siège 3" in page and "Sein" in page
-    tomorrow = {"because": "died", "on": f"{today() + timedelta(days=1):%d/%m/%Y}"}
+    tomorrow = {"reason": "died", "on": f"{today() + timedelta(days=1):%d/%m/%Y}"}
     assert "pas encore venu" in client.post(url, tomorrow).content.decode()
     detail_page = client.post(url, tomorrow | {"on": f"{today():%d/%m/%Y}"}, follow=True).content.decode()
     assert "ne participe plus au réseau" in detail_page
@@ -158,11 +158,11 @@ def test_staff_record_departure_from_detail_page(staff_client, surgeon):
 def test_staff_user_must_hand_over_before_departure(staff):
     manager = factories.person(user=staff(Role.TRAINING_MANAGER))
     with pytest.raises(BusinessRuleError, match="fermez son compte"):
-        record_departure(person=manager, because=LEFT, on=today())
+        record_departure(person=manager, reason=LEFT, on=today())
 
 
 def test_undoing_departure_notifies_address_replaced_meanwhile(surgeon):
-    record_departure(person=surgeon, because=LEFT, on=today())
+    record_departure(person=surgeon, reason=LEFT, on=today())
     surgeon.emails.update(address="autre@exemple.invalid")
     cancel_departure(person=Person.objects.get(pk=surgeon.pk))
     message = Message.objects.filter(address="pro1@exemple.invalid").latest("pk")
@@ -170,7 +170,7 @@ def test_undoing_departure_notifies_address_replaced_meanwhile(surgeon):
 
 
 def test_departed_persons_record_cannot_be_claimed(db):
-    departed = factories.person(email="elle@exemple.invalid", gone_on=today(), gone_because=LEFT)
+    departed = factories.person(email="elle@exemple.invalid", departed_on=today(), departure_reason=LEFT)
     assert link_by_verified_address(user=factories.UserFactory(email="elle@exemple.invalid")) is None
     assert Person.objects.get(pk=departed.pk).user is None
 
@@ -179,6 +179,6 @@ def test_departed_person_cannot_be_merged_with_record_that_has_account(db):
     """A departed person gets no notification, so would not learn that a stranger uses their record."""
     victim, impostor = factories.person(), factories.person(user=factories.UserFactory())
     victim, impostor = (
-        record_departure(person=person, because="left", on=today()) for person in (victim, impostor)
+        record_departure(person=person, reason="left", on=today()) for person in (victim, impostor)
     )
     assert "Annulez d’abord le départ" in get_merge_obstacles(victim, impostor, {})[0]

@@ -43,7 +43,7 @@ def wrong_merge():
         person=namesake, address=HIS, source=Person.SIGNED_UP, verified_at=timezone.now()
     )
     factories.affiliation(namesake)
-    merge_record = merge(model="people.Person", kept_id=victim.pk, absorbed_id=namesake.pk, user=None)
+    merge_record = merge(model="people.Person", survivor_id=victim.pk, absorbed_id=namesake.pk, user=None)
     set_public_profile(person=victim, published=True, user=account)
     assert get_published_profiles().exists()
     return merge_record
@@ -54,7 +54,7 @@ def get_subjects_sent_to(address):
 
 
 def test_detached_account_loses_record_and_owner_can_sign_up(wrong_merge):
-    victim = Person.objects.get(pk=wrong_merge.kept_id)
+    victim = Person.objects.get(pk=wrong_merge.survivor_id)
     account = victim.user
     detach_account(person=victim, user=None)
     assert link_by_verified_address(user=account) != victim
@@ -66,9 +66,9 @@ def test_detached_account_loses_record_and_owner_can_sign_up(wrong_merge):
 
 
 def test_yearly_confirmation_does_not_block_undo(wrong_merge, site, client):
-    client.force_login(Person.objects.get(pk=wrong_merge.kept_id).user)
+    client.force_login(Person.objects.get(pk=wrong_merge.survivor_id).user)
     client.post("/espace/profil/confirmer/")
-    assert Person.objects.get(pk=wrong_merge.kept_id).profile_confirmed_on
+    assert Person.objects.get(pk=wrong_merge.survivor_id).profile_confirmed_on
     assert get_undo_blockers(wrong_merge) == []
 
 
@@ -88,17 +88,17 @@ def test_staff_account_cannot_be_detached(staff):
 def test_staff_see_account_activity_before_detaching(wrong_merge, site, staff_client):
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
     reauthenticate(client)
-    url = reverse("person:detacher-le-compte", args=[wrong_merge.kept_id])
+    url = reverse("person:detacher-le-compte", args=[wrong_merge.survivor_id])
     page = client.get(url).text
     assert f"L’adresse {HIS} est retirée" in page
     assert "Fiche publique modifiée (1)" in page
     client.post(url)
-    assert Person.objects.get(pk=wrong_merge.kept_id).user is None
+    assert Person.objects.get(pk=wrong_merge.survivor_id).user is None
 
 
 @pytest.mark.parametrize("undone", [True, False])
 def test_link_sent_to_namesake_is_revoked_and_new_link_works(wrong_merge, site, client, undone):
-    victim = Person.objects.get(pk=wrong_merge.kept_id)
+    victim = Person.objects.get(pk=wrong_merge.survivor_id)
     with time_machine.travel(timezone.now() - timedelta(minutes=1)):
         old_link = DeclarationLink(victim).path
     assert client.get(old_link).status_code == 200
@@ -116,7 +116,7 @@ def test_confirmed_newcomer_is_not_preferred_over_original_record():
 
 
 def test_email_added_by_namesake_is_removed_from_record(wrong_merge, site, staff_client):
-    victim = Person.objects.get(pk=wrong_merge.kept_id)
+    victim = Person.objects.get(pk=wrong_merge.survivor_id)
     PersonEmail.objects.create(
         person=victim, address="autre@exemple.invalid", source=Person.SIGNED_UP, verified_at=timezone.now()
     )
@@ -132,25 +132,28 @@ def test_undo_revokes_links_and_notifies_when_namesake_record_was_kept():
         factories.person(email=HERS),
         factories.person(email=HIS, user=factories.UserFactory(email=HIS)),
     )
-    undo(merge=merge(model="people.Person", kept_id=namesake.pk, absorbed_id=victim.pk, user=None), user=None)
-    assert Person.objects.get(pk=victim.pk).handed_back_at and HANDED_BACK in get_subjects_sent_to(HERS)
+    undo(
+        merge=merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=victim.pk, user=None),
+        user=None,
+    )
+    assert Person.objects.get(pk=victim.pk).links_revoked_at and HANDED_BACK in get_subjects_sent_to(HERS)
 
 
 def test_undoing_earlier_merge_does_not_restore_revoked_links():
     victim, duplicate = factories.person(email=HERS), factories.person()
     namesake = factories.person(email=HIS, user=factories.UserFactory(email=HIS))
-    first = merge(model="people.Person", kept_id=duplicate.pk, absorbed_id=victim.pk, user=None)
+    first = merge(model="people.Person", survivor_id=duplicate.pk, absorbed_id=victim.pk, user=None)
     undo(
-        merge=merge(model="people.Person", kept_id=namesake.pk, absorbed_id=duplicate.pk, user=None),
+        merge=merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=duplicate.pk, user=None),
         user=None,
     )
     undo(merge=first, user=None)
-    assert not Person.objects.filter(pk__in=[victim.pk, duplicate.pk], handed_back_at=None).exists()
+    assert not Person.objects.filter(pk__in=[victim.pk, duplicate.pk], links_revoked_at=None).exists()
 
 
 def test_rpps_number_possibly_from_namesake_is_removed(wrong_merge):
-    Person.objects.filter(pk=wrong_merge.kept_id).update(rpps="10003456786")
-    victim = Person.objects.get(pk=wrong_merge.kept_id)
+    Person.objects.filter(pk=wrong_merge.survivor_id).update(rpps="10003456786")
+    victim = Person.objects.get(pk=wrong_merge.survivor_id)
     assert detach_account(person=victim, user=None).rpps is None
 
 
@@ -167,7 +170,7 @@ def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
     if written_to:
         link_sent(survivor if written_to == HERS else absorbed)
     absorbed.emails.all().delete()
-    merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert ("Deux fiches à votre nom n’en font plus qu’une" in get_subjects_sent_to(HERS)) is bool(written_to)
 
 
@@ -175,7 +178,7 @@ def test_merge_is_notified_unless_neither_record_was_ever_emailed(written_to):
 def test_undo_without_accounts_warns_only_if_link_was_sent_while_merged(meanwhile):
     victim, namesake = factories.person(email=HERS), factories.person(email=HIS)
     link_sent(namesake)
-    merge_record = merge(model="people.Person", kept_id=namesake.pk, absorbed_id=victim.pk, user=None)
+    merge_record = merge(model="people.Person", survivor_id=namesake.pk, absorbed_id=victim.pk, user=None)
     if meanwhile:
         link_sent(Person.objects.get(pk=namesake.pk))
     undo(merge=merge_record, user=None)
@@ -187,7 +190,7 @@ def test_undo_without_accounts_warns_only_if_link_was_sent_while_merged(meanwhil
 
 def test_email_verified_by_owner_stays_on_record(wrong_merge):
     PersonEmail.objects.filter(address=HERS).update(verified_at=timezone.now() - timedelta(days=1))
-    detach_account(person=Person.objects.get(pk=wrong_merge.kept_id), user=None)
+    detach_account(person=Person.objects.get(pk=wrong_merge.survivor_id), user=None)
     assert get_subjects_sent_to(HERS)[-1] == HANDED_BACK
 
 
@@ -199,7 +202,7 @@ def test_email_verified_by_owner_stays_on_record(wrong_merge):
     ],
 )
 def test_in_flight_form_of_detached_account_saves_nothing(wrong_merge, rf, page, sent):
-    victim = Person.objects.get(pk=wrong_merge.kept_id)
+    victim = Person.objects.get(pk=wrong_merge.survivor_id)
     request = rf.post(reverse(page), sent)
     request.user, request._messages = victim.user, Mock()
     assert request.user.person == victim
@@ -222,7 +225,7 @@ def test_psc_card_does_not_relink_record_to_stolen_account():
 
 
 def test_detached_account_loses_name_and_creates_no_namesake(wrong_merge):
-    victim = Person.objects.get(pk=wrong_merge.kept_id)
+    victim = Person.objects.get(pk=wrong_merge.survivor_id)
     account = victim.user
     detach_account(person=victim, user=None)
     assert link_by_verified_address(user=account) is None
@@ -238,16 +241,16 @@ def test_merge_warns_of_link_revocation_if_other_record_was_detached():
     secure_reclaimed_person(duplicate)
     duplicate.refresh_from_db()
     assert "ne serviront plus" in plan_account_and_link_steps(person, duplicate, {})[0].sentence
-    merge(model="people.Person", kept_id=person.pk, absorbed_id=duplicate.pk, user=None)
+    merge(model="people.Person", survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
     assert any("ne servent plus" in " ".join(message.text.split()) for message in mailed(HERS))
 
 
 def test_link_sent_during_second_merge_is_revoked_after_both_undos():
     victim, namesake, duplicate = (factories.person(email=address) for address in (HERS, HIS, HIS))
-    first = merge(model="people.Person", kept_id=victim.pk, absorbed_id=namesake.pk, user=None)
-    second = merge(model="people.Person", kept_id=duplicate.pk, absorbed_id=victim.pk, user=None)
+    first = merge(model="people.Person", survivor_id=victim.pk, absorbed_id=namesake.pk, user=None)
+    second = merge(model="people.Person", survivor_id=duplicate.pk, absorbed_id=victim.pk, user=None)
     link_sent(Person.objects.get(pk=duplicate.pk))
     assert Message.objects.get(secret=True, subject="Lien").address == HIS
     undo(merge=second, user=None)
     undo(merge=first, user=None)
-    assert Person.objects.get(pk=victim.pk).handed_back_at
+    assert Person.objects.get(pk=victim.pk).links_revoked_at

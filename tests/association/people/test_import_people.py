@@ -64,7 +64,7 @@ def imported(*lines, user=None):
     return batch
 
 
-def get_refusal_message(**cells):
+def get_error_message(**cells):
     row = staged(cells).rows.get()
     assert row.state == "refused", row.state
     return " ".join(texts(row))
@@ -179,7 +179,7 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "message"),
     [
         ({"Référence": "P99999"}, "Aucune personne ne porte cette référence"),
         ({"Référence": "douze"}, "P suivi du numéro"),
@@ -192,8 +192,8 @@ def test_import_sets_end_date_and_service_of_existing_post(hospital):
         ({"Jusqu’au": "01/01/2019"}, "La fin vient après le début"),
     ],
 )
-def test_invalid_row_is_refused_with_reason(hospital, cells, said):
-    assert said in get_refusal_message(**EVA | POST | cells)
+def test_invalid_row_is_refused_with_reason(hospital, cells, message):
+    assert message in get_error_message(**EVA | POST | cells)
 
 
 def test_ambiguous_row_is_refused_with_message(hospital, clinic):
@@ -202,18 +202,18 @@ def test_ambiguous_row_is_refused_with_message(hospital, clinic):
     line = cells | {"Organisation : FINESS": "310781406", "Depuis le": "01/01/2024"}
     for _ in range(2):
         factories.affiliation(factories.person(**name), hospital)
-    assert "indiquez la référence" in get_refusal_message(**line)
+    assert "indiquez la référence" in get_error_message(**line)
     for _ in range(2):
         factories.person(**name, email="secretariat@chu.invalid")
     cells["Adresses e-mail"] = "secretariat@chu.invalid"
-    assert "Ce nom et cette adresse sont ceux de « Jean Petit »" in get_refusal_message(**cells)
+    assert "Ce nom et cette adresse sont ceux de « Jean Petit »" in get_error_message(**cells)
 
 
 def test_shared_email_is_imported_with_warning(hospital):
     factories.person(first_name="Jean", last_name="Petit", email="secretariat@chu.invalid")
     batch = imported({"Prénom": "Anne", "Nom": "Autre", "Adresses e-mail": "secretariat@chu.invalid"})
     assert "aussi celle de « Jean Petit »" in texts(batch.rows.get())[0]
-    assert Person.objects.with_address("secretariat@chu.invalid").count() == 2
+    assert Person.objects.with_email("secretariat@chu.invalid").count() == 2
 
 
 def test_person_without_first_name_is_imported_with_warning(hospital):
@@ -233,15 +233,15 @@ def test_namesake_elsewhere_is_created_and_reported(hospital, clinic):
 
 def test_import_never_changes_rpps_number(hospital):
     person = factories.person(first_name="Éva", last_name="Durand", rpps=rpps(7))
-    assert "a un autre n° RPPS" in get_refusal_message(**EVA | {"Référence": person.reference})
+    assert "a un autre n° RPPS" in get_error_message(**EVA | {"Référence": person.reference})
     other = factories.person(rpps=rpps(1))
-    assert f"est celui de « {other} »" in get_refusal_message(**EVA | {"Référence": person.reference})
+    assert f"est celui de « {other} »" in get_error_message(**EVA | {"Référence": person.reference})
 
 
 def test_existing_post_values_are_not_overwritten(hospital):
     imported(EVA | POST)
-    assert "se saisit sur la fiche" in get_refusal_message(**EVA | POST | {"Service": "Hématologie"})
-    assert "déjà noté" in get_refusal_message(**EVA | POST | {"Depuis le": "01/09/2021"})
+    assert "se saisit sur la fiche" in get_error_message(**EVA | POST | {"Service": "Hématologie"})
+    assert "déjà noté" in get_error_message(**EVA | POST | {"Depuis le": "01/09/2021"})
 
 
 def test_field_is_cleared_only_by_vide_keyword(hospital):
@@ -291,7 +291,7 @@ def test_undo_is_refused_after_later_activity_on_person(hospital, touch):
 
 
 PEOPLE = [("Éva", "Durand", 1), ("Hugo", "Petit", 2), ("Léa", "Marty", 3)]
-told = st.fixed_dictionaries(
+row_strategy = st.fixed_dictionaries(
     {
         "who": st.sampled_from(PEOPLE),
         "numbered": st.booleans(),
@@ -318,7 +318,7 @@ def build_row_cells(values, hospitals):
 
 
 @few_examples
-@given(st.lists(st.lists(told, min_size=1, max_size=4), min_size=1, max_size=3))
+@given(st.lists(st.lists(row_strategy, min_size=1, max_size=4), min_size=1, max_size=3))
 @pytest.mark.slow
 def test_undo_restores_initial_state_for_any_rows(hospital, clinic, files):
     Person.objects.all().delete()

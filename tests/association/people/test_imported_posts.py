@@ -37,7 +37,7 @@ def histories(draw):
     """Generate non-overlapping posts, keeping those that `compare_affiliation` treats as new."""
     accepted = []
     for key, post in enumerate(draw(st.lists(posts(), max_size=6)), 1):
-        if compare_affiliation(accepted, post).begun:
+        if compare_affiliation(accepted, post).to_create:
             accepted.append(AffiliationData(**vars(post) | {"key": key}))
     return accepted
 
@@ -49,7 +49,7 @@ def is_held_on(post, on):
 @given(histories(), posts())
 def test_no_post_is_ever_held_twice_on_one_day(recorded, claimed):
     outcome = compare_affiliation(recorded, claimed)
-    after = [*recorded, outcome.begun] if outcome.begun else recorded
+    after = [*recorded, outcome.to_create] if outcome.to_create else recorded
     for number in range(75):
         on = DAY + timedelta(days=number)
         names = [(post.organisation, post.function) for post in after if is_held_on(post, on)]
@@ -61,20 +61,20 @@ def test_existing_post_is_matched_and_unchanged(recorded):
     for post in recorded:
         outcome = compare_affiliation(recorded, AffiliationData(**vars(post) | {"key": None}))
         assert outcome.target == post
-        assert not (outcome.changes or outcome.begun or outcome.reasons)
+        assert not (outcome.changes or outcome.to_create or outcome.reasons)
 
 
 @given(histories(), posts())
 def test_only_empty_fields_are_filled(recorded, claimed):
     outcome = compare_affiliation(recorded, claimed)
     assert all(old in ("", None, UNKNOWN_DATE) and new for old, new in outcome.changes.values())
-    assert not (outcome.begun and outcome.reasons)
+    assert not (outcome.to_create and outcome.reasons)
 
 
 @given(histories(), posts(), days)
 def test_later_row_fills_unknown_start_date(recorded, claimed, since):
     undated = replace(claimed, organisation=3, start_on=None)
-    created = compare_affiliation(recorded, undated).begun
+    created = compare_affiliation(recorded, undated).to_create
     assert created.start_on == UNKNOWN_DATE
     assume(created.end_on is None or since < created.end_on)
     outcome = compare_affiliation([*recorded, replace(created, key=99)], replace(undated, start_on=since))

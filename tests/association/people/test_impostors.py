@@ -87,8 +87,8 @@ def test_impostor_is_not_listed_at_self_declared_hospital(impostor):
     assert not Person.objects.verified_working_at(factories.affiliation(impostor).organisation).exists()
 
 
-@pytest.mark.parametrize("hers_is_kept", [True, False])
-def test_merge_does_not_verify_email_supplied_by_impostor(site, hers_is_kept):
+@pytest.mark.parametrize("victim_survives", [True, False])
+def test_merge_does_not_verify_email_supplied_by_impostor(site, victim_survives):
     victim = factories.person(**NAME, user=factories.UserFactory(email="elle@chu.invalid"))
     attacker_email = {"address": "moi@exemple.invalid", "preferred": True}
     PersonEmail.objects.create(person=victim, source=PersonEmail.FROM_APPLICATION, **attacker_email)
@@ -100,8 +100,8 @@ def test_merge_does_not_verify_email_supplied_by_impostor(site, hers_is_kept):
     PersonEmail.objects.create(
         person=attacker, source=Person.SIGNED_UP, verified_at=factories.now(), **attacker_email
     )
-    survivor, absorbed = (victim, attacker) if hers_is_kept else (attacker, victim)
-    merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    survivor, absorbed = (victim, attacker) if victim_survives else (attacker, victim)
+    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert [email.address for email in PersonEmail.objects.trusted().filter(person=survivor)] == [
         "elle@chu.invalid"
     ]

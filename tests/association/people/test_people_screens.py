@@ -153,7 +153,7 @@ def varied():
 
 
 @pytest.mark.parametrize(
-    ("asked", "found"),
+    ("asked", "expected"),
     [
         ({"professions": "10"}, ["Éva Durand"]),
         ({"family": "oncology"}, ["Éva Durand"]),
@@ -171,13 +171,13 @@ def varied():
         ({"q": "e@chu"}, ["Éva Durand"]),
     ],
 )
-def test_the_list_is_filtered(staffer, varied, asked, found):
+def test_the_list_is_filtered(staffer, varied, asked, expected):
     if "professions" in asked:
         asked = {"professions": Profession.objects.get(code=asked["professions"]).pk}
     elif "department" in asked:
         asked = {"department": Department.objects.get(code=asked["department"]).pk}
     page = staffer.get("/admin/person/", asked)
-    assert [str(person) for person in page.context["object_list"]] == found
+    assert [str(person) for person in page.context["object_list"]] == expected
 
 
 def test_chooser_distinguishes_namesakes(staffer):

@@ -47,7 +47,7 @@ def test_unconfirmed_record_is_reminded_a_year_after_creation(anne):
     assert send_profile_reminders() == 1
 
 
-def gone(person):
+def departed(person):
     person.affiliations.update(end_on=factories.today())
 
 
@@ -64,7 +64,7 @@ def silent(person):
     person.emails.all().delete()
 
 
-@pytest.mark.parametrize("state", [gone, closed, unlinked, silent])
+@pytest.mark.parametrize("state", [departed, closed, unlinked, silent])
 def test_unreachable_or_departed_people_are_not_reminded(anne, state):
     confirmed(anne, factories.today() - YEAR)
     state(anne)

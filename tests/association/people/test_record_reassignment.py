@@ -57,8 +57,8 @@ def with_account(address, **fields):
     return person
 
 
-def merged(kept, absorbed):
-    return merge(model="people.Person", kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+def merged(survivor, absorbed):
+    return merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 @pytest.mark.parametrize(("address", "reads"), [(HERS, True), (HIS, False)])
@@ -95,7 +95,7 @@ def test_namesake_with_closed_account_keeps_no_access(course):
     assert RegistrationLink.load(link)
     merged(victim, namesake)
     assert RegistrationLink.load(link) is None
-    assert victim.emails.get(address=HIS).awaits_proof
+    assert victim.emails.get(address=HIS).awaits_verification
     assert any(f"le compte {HIS} est fermé" in " ".join(message.text.split()) for message in mailed(HERS))
 
 
@@ -121,12 +121,12 @@ def test_erased_record_cannot_be_reassigned(staff_client, eva):
     with pytest.raises(BusinessRuleError, match="effacée"):
         merged(with_account(HIS), eva)
     assert "Cette fiche est effacée" in get_refusal_message(**EVA | {"Référence": eva.reference})
-    assert eva.declarations.get().known_at == ""
+    assert eva.declarations.get().declarant_email_hash == ""
 
 
 def test_departed_people_with_different_emails_cannot_be_merged(eva):
     both = [
-        record_departure(person=person, because="left", on=factories.today())
+        record_departure(person=person, reason="left", on=factories.today())
         for person in (factories.person(email=HIS), eva)
     ]
     with pytest.raises(BusinessRuleError, match="Annulez d’abord le départ"):
@@ -243,12 +243,12 @@ def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client
     page = client.get(f"/admin/person/reconnaitre/{namesake.pk}/").text
     assert HIS in page and f"{victim.reference} est déjà celle de" in page
     namesake.to_confirm = ""
-    obstacles = str(plan_merge(get_mergeable(Person), namesake, victim, {"user": "kept"}).obstacles)
+    obstacles = str(plan_merge(get_mergeable(Person), namesake, victim, {"user": "survivor"}).obstacles)
     assert f"Le compte {HERS} serait fermé" in obstacles and "Écrivez aux deux adresses" in obstacles
 
 
 def test_person_temporarily_marked_departed_is_notified(eva):
-    record_departure(person=eva, because=Person.Gone.LEFT, on=today())
+    record_departure(person=eva, reason=Person.DepartureReason.LEFT, on=today())
     cancel_departure(person=eva)
     assert "fermée par erreur" in mailed(HERS)[-1].subject
 
@@ -262,6 +262,6 @@ def test_undone_merge_leaves_no_namesake_access_or_request(eva):
     link_by_verified_address(user=account)
     request = request_erasure(user=account)
     undo(merge=merge, user=None)
-    assert [email.awaits_proof for email in eva.emails.exclude(address=HERS)] == [True, True]
+    assert [email.awaits_verification for email in eva.emails.exclude(address=HERS)] == [True, True]
     with pytest.raises(BusinessRuleError, match="effacerait quelqu’un d’autre"):
         grant_request(request=request, by=None)

@@ -58,7 +58,7 @@ def test_rows_of_one_person_form_one_entry_with_skills_and_workplaces():
         line(**ANNE | {"skill": "SM54"}, workplace="Clinique"),
         line(**ANNE, workplace="CHU"),
     )
-    assert (counts.lines, counts.kept, counts.unreadable) == (4, 2, 0)
+    assert (counts.line_count, counts.professional_count, counts.unreadable_count) == (4, 2, 0)
     anne = RppsEntry.objects.get(number=rpps(1))
     assert (anne.specialty_codes, [workplace["name"] for workplace in anne.workplaces]) == (
         ["SM36", "SM54"],
@@ -106,20 +106,20 @@ def test_no_row_aborts_the_import(junk):
 
 def test_damaged_lines_are_counted_and_left_out():
     counts = load(line(**ANNE), "8|123", line(**ANNE | {"number": "10001234568"}))
-    assert (counts.kept, counts.unreadable) == (1, 2)
+    assert (counts.professional_count, counts.unreadable_count) == (1, 2)
 
 
 @pytest.mark.parametrize(
-    ("rows", "options", "said"),
+    ("rows", "options", "message"),
     [
         ([], {}, "Personne de ces départements"),
         ([line(**ANNE)], {"departments": ()}, "Choisissez d’abord la région"),
         ([line(**ANNE)], {"header": "Nom;Prénom"}, "il manque les colonnes « Type d'identifiant PP »"),
     ],
 )
-def test_refused_file_keeps_current_register(rows, options, said):
+def test_refused_file_keeps_current_register(rows, options, message):
     load(line(**ANNE))
-    with pytest.raises(BusinessRuleError, match=said):
+    with pytest.raises(BusinessRuleError, match=message):
         load(*rows, **options)
     assert RppsEntry.objects.count() == 1
 
@@ -131,7 +131,7 @@ def test_new_file_replaces_whole_register():
 
 
 @pytest.mark.parametrize(
-    ("content", "said"),
+    ("content", "message"),
     [
         (text(line(**ANNE)).decode().encode("latin-1", "replace"), "UTF-8"),
         (text("x" * 200_000), "trop longue"),
@@ -140,8 +140,8 @@ def test_new_file_replaces_whole_register():
         (zipped(content=text(line(**ANNE)))[:-40], "il manque|abîmée|UTF-8"),
     ],
 )
-def test_non_register_file_is_refused(content, said):
-    with pytest.raises(BusinessRuleError, match=said):
+def test_non_register_file_is_refused(content, message):
+    with pytest.raises(BusinessRuleError, match=message):
         load_rpps(stream=io.BytesIO(content), departments=["31"], file_date=date(2026, 1, 1))
 
 
@@ -194,21 +194,21 @@ def test_uploaded_file_is_loaded(secretary):
     page = secretary.post("/admin/rpps/", {"file": file}, follow=True).text
     assert "Le fichier est en place : 1 professionnel" in page
     load = RppsLoad.objects.get()
-    assert (load.status, load.file.name, load.kept) == ("done", "", 1)
+    assert (load.status, load.file.name, load.professional_count) == ("done", "", 1)
     assert "8 octobre 2026" in page
 
 
 @pytest.mark.parametrize(
-    ("name", "content", "said"),
+    ("name", "content", "message"),
     [
         ("registre.csv", text(line(**ANNE)), "Seuls les fichiers .txt et .zip"),
         ("registre.txt", b"Nom|Pr\xc3\xa9nom\n", "il manque"),
         ("registre.zip", b"PK\x03\x04cass\xc3\xa9", "il manque"),
     ],
 )
-def test_invalid_upload_is_refused_by_form(secretary, name, content, said):
+def test_invalid_upload_is_refused_by_form(secretary, name, content, message):
     page = secretary.post("/admin/rpps/", {"file": SimpleUploadedFile(name, content)}).text
-    assert said in page
+    assert message in page
     assert not RppsLoad.objects.exists()
 
 
@@ -238,7 +238,7 @@ def test_register_search_links_to_existing_person(secretary):
 
 def test_search_returns_many_results(secretary):
     load(*(line(number=rpps(rank), last_name="GOFF", first_name=f"N{rank}") for rank in range(7)))
-    assert len(secretary.get("/admin/rpps/chercher/", {"q": "goff"}).context["found"]) == 7
+    assert len(secretary.get("/admin/rpps/chercher/", {"q": "goff"}).context["results"]) == 7
 
 
 def test_detail_page_shows_differences_and_offers_update(secretary):
@@ -290,6 +290,6 @@ def test_loading_sixty_thousand_lines_peaks_under_40_mb(tmp_path):
             counts = load_rpps(stream=stream, departments=["31", "34", "81"], file_date=date(2026, 1, 1))
         peaks[number] = tracemalloc.get_traced_memory()[1] / 1024**2
         tracemalloc.stop()
-        assert counts.lines == number
-    assert RppsEntry.objects.count() == counts.kept > 15_000
+        assert counts.line_count == number
+    assert RppsEntry.objects.count() == counts.professional_count > 15_000
     assert peaks[60_000] < 40

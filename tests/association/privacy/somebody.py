@@ -15,7 +15,7 @@ from django.db import connection, models
 from django_tasks import TaskResultStatus
 from wagtail.models import Page
 
-from association.merging.models import Suspicion
+from association.merging.models import PossibleDuplicate
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation
 from association.people.models import Person, User
@@ -82,8 +82,8 @@ WANTED = {
     "knowledge.DocumentVersion.filename": "guide.pdf",
     "membership.Payment.reason": "",
     "membership.Representative.start_on": date(2020, 1, 1),
-    "people.RoleHolding.start_on": date(2020, 1, 1),
-    "people.RoleHolding.end_on": date(2021, 1, 1),
+    "people.RoleAssignment.start_on": date(2020, 1, 1),
+    "people.RoleAssignment.end_on": date(2021, 1, 1),
     "people.RppsEntry.number": RPPS,
     "wagtailcore.ModelLogEntry.action": "wagtail.edit",
     "wagtailcore.PageLogEntry.action": "wagtail.edit",
@@ -132,9 +132,11 @@ def make():
 def make_duplicates(person):
     """Yield the merge of a duplicate of the person, and a suspected duplicate."""
     duplicate = factories.person(first_name=FIRST, last_name=LAST, title="dr", notes=NAMED)
-    yield merge(model=Person, kept_id=person.pk, absorbed_id=duplicate.pk, user=None)
+    yield merge(model=Person, survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
     kind, lookalike = ContentType.objects.get_for_model(Person), factories.person()
-    yield Suspicion.objects.create(content_type=kind, first_id=person.pk, second_id=lookalike.pk, score=80)
+    yield PossibleDuplicate.objects.create(
+        content_type=kind, first_id=person.pk, second_id=lookalike.pk, score=80
+    )
 
 
 def sessions(user):
@@ -185,7 +187,7 @@ class Rows:
         for field in (
             model._meta.local_concrete_fields if isinstance(row, Page) else model._meta.concrete_fields
         ):
-            if (value := self.value_of(field)) is not None:
+            if (value := self.get_value(field)) is not None:
                 setattr(row, field.name, value)
         if isinstance(row, Page):
             row.title = "Page"
@@ -193,7 +195,7 @@ class Rows:
         row.save()
         return row
 
-    def value_of(self, field):
+    def get_value(self, field):
         """Return the value to give a field, or None to keep its default."""
         for name in (str(field), field.name):
             if name in WANTED:

@@ -158,7 +158,7 @@ def test_processing_register_is_prefilled(administrator):
 def test_processing_register_is_edited_and_exported(administrator):
     activity = ProcessingActivity.objects.first()
     url = reverse("processingactivity:edit", args=[activity.pk])
-    administrator.post(url, edit_data(administrator, url, in_charge="Direction"))
+    administrator.post(url, edit_data(administrator, url, responsible_unit="Direction"))
     assert "Direction" in administrator.get("/admin/processingactivity/?export=csv").getvalue().decode()
     assert administrator.get("/admin/processingactivity/?export=xlsx").status_code == 200
 

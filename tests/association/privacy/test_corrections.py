@@ -91,14 +91,14 @@ def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_cli
     assert not Change.objects.filter(before__regex="Gall|06 11").exists()
     assert "se trouve encore dans : Personnes" in page.text
     asked.refresh_from_db()
-    assert asked.leftovers["people.Person"]["keys"] == [colleague.pk]
+    assert asked.remaining_mentions["people.Person"]["keys"] == [colleague.pk]
 
 
 def test_account_closed_by_old_merge_is_erased_with_person():
     accounts = factories.UserFactory.create_batch(2)
     survivor, absorbed = (factories.person(email=user.email, user=user) for user in accounts)
     Person.objects.filter(pk=absorbed.pk).update(source=Person.SIGNED_UP, to_confirm="identity")
-    merge_record = merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge_record = merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     Message.objects.update(state="accepted")  # The merge notices were sent.
     purge_journals(Merge.objects.all())
     merge_record.refresh_from_db()
@@ -133,9 +133,9 @@ def test_column_name_is_not_matched_as_person_name():
 def test_name_is_redacted_from_declaration_access_reason():
     person = factories.person(**NAME)
     declaration = declare_interests(person=person, nothing_to_declare=True, source="paper")
-    declaration.readings.create(reason="Vérifier les liens de Tifenn Salaun")
+    declaration.accesses.create(reason="Vérifier les liens de Tifenn Salaun")
     erase_person(person=person)
-    assert declaration.readings.get().reason == "Vérifier les liens de [effacé]"
+    assert declaration.accesses.get().reason == "Vérifier les liens de [effacé]"
 
 
 @pytest.mark.postgresql

@@ -166,12 +166,12 @@ def test_account_closed_by_merge_is_erased_with_person():
     people = [factories.person(email=user.email, user=user) for user in (survivor, absorbed)]
     outbox.queue_raw_email(kind="outbox.other", to=absorbed.email, subject="Bonjour", text="…")
     Person.objects.filter(user=absorbed).update(source=Person.SIGNED_UP, to_confirm=Person.ToConfirm.IDENTITY)
-    merge(model="people.Person", kept_id=people[0].pk, absorbed_id=people[1].pk, user=None)
+    merge(model="people.Person", survivor_id=people[0].pk, absorbed_id=people[1].pk, user=None)
     Message.objects.update(state=State.ACCEPTED)  # The merge notices were sent.
     colleague = factories.UserFactory(is_active=False)
     PersonEmail.objects.create(person=people[0], address=colleague.email)  # A shared mailbox.
     planned = {
-        line.handling.model: line.number for line in get_erasure_plan(build_subject(person=people[0])).lines
+        line.policy.model: line.number for line in get_erasure_plan(build_subject(person=people[0])).lines
     }
     outcome = erase_person(person=people[0])
     assert {table: number for table, (_, number) in outcome.items()} == planned
@@ -191,9 +191,9 @@ def test_email_shared_with_colleague_is_not_an_identifier():
 
 def test_plan_matches_erasure(known):
     plan = get_erasure_plan(build_subject(user=known.user))
-    planned = {line.handling.model: [line.handling.erasure, line.number] for line in plan.lines}
+    planned = {line.policy.model: [line.policy.erasure, line.number] for line in plan.lines}
     assert erase_person(person=known.person, user=known.user) == planned
-    assert all(line.handling.reason for line in plan.under(Erasure.KEEP))
+    assert all(line.policy.reason for line in plan.get_lines_for(Erasure.KEEP))
 
 
 def test_the_plan_writes_nothing(known):
@@ -217,7 +217,7 @@ def test_granted_request_keeps_only_counts(known, staff):
 
 def test_notice_to_person_marked_deceased_is_not_cancelled(staff):
     administrator, person = staff(Role.NETWORK_ADMINISTRATOR), factories.person(email="anne@chu.invalid")
-    record_departure(person=person, because=Person.Gone.DIED, on=factories.today())
+    record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     erasure_request = requests.receive_request(person=person, received_on=factories.today(), by=administrator)
     requests.grant_request(request=ErasureRequest.objects.get(pk=erasure_request.pk), by=administrator)
     notice = Message.objects.get(address="anne@chu.invalid")
@@ -236,7 +236,7 @@ def test_request_does_not_erase_record_linked_to_account_later(staff):
 def test_history_of_merged_record_is_redacted():
     survivor, absorbed = factories.person(), factories.person(last_name="Naissance")
     audit.record(absorbed, "wagtail.edit", changes={"notes": ["", "Une note interne"]})
-    merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     erase_person(person=Person.objects.get(pk=survivor.pk))
     log_text = str(list(AuditEntry.objects.values_list("label", "values")))
     assert "Naissance" not in log_text and "Une note interne" not in log_text
@@ -318,9 +318,9 @@ def test_erasure_reports_remaining_mentions(staff, client):
     client.force_login(staff(Role.NETWORK_ADMINISTRATOR))
     requests.grant_request(request=request, by=None)
     request.refresh_from_db()
-    assert request.leftovers["wagtailcore.Page"]["keys"] == [page.pk]
-    assert request.leftovers["membership.College"]["keys"] == [college.pk]
-    assert "viguier" not in str(request.leftovers)
+    assert request.remaining_mentions["wagtailcore.Page"]["keys"] == [page.pk]
+    assert request.remaining_mentions["membership.College"]["keys"] == [college.pk]
+    assert "viguier" not in str(request.remaining_mentions)
     detail_page = shown(client.get(reverse("erasurerequest:inspect", args=[request.pk])))
     assert "Où la personne est encore nommée" in detail_page
     assert reverse("wagtailadmin_pages:edit", args=[page.pk]) in detail_page
@@ -364,16 +364,16 @@ def test_self_chosen_name_does_not_erase_data_of_others(to_confirm):
         organisation.notes
         == f"Centre hospitalier, vu par {'Clarisse Marchandeau' if to_confirm else '[effacé]'}"
     )
-    assert "organisations.Organisation" in request.leftovers, "staff are told"
+    assert "organisations.Organisation" in request.remaining_mentions, "staff are told"
 
 
 def test_redacted_text_exceeding_column_does_not_block_erasure():
-    person, longest = factories.person(email="a@b.fr"), TrainingNeed._meta.get_field("subject").max_length
-    for subject in (f'["a@b.fr"{",0" * (longest // 2 - 6)}]', f"a@b.fr {'é' * (longest - 7)}"):
+    person, max_length = factories.person(email="a@b.fr"), TrainingNeed._meta.get_field("subject").max_length
+    for subject in (f'["a@b.fr"{",0" * (max_length // 2 - 6)}]', f"a@b.fr {'é' * (max_length - 7)}"):
         TrainingNeed.objects.create(person=factories.person(), subject=subject)
     erase_person(person=person)
     for subject in TrainingNeed.objects.values_list("subject", flat=True):
-        assert "a@b.fr" not in subject and len(subject) == longest
+        assert "a@b.fr" not in subject and len(subject) == max_length
 
 
 def test_erasure_searches_former_names_and_addresses():
@@ -381,13 +381,13 @@ def test_erasure_searches_former_names_and_addresses():
     audit.record(person, "people.edit_own_profile", changes={"last_name": ["Zzjeune", "Zzmariée"]})
     remove_email(email=person.emails.get())
     duplicate = factories.person(first_name="Hélène", last_name="Zzdouble")
-    merge(model="people.Person", kept_id=person.pk, absorbed_id=duplicate.pk, user=None)
+    merge(model="people.Person", survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
     Message.objects.all().delete()
     texts = ("Hélène Zzjeune", "avant@chu.invalid", "Hélène Zzdouble")
     college_ids = [factories.CollegeFactory(description=text).pk for text in texts]
     request = requests.receive_request(person=person, received_on=factories.today(), by=None)
     assert (
-        requests.grant_request(request=request, by=None).leftovers["membership.College"]["keys"]
+        requests.grant_request(request=request, by=None).remaining_mentions["membership.College"]["keys"]
         == college_ids
     )
 

@@ -44,8 +44,10 @@ def get_detail_html(client, request):
 def test_name_matching_session_data_does_not_leak_session_key(staff_client):
     Session.objects.create(session_key=KEY, session_data="abc:Wxitpm:def", expire_date=timezone.now())
     request = erase_person_named(first_name="", last_name="Wxitpm")
-    assert "sessions.Session" not in request.leftovers
-    request.leftovers = {"sessions.Session": {"fields": ["session_data"], "number": 1, "keys": [KEY]}}
+    assert "sessions.Session" not in request.remaining_mentions
+    request.remaining_mentions = {
+        "sessions.Session": {"fields": ["session_data"], "number": 1, "keys": [KEY]}
+    }
     request.save()
     assert KEY not in get_detail_html(staff_client(Role.NETWORK_ADMINISTRATOR), request), (
         "nor does a former erasure"
@@ -69,7 +71,9 @@ def test_search_skips_confidential_tables_and_non_numeric_keys(monkeypatch):
 
 def test_row_without_view_permission_is_only_a_number(staff_client):
     request, entry = erase_person_named(), AuditEntry.objects.latest("pk")
-    request.leftovers = {AuditEntry._meta.label: {"fields": ["label"], "number": 1, "keys": [entry.pk]}}
+    request.remaining_mentions = {
+        AuditEntry._meta.label: {"fields": ["label"], "number": 1, "keys": [entry.pk]}
+    }
     request.save()
     assert f"n° {entry.pk}" in get_detail_html(staff_client(Role.NETWORK_ADMINISTRATOR), request)
 
@@ -105,7 +109,10 @@ def test_erasing_former_staff_keeps_account_audit_trail():
 )
 def test_encoded_name_is_found(written):
     factories.CollegeFactory(description=written)
-    assert "membership.College" in erase_person_named(first_name="Zoé", last_name="Quillévéré").leftovers
+    assert (
+        "membership.College"
+        in erase_person_named(first_name="Zoé", last_name="Quillévéré").remaining_mentions
+    )
 
 
 def test_redacting_name_keeps_link_markup_closed():

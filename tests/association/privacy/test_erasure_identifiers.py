@@ -40,16 +40,16 @@ def test_name_is_redacted_in_file_name():
 
 
 @pytest.mark.parametrize(
-    ("answer", "found"),
+    ("answer", "is_found"),
     [
         ({"nom": "Durand", "ville": "Albi", "prenom": "Éva"}, True),
         ({"photo": "portraitEvaDurand2.jpg"}, True),
         ({"nom": "Durand", "prenom": "Maeva"}, False),
     ],
 )
-def test_final_search_finds_name_across_fields_or_inside_word(site, answer, found):
+def test_final_search_finds_name_across_fields_or_inside_word(site, answer, is_found):
     FormSubmission.objects.create(page=site.home, form_data=answer)
-    assert ("wagtailforms.FormSubmission" in find_remaining_mentions(EVA)) is found
+    assert ("wagtailforms.FormSubmission" in find_remaining_mentions(EVA)) is is_found
 
 
 def test_address_replaced_by_staff_is_searched():

@@ -24,7 +24,7 @@ def xaviera():
     return factories.person(first_name="Xaviera", last_name="Canari")
 
 
-def with_hidden_sheet(row):
+def with_hidden_worksheet(row):
     workbook, output = Workbook(), io.BytesIO()
     for line in TABLE:
         workbook.active.append(line)
@@ -50,7 +50,7 @@ def test_file_is_deleted_on_confirmation_and_import_stays_undoable(
     ("name", "content"),
     [
         ("titre.csv", lambda person_name: [[f"Liste tenue par {person_name}"], *TABLE]),
-        ("feuille.xlsx", lambda person_name: with_hidden_sheet([*person_name.split(), "congé"])),
+        ("feuille.xlsx", lambda person_name: with_hidden_worksheet([*person_name.split(), "congé"])),
     ],
     ids=["a title", "a hidden sheet"],
 )
@@ -74,6 +74,6 @@ def test_name_is_redacted_from_file_name_of_confirmed_import(xaviera):
 def test_import_row_with_former_name_is_cleared(xaviera):
     batch = imported("people", {"Nom": "Serin", "Prénom": "Xaviera"}, {"Nom": "Merle", "Prénom": "Paul"})
     former = Person.objects.get(last_name="Serin")
-    merge(model="people.Person", kept_id=xaviera.pk, absorbed_id=former.pk, user=None)
+    merge(model="people.Person", survivor_id=xaviera.pk, absorbed_id=former.pk, user=None)
     erase_person(person=xaviera)
     assert [row.raw for row in batch.rows.all()] == [{}, {"Nom": "Merle", "Prénom": "Paul"}]

@@ -49,10 +49,10 @@ def test_export_lists_every_table_with_purpose_and_content():
     ]
     # Dates, IP addresses and status flags hold no text written by or about the person.
     assert set(tables_without_marker) <= {
-        "people.RoleHolding", "people.Consent", "people.InterestDeclaration", "privacy.InactivityWarning",
+        "people.RoleAssignment", "people.Consent", "people.InterestDeclaration", "privacy.InactivityWarning",
         "sessions.Session", "wagtailcore.PageSubscription", "account.EmailConfirmation",
         "wagtailadmin.EditingSession", "wagtailcore.Page", "mfa.Authenticator", "people.Affiliation",
-        "socialaccount.SocialToken", "backoffice.ImportEffect", "merging.Merge", "merging.Suspicion",
+        "socialaccount.SocialToken", "backoffice.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",
         "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionPaper", "care.Keeper",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin", "observatory.RefusedFile",
         "observatory.Sentinel", "observatory.Answer", "steering.Reading", "registration.OpinionAsked",

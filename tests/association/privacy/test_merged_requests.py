@@ -11,7 +11,7 @@ from tests import factories
 @pytest.mark.django_db
 def test_pending_postal_request_blocks_undoing_merge():
     survivor, absorbed = factories.person(), factories.person()
-    merge_record = merge(model="people.Person", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    merge_record = merge(model="people.Person", survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     receive_request(person=survivor, received_on=factories.today(), by=factories.UserFactory())
     with pytest.raises(UndoBlockedError, match="demande d’effacement attend"):
         undo(merge=merge_record, user=None)

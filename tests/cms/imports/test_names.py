@@ -110,10 +110,10 @@ def test_merged_organisation_matches_former_name_until_unmerged(paimpol):
     absorbed = factories.OrganisationFactory(display_name="Hôtel-Dieu du Goëlo", city="Paimpol")
     merge_record = merge(
         model=Organisation,
-        kept_id=paimpol.pk,
+        survivor_id=paimpol.pk,
         absorbed_id=absorbed.pk,
         user=factories.UserFactory(),
-        chosen={"display_name": "kept", "name": "kept"},
+        chosen={"display_name": "survivor", "name": "survivor"},
     )
     for town in ("Paimpol", ""):
         line = membership("Hôtel-Dieu du Goëlo", town)

@@ -84,7 +84,7 @@ def test_revocation_for_one_person_survives_merge_and_spares_others(target):
     revoked, spared = factories.person(), factories.person()
     tokens = [ExampleLink(target, person).token for person in (revoked, spared)]
     ExampleLink.revoke(target, [revoked])
-    merge(model="people.Person", kept_id=factories.person().pk, absorbed_id=revoked.pk, user=None)
+    merge(model="people.Person", survivor_id=factories.person().pk, absorbed_id=revoked.pk, user=None)
     assert [bool(ExampleLink.load(token)) for token in tokens] == [False, True]
 
 

@@ -84,7 +84,7 @@ def test_link_sent_to_unverified_address_expires_after_merge(letter):
     )
     token = links.make_recipient_token(unverified, letter)
     assert links.load_recipient_token(token) == (unverified, letter)
-    merge(model="people.Person", kept_id=unverified.pk, absorbed_id=verified.pk, user=None)
+    merge(model="people.Person", survivor_id=unverified.pk, absorbed_id=verified.pk, user=None)
     assert links.load_recipient_token(token) is None
 
 

@@ -105,7 +105,7 @@ def test_trainer_records_can_be_merged_and_unmerged(session):
     slot_trainer = session.slots.last().trainers.get()
     survivor = making.trainer(email="autre@exemple.invalid")
     merge_record = merge(
-        model="people.Person", kept_id=survivor.person_id, absorbed_id=slot_trainer.person_id, user=None
+        model="people.Person", survivor_id=survivor.person_id, absorbed_id=slot_trainer.person_id, user=None
     )
     assert SessionSlot.objects.last().trainers.get() == survivor
     undo(merge=merge_record, user=None)

@@ -97,7 +97,7 @@ def test_only_paper_declaration_can_be_reused_and_its_reading_is_logged():
     )
     reader = UserFactory()
     declaration = interests.use_paper_declaration(interest=interest, user=reader).declaration
-    reading = declaration.readings.get()
+    reading = declaration.accesses.get()
     assert (reading.reader, course.title in reading.reason) == (reader, True), "the person sees who read it"
 
 

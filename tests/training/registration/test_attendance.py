@@ -97,7 +97,7 @@ def test_revoked_link_cannot_scan_badge(client, session):
     registration = attendance.get_expected_registrations(session)[0]
     with during(session):
         client.get(get_attendance_sheet_url(session))
-        Person.objects.update(handed_back_at=factories.now() + timedelta(minutes=1))
+        Person.objects.update(links_revoked_at=factories.now() + timedelta(minutes=1))
         assert str(registration.person) not in client.get(badge(registration)).text
         assert client.post(badge(registration)).status_code == 404
 

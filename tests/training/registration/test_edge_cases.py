@@ -70,7 +70,7 @@ def test_member_sign_up_does_not_reveal_existing_registration(session):
     assert results[0] == results[1], "known or not, the same words"
     first, second = Registration.objects.exclude(pk=existing.pk)
     assert existing.person not in (first.person, second.person)
-    merge(model="people.Person", kept_id=existing.person_id, absorbed_id=first.person_id, user=None)
+    merge(model="people.Person", survivor_id=existing.person_id, absorbed_id=first.person_id, user=None)
     assert Registration.objects.not_withdrawn().filter(person=existing.person).count() == 1
 
 
@@ -82,7 +82,10 @@ def test_own_registration_survives_merge_into_record_typed_by_member(session):
         session=session, organisation=organisation, newcomer=newcomer_data, user=None
     ).new
     merge(
-        model="people.Person", kept_id=duplicate.person_id, absorbed_id=own_registration.person_id, user=None
+        model="people.Person",
+        survivor_id=duplicate.person_id,
+        absorbed_id=own_registration.person_id,
+        user=None,
     )
     assert Registration.objects.not_withdrawn().get() == own_registration
 
@@ -167,7 +170,7 @@ def test_duplicate_attendee_records_are_merged(site, course):
                 )
             attendance.sign(slot=slot, signatory="Dr Anne Martin", user=user)
         attendance.close(session=session, user=user)
-        merge(model=Person, kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+        merge(model=Person, survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
     assert sorted(survivor.registrations.values_list("state", flat=True)) == ["attended", "cancelled"]
 
 

@@ -28,8 +28,8 @@ class NewTrainerForm(NewPersonForm):
         help_text=Trainer._meta.get_field("qualifications").help_text,
     )
 
-    def recognised(self, data):
-        if person := super().recognised(data):
+    def resolve_existing_person(self, data):
+        if person := super().resolve_existing_person(data):
             validate_not_impostor(person)
         return person
 

@@ -152,7 +152,7 @@ def answer_by_link(
         nothing_to_declare=nothing_to_declare,
         links=links,
         source=InterestDeclaration.Source.PROGRAMME,
-        known_at=hash_declarant_email(interest.address) or None,
+        declarant_email_hash=hash_declarant_email(interest.address) or None,
     )
     return _attach_declaration(charter, interest, declaration, user=None)
 

@@ -142,7 +142,7 @@ def get_or_create_colleague(
     Args:
         vouched: The organisation itself states that the person works there, so the affiliation is recorded.
     """
-    matches = Person.objects.with_address(email).filter(name_key=make_person_name_key(last_name, first_name))
+    matches = Person.objects.with_email(email).filter(name_key=make_person_name_key(last_name, first_name))
     if colleague := (matches & Person.objects.working_at(organisation)).first():
         return colleague
     return create_person(

@@ -73,7 +73,7 @@ def add_agreed_price(session_facts: dict, price: Decimal) -> dict:
 
 def needs_phone_call(person: Person | None) -> bool:
     """Return whether an active person must be notified by telephone, for lack of a usable e-mail address."""
-    return person is not None and person.gone_on is None and person.preferred_contact is None
+    return person is not None and person.departed_on is None and person.preferred_contact is None
 
 
 @transaction.atomic

@@ -68,7 +68,7 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
         email_hash = hash_declarant_email(email)[:16]
         # After a record was taken back from somebody, a former address may be theirs, so it gets no names.
         is_former = email != _get_current_email(person)
-        is_doubtful = person.handed_back_at and is_former
+        is_doubtful = person.links_revoked_at and is_former
         is_outside = insider_ids is not None and (is_former or person.pk not in insider_ids)
         queue_email(
             kind="governance.acted_for_you",

@@ -56,7 +56,7 @@ class AcceptForm(forms.Form):
         choices.append((NEW_PERSON, f"Une nouvelle fiche au nom de {name}, {address}"))
         # Anyone can create an account under any name, so only a matching e-mail address preselects a person.
         email_match = (
-            Person.objects.with_address(address).filter(pk__in=[person.pk for person in people]).first()
+            Person.objects.with_email(address).filter(pk__in=[person.pk for person in people]).first()
         )
         initial = str(email_match.pk) if email_match else NEW_PERSON
         return forms.ChoiceField(label=label, choices=choices, widget=forms.RadioSelect, initial=initial)

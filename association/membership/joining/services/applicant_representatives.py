@@ -29,7 +29,7 @@ def find_matching_people(first_name: str, last_name: str, email: str) -> QuerySe
     if not last_name:
         return Person.objects.none()
     same_name = Person.objects.filter(name_key=make_person_name_key(last_name, first_name))
-    return same_name | Person.objects.with_address(email)
+    return same_name | Person.objects.with_email(email)
 
 
 def designate_from_application(

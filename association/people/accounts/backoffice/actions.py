@@ -9,7 +9,7 @@ from wagtail.admin.widgets.button import Button
 
 from association.people.accounts.backoffice.pages import get_staff_accounts
 from association.people.accounts.middleware import ReauthenticationRequiredMixin
-from association.people.models import Invitation, Person, RoleHolding, User
+from association.people.models import Invitation, Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import account_recovery, email_verification, invitations, staff
 from association.people.services.role_notices import end_role_and_notify, grant_role_and_notify
@@ -46,7 +46,7 @@ class GrantRoleForm(forms.Form):
 class StaffActionView(ActionView):
     """The base view for an action on the staff pages. It returns to the staff list afterwards."""
 
-    model = RoleHolding
+    model = RoleAssignment
     permission_required = "manage"
     header_icon = "group"
     subject_model = User
@@ -147,17 +147,17 @@ class ReopenAccountView(ReauthenticationRequiredMixin, AccountActionView):
 
 
 class IdentityCheckForm(forms.Form):
-    recognised = forms.BooleanField(
+    is_identity_checked = forms.BooleanField(
         label="J’ai reconnu cette personne, en face ou de vive voix",
         help_text="Un message ou un appel d’un numéro inconnu ne suffit pas : rappelez-la.",
     )
-    theirs = forms.MultipleChoiceField(
+    confirmed_addresses = forms.MultipleChoiceField(
         label="Adresses qu’elle reconnaît comme les siennes",
         widget=forms.CheckboxSelectMultiple,
         help_text="Épelez-les-lui. Les autres quittent son compte et sa fiche : un intrus reviendrait "
         "par elles. Aucune n’est la sienne ? Fermez le compte, ou détachez-le de sa fiche.",
     )
-    intruded = forms.BooleanField(
+    is_compromised = forms.BooleanField(
         label="Quelqu’un d’autre est entré dans ce compte",
         required=False,
         help_text="Comme lorsqu’une adresse est retirée, ses liens personnels déjà envoyés ne servent plus.",
@@ -172,7 +172,7 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
         addresses = sorted(account_recovery.get_addresses_to_check(self.subject))
-        form.fields["theirs"].choices = [(address, address) for address in addresses]
+        form.fields["confirmed_addresses"].choices = [(address, address) for address in addresses]
         return form
 
     def consequences(self):
@@ -187,7 +187,10 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
 
     def perform(self, data):
         account_recovery.recover_account(
-            user=self.subject, theirs=data["theirs"], intruded=data["intruded"], by=self.request.user
+            user=self.subject,
+            confirmed_addresses=data["confirmed_addresses"],
+            is_compromised=data["is_compromised"],
+            by=self.request.user,
         )
 
 
@@ -195,7 +198,7 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
 def get_account_buttons(record: Model, user: User) -> list[Button]:
     """Return the account buttons for a person's detail page, for a lost factor or a stolen account."""
     account = record.user if isinstance(record, Person) and not record.has_departed() else None
-    if account in (None, user) or not user.has_perm("people.manage_roleholding"):
+    if account in (None, user) or not user.has_perm("people.manage_roleassignment"):
         return []
     if account.is_superuser and not user.is_superuser:
         return []
@@ -211,7 +214,7 @@ def get_account_buttons(record: Model, user: User) -> list[Button]:
 
 class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
     label, icon, serious = "Terminer le rôle", "cross", True
-    subject_model = RoleHolding
+    subject_model = RoleAssignment
     done_message = "Le rôle est terminé."
 
     def consequences(self):
@@ -225,7 +228,7 @@ class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
         return reverse("staff_account", args=[user_id]) if is_still_staff else super().back_url()
 
     def perform(self, data):
-        end_role_and_notify(holding=self.subject, by=self.request.user)
+        end_role_and_notify(assignment=self.subject, by=self.request.user)
 
 
 class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):

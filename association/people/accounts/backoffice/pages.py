@@ -12,7 +12,7 @@ from django.views.generic import TemplateView
 from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
 
 from association.people.accounts.second_factors import SECOND_FACTOR_TYPES
-from association.people.models import Invitation, Person, RoleHolding, User
+from association.people.models import Invitation, Person, RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import staff
 from cms.backoffice.roles import Role
@@ -25,12 +25,12 @@ def get_staff_accounts() -> QuerySet[User]:
     admin_access_groups = Group.objects.filter(permissions__codename="access_admin")
     return (
         User.objects.filter(
-            Q(is_superuser=True) | Q(groups__in=admin_access_groups) | Q(role_holdings__isnull=False)
+            Q(is_superuser=True) | Q(groups__in=admin_access_groups) | Q(role_assignments__isnull=False)
         )
         .distinct()
         .annotate(has_second_factor=Exists(second_factor))
         .prefetch_related(
-            Prefetch("role_holdings", RoleHolding.objects.order_by("role")),
+            Prefetch("role_assignments", RoleAssignment.objects.order_by("role")),
             Prefetch("groups", role_groups),
         )
         .order_by("-is_active", "last_name", "first_name", "email")
@@ -53,20 +53,23 @@ def describe_roles(user: User) -> str:
         return "Compte fermé"
     if user.is_superuser:
         return "Tous les droits"
-    current_holdings = [holding for holding in user.role_holdings.all() if holding.holds()]
+    current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.holds()]
     names = [
-        holding.get_role_display() + (f" (jusqu’au {holding.end_on:%d/%m/%Y})" if holding.end_on else "")
-        for holding in current_holdings
+        assignment.get_role_display()
+        + (f" (jusqu’au {assignment.end_on:%d/%m/%Y})" if assignment.end_on else "")
+        for assignment in current_assignments
     ]
-    roles_with_holding = {holding.role for holding in user.role_holdings.all()}
+    roles_with_assignment = {assignment.role for assignment in user.role_assignments.all()}
     names += [
-        group.name for group in user.groups.all() if staff.ROLE_BY_GROUP[group.name] not in roles_with_holding
+        group.name
+        for group in user.groups.all()
+        if staff.ROLE_BY_GROUP[group.name] not in roles_with_assignment
     ]
     return ", ".join(names) or "Aucun rôle en cours"
 
 
 class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
-    model = RoleHolding
+    model = RoleAssignment
     permission_required = "manage"
     header_icon = "group"
     page_title = "Équipe"
@@ -108,9 +111,9 @@ class StaffAccountView(BaseStaffView):
         return super().get_context_data(**kwargs) | {
             "account": account,
             "roles": describe_roles(account),
-            "holdings": [
-                (holding, holding.end_on is None or holding.end_on > timezone.localdate())
-                for holding in account.role_holdings.all()
+            "assignments": [
+                (assignment, assignment.end_on is None or assignment.end_on > timezone.localdate())
+                for assignment in account.role_assignments.all()
             ],
             "may_act": account.pk != self.request.user.pk
             and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account)),

@@ -1,4 +1,4 @@
-"""Wagtail's user and group views, extended to keep role holdings and the security log in step."""
+"""Wagtail's user and group views, extended to keep role assignments and the security log in step."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -57,13 +57,13 @@ class EditView(AtomicUserFormMixin, users.EditView):
         return form
 
     def save_instance(self):
-        """End the RoleHolding of each unticked role, or it would restore the group within a minute."""
+        """End the RoleAssignment of each unticked role, or it would restore the group within a minute."""
         previous_roles = staff.get_roles_from_groups(self.object)
         user = super().save_instance()
-        for holding in user.role_holdings.active().filter(
+        for assignment in user.role_assignments.active().filter(
             role__in=previous_roles - staff.get_roles_from_groups(user)
         ):
-            staff.end_role(holding=holding, by=self.request.user)
+            staff.end_role(assignment=assignment, by=self.request.user)
         return user
 
 

@@ -26,7 +26,7 @@ class Command(BaseCommand):
                 path=file,
                 departments=departments,
                 file_date=date,
-                progress=(lambda counts: self.stdout.write(f"{counts.lines} lignes…"))
+                progress=(lambda counts: self.stdout.write(f"{counts.line_count} lignes…"))
                 if verbosity > 1
                 else None,
             )
@@ -34,6 +34,7 @@ class Command(BaseCommand):
             raise CommandError(str(error)) from None
         self.stdout.write(
             f"Fichier RPPS du {load.file_date:%d/%m/%Y} : "
-            f"{format_thousands(load.kept)} professionnels gardés, "
-            f"{format_thousands(load.lines)} lignes lues, {format_thousands(load.unreadable)} illisibles."
+            f"{format_thousands(load.professional_count)} professionnels gardés, "
+            f"{format_thousands(load.line_count)} lignes lues, "
+            f"{format_thousands(load.unreadable_count)} illisibles."
         )

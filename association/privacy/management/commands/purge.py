@@ -17,7 +17,7 @@ class Command(BaseCommand):
     def handle(self, **options):
         if options["dry_run"]:
             for expired in get_expired_rows():
-                self.stdout.write(f"{expired.rule.label} ({expired.period}) : {expired.number}")
+                self.stdout.write(f"{expired.rule.label} ({expired.period}) : {expired.row_count}")
             return
         purge_run = purge()
         for code, number in (purge_run.counts if purge_run else {}).items():

@@ -41,7 +41,7 @@ class Passkey:
         signature = self.secret.sign(data + client_data.hash, ec.ECDSA(SHA256()))
         return self._sent(client_data, authenticatorData=data, signature=signature)
 
-    def _sent(self, said, **response):
+    def _sent(self, overrides, **response):
         credential_id = websafe_encode(self.number)
         encoded = {name: websafe_encode(value) for name, value in response.items()}
         return {
@@ -49,7 +49,7 @@ class Passkey:
             "rawId": credential_id,
             "type": "public-key",
             "clientExtensionResults": {"credProps": {"rk": True}},
-            "response": {"clientDataJSON": websafe_encode(said), "userHandle": self.holder, **encoded},
+            "response": {"clientDataJSON": websafe_encode(overrides), "userHandle": self.holder, **encoded},
         }
 
 
@@ -58,8 +58,8 @@ def get_registration_challenge(client):
     return client.get(ADD).context["js_data"]["creation_options"]["publicKey"]["challenge"]
 
 
-def add(client, passkey, **said):
-    credential = passkey.created(get_registration_challenge(client), **said)
+def add(client, passkey, **overrides):
+    credential = passkey.created(get_registration_challenge(client), **overrides)
     return client.post(ADD, {"name": "Clé", "passwordless": "on", "credential": json.dumps(credential)})
 
 

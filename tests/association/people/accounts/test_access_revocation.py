@@ -42,7 +42,7 @@ def test_change_user_permission_does_not_open_user_edit_view(client, staff):
 
 def test_reverting_death_keeps_account_closed_by_administrator(staff):
     administrator, person = staff(Role.NETWORK_ADMINISTRATOR), factories.person(user=factories.UserFactory())
-    departures.record_departure(person=person, because=Person.Gone.DIED, on=factories.today())
+    departures.record_departure(person=person, reason=Person.DepartureReason.DIED, on=factories.today())
     close_account(user=reopen_account(user=person.user, by=administrator), by=administrator)
     departures.cancel_departure(person=person)
     assert not User.objects.get(pk=person.user_id).is_active

@@ -68,7 +68,7 @@ def test_staff_cannot_change_own_name_in_preferences(client, staff):
 def test_former_staff_keep_own_name_rather_than_linked_record_name(client, staff):
     user = staff(Role.MEMBERSHIP_ADMINISTRATOR, email=ADDRESS, first_name="Max", last_name="Invité")
     factories.person(first_name="Odile", last_name="Marty", user=user)
-    end_role(holding=user.role_holdings.get(), by=staff(Role.NETWORK_ADMINISTRATOR))
+    end_role(assignment=user.role_assignments.get(), by=staff(Role.NETWORK_ADMINISTRATOR))
     sign_in(client, user)
     assert shown() == "Max Invité"
 

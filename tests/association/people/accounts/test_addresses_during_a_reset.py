@@ -19,7 +19,9 @@ def read_then_reset(staff, **fields):
     user = UserFactory()
     user.emailaddress_set.create(email=HIS, **fields)
     stale_email = EmailAddress.objects.select_related("user").get(email=HIS)
-    recover_account(user=user, theirs=[user.email], by=staff(Role.NETWORK_ADMINISTRATOR), intruded=True)
+    recover_account(
+        user=user, confirmed_addresses=[user.email], by=staff(Role.NETWORK_ADMINISTRATOR), is_compromised=True
+    )
     return stale_email
 
 

@@ -28,22 +28,22 @@ def reset(client, email):
     return client.post("/compte/password/reset/", {"email": email})
 
 
-DOORS = {"sign-in": sign_in, "sign-up": sign_up, "reset": reset}
+ENTRY_POINTS = {"sign-in": sign_in, "sign-up": sign_up, "reset": reset}
 
 
-@pytest.fixture(params=DOORS)
-def door(request, site, settings):
+@pytest.fixture(params=ENTRY_POINTS)
+def entry_point(request, site, settings):
     settings.PASSWORD_HASHERS = ["tests.association.people.accounts.hashers.CountingHasher"]
     settings.ACCOUNT_RATE_LIMITS = False
     UserFactory(email=KNOWN)
-    return DOORS[request.param]
+    return ENTRY_POINTS[request.param]
 
 
-def get_observable_responses(door, email):
+def get_observable_responses(entry_point, email):
     """Return the status, length and headers of each response in the redirect chain, then the cookie names."""
     client = Client()
     client.get("/compte/login/")
-    response = door(client, email)
+    response = entry_point(client, email)
     pages = [response]
     while response.status_code == 302:
         response = client.get(response.headers["Location"])
@@ -65,16 +65,16 @@ def strip_random_tokens(text, email):
     return re.sub(r"nonce-[\w+/=-]+", "", text).replace(email, "")
 
 
-def test_responses_are_identical_for_known_and_unknown_emails(door):
-    assert get_observable_responses(door, KNOWN) == get_observable_responses(door, UNKNOWN)
+def test_responses_are_identical_for_known_and_unknown_emails(entry_point):
+    assert get_observable_responses(entry_point, KNOWN) == get_observable_responses(entry_point, UNKNOWN)
 
 
-def test_hash_and_message_counts_match_for_known_and_unknown_emails(door):
+def test_hash_and_message_counts_match_for_known_and_unknown_emails(entry_point):
     """Hashing dominates sign-in time, so equal hash counts give equal response times."""
     hash_counts, message_counts = {}, {}
     for email in (KNOWN, UNKNOWN):
         before = CountingHasher.worked
-        door(Client(), email)
+        entry_point(Client(), email)
         hash_counts[email] = CountingHasher.worked - before
         message_counts[email] = Message.objects.filter(address=email).count()
     assert hash_counts[KNOWN] == hash_counts[UNKNOWN]

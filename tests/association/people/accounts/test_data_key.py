@@ -26,10 +26,10 @@ NEW = "the data key drawn after a leak"
 
 @pytest.fixture
 def change_key(settings):
-    """Return a function that replaces DATA_KEY; with `kept=True` the old key becomes a fallback."""
+    """Return a function that replaces DATA_KEY; with `keeps_old_key=True` the old key becomes a fallback."""
 
-    def change(*, kept):
-        settings.DATA_KEY, settings.DATA_KEY_FALLBACKS = NEW, [settings.DATA_KEY] if kept else []
+    def change(*, keeps_old_key):
+        settings.DATA_KEY, settings.DATA_KEY_FALLBACKS = NEW, [settings.DATA_KEY] if keeps_old_key else []
 
     return change
 
@@ -45,7 +45,7 @@ def test_second_factors_are_reencrypted_and_need_only_new_key(site, settings, ch
     user = UserFactory()
     activate_totp(user)
     recovery = give_recovery_codes(user)
-    change_key(kept=True)
+    change_key(keeps_old_key=True)
     assert sign_in_with_totp_code(user, recovery[0])
     call_command("rotate_key")
     assert "2 second(s) facteur(s)" in capsys.readouterr().out
@@ -57,7 +57,7 @@ def test_second_factors_are_reencrypted_and_need_only_new_key(site, settings, ch
 def test_unreadable_totp_secret_keeps_recovery_codes(site, change_key):
     user = UserFactory()
     activate_totp(user)
-    change_key(kept=False)
+    change_key(keeps_old_key=False)
     recovery = give_recovery_codes(user)
     client = Client()
     sign_in(client, user)
@@ -73,7 +73,7 @@ def test_unreadable_recovery_codes_are_regenerated(site, change_key):
     sign_in(client, user)
     activate_totp(user)
     give_recovery_codes(user)
-    change_key(kept=False)
+    change_key(keeps_old_key=False)
     client.post("/compte/reauthenticate/", {"password": "un mot de passe de test", "next": CODES})
     for path in (f"{CODES}download/", CODES):
         assert client.get(path).headers["Location"] == f"{CODES}generate/"
@@ -85,7 +85,7 @@ def test_unreadable_recovery_codes_are_regenerated(site, change_key):
 def test_undecryptable_factors_are_reported_then_removed_on_request(site, change_key, capsys):
     user = UserFactory()
     activate_totp(user)
-    change_key(kept=False)
+    change_key(keeps_old_key=False)
     call_command("rotate_key")
     assert "1 second(s) facteur(s) ne se lisent avec aucune clé" in capsys.readouterr().out
     assert user.authenticator_set.exists()
@@ -96,7 +96,7 @@ def test_undecryptable_factors_are_reported_then_removed_on_request(site, change
 
 def test_opt_out_survives_key_rotation(change_key):
     suppress(address="non@exemple.invalid", reason="objection")
-    change_key(kept=True)
+    change_key(keeps_old_key=True)
     assert get_suppression_reason("non@exemple.invalid") == "objection"
     suppress(address="jamais@exemple.invalid", reason="objection")
     assert get_suppression_reason("jamais@exemple.invalid") == "objection"
@@ -108,7 +108,7 @@ def test_unmatchable_opt_outs_raise_an_error(change_key, monkeypatch):
 
     suppress(address="non@exemple.invalid", reason="objection")
     check_suppression_key()
-    change_key(kept=False)
+    change_key(keeps_old_key=False)
     with pytest.raises(BusinessRuleError, match="DATA_KEY_FALLBACKS"):
         check_suppression_key()
     with pytest.raises(BusinessRuleError):

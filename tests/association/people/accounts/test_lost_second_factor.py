@@ -47,7 +47,9 @@ def test_administrator_removes_factor_after_identity_check(client, staff, collea
     client.post(url)
     assert second_factors(colleague) == {"totp", "recovery_codes"}
 
-    page = client.post(url, {"recognised": "on", "theirs": colleague.email}, follow=True)
+    page = client.post(
+        url, {"is_identity_checked": "on", "confirmed_addresses": colleague.email}, follow=True
+    )
     assert "Second facteur : non" in shown(page)
     assert second_factors(colleague) == set()
     assert "est réinitialisé" in mailed(colleague.email)[0].subject
@@ -88,7 +90,9 @@ def test_professional_access_is_reset_from_detail_page(client, site, staff):
     reauthenticate(client)
     url = f"/admin/equipe/{professional.user.pk}/second-facteur/"
     assert url in shown(client.get(f"/admin/person/inspect/{professional.pk}/"))
-    page = client.post(url, {"recognised": "on", "theirs": professional.user.email}, follow=True)
+    page = client.post(
+        url, {"is_identity_checked": "on", "confirmed_addresses": professional.user.email}, follow=True
+    )
     assert second_factors(professional.user) == set()
     assert page.wsgi_request.path == f"/admin/person/inspect/{professional.pk}/"
 
@@ -121,7 +125,7 @@ def test_intruder_cannot_return_through_added_email(office, colleague, made_main
     colleague.emailaddress_set.create(email=THIEF, verified=True, primary=made_main)
     url = f"/admin/equipe/{colleague.pk}/second-facteur/"
     assert THIEF in shown(office.get(url))
-    office.post(url, {"recognised": "on", "theirs": own_email})
+    office.post(url, {"is_identity_checked": "on", "confirmed_addresses": own_email})
 
     Client().post("/compte/password/reset/", {"email": THIEF})
     assert "est retirée" in mailed(THIEF)[0].subject
@@ -129,24 +133,26 @@ def test_intruder_cannot_return_through_added_email(office, colleague, made_main
     assert any("est réinitialisé" in message.subject for message in mailed(own_email))
     record.refresh_from_db()
     assert (record.emails.get().address, record.user.email) == (own_email, own_email)
-    assert record.handed_back_at, "the personal links that he was sent end"
+    assert record.links_revoked_at, "the personal links that he was sent end"
 
 
 def test_reset_refuses_foreign_email_or_actor_of_insufficient_rank(colleague, florence, staff):
     colleague.emailaddress_set.create(email=THIEF, verified=True)
     for actor, email_to_keep in ((florence, florence.email), (staff(Role.NEWSLETTER_MANAGER), THIEF)):
         with pytest.raises(BusinessRuleError):
-            recover_account(user=colleague, theirs=[email_to_keep], by=actor)
+            recover_account(user=colleague, confirmed_addresses=[email_to_keep], by=actor)
     assert get_sign_in_addresses(colleague) == {colleague.email, THIEF}
     assert mailed(colleague.email) == []
 
 
-@pytest.mark.parametrize("intruded", [False, True])
-def test_links_are_revoked_after_intrusion_but_not_lost_phone(colleague, florence, intruded):
+@pytest.mark.parametrize("is_compromised", [False, True])
+def test_links_are_revoked_after_intrusion_but_not_lost_phone(colleague, florence, is_compromised):
     record = person(email=colleague.email, user=colleague)
-    recover_account(user=colleague, theirs=[colleague.email], intruded=intruded, by=florence)
+    recover_account(
+        user=colleague, confirmed_addresses=[colleague.email], is_compromised=is_compromised, by=florence
+    )
     record.refresh_from_db()
-    assert bool(record.handed_back_at) is intruded
+    assert bool(record.links_revoked_at) is is_compromised
 
 
 def test_reset_without_factor_disables_password_and_revokes_invitations(florence, staff):
@@ -154,7 +160,9 @@ def test_reset_without_factor_disables_password_and_revokes_invitations(florence
     invitation = invite(
         email=THIEF, first_name="", last_name="Intrus", roles=[Role.TRAINING_MANAGER], by=victim
     )
-    assert not recover_account(user=victim, theirs=[victim.email], by=florence).has_usable_password()
+    assert not recover_account(
+        user=victim, confirmed_addresses=[victim.email], by=florence
+    ).has_usable_password()
     invitation.refresh_from_db()
     assert invitation.revoked_at
 

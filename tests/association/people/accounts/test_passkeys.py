@@ -113,14 +113,14 @@ def test_removed_passkey_is_refused(passkey, user):
 
 
 @pytest.mark.parametrize(
-    "said",
+    "credential_json",
     [None, 1, "x", [], {}, {"response": 1}, {"response": {}}, {"response": {"userHandle": "AAAA"}},
      {"id": "a", "rawId": "a", "type": "public-key", "response": {"userHandle": 3}}],
 )  # fmt: skip
-def test_malformed_credential_redirects_without_server_error(site, said):
+def test_malformed_credential_redirects_without_server_error(site, credential_json):
     client = Client()
     get_sign_in_challenge(client)
-    assert send(client, said).status_code == 302
+    assert send(client, credential_json).status_code == 302
 
 
 @pytest.mark.parametrize("field", ["userHandle", "authenticatorData", "signature", "clientDataJSON"])

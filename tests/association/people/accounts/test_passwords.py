@@ -56,7 +56,7 @@ def test_staff_password_must_be_longer(staff):
 
 
 @pytest.mark.parametrize(
-    ("says", "is_called"),
+    ("user_agent", "expected_name"),
     [
         (
             "Mozilla/5.0 (Windows NT 10.0) AppleWebKit/537.36 Chrome/140 Safari/537.36 Edg/140",
@@ -72,5 +72,5 @@ def test_staff_password_must_be_longer(staff):
         ("", "Appareil inconnu"),
     ],
 )
-def test_browser_names_are_recognised(says, is_called):
-    assert describe_device(says) == is_called
+def test_browser_names_are_recognised(user_agent, expected_name):
+    assert describe_device(user_agent) == expected_name

@@ -274,7 +274,7 @@ class TestLinkingExistingAccount:
 
 class TestRefusedIdentities:
     @pytest.mark.parametrize(
-        ("said", "why"),
+        ("claim_overrides", "why"),
         [
             ({"SubjectRefPro": {"exercices": []}}, "pas d’exercice"),
             ({"SubjectRefPro": {}}, "pas d’exercice"),
@@ -291,9 +291,9 @@ class TestRefusedIdentities:
             ({"SubjectNameID": "8997000244٥٠"}, "pas valable"),
         ],
     )
-    def test_identity_without_professional_claims_is_refused(self, client, service, said, why):
+    def test_identity_without_professional_claims_is_refused(self, client, service, claim_overrides, why):
         account()
-        service.userinfo = said
+        service.userinfo = claim_overrides
         assert_psc_callback_refused(client, authorize_at_psc(client), why)
 
 

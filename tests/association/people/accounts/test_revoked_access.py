@@ -41,9 +41,9 @@ def test_role_removed_by_superuser_is_not_restored(superuser):
     assert not user.groups.exists()
 
 
-@pytest.mark.parametrize("act", ["edit", "delete"])
-def test_role_group_cannot_be_modified(superuser, act):
-    url = reverse(f"wagtailusers_groups:{act}", args=[Group.objects.get(name=ROLE.label).pk])
+@pytest.mark.parametrize("action", ["edit", "delete"])
+def test_role_group_cannot_be_modified(superuser, action):
+    url = reverse(f"wagtailusers_groups:{action}", args=[Group.objects.get(name=ROLE.label).pk])
     assert "celui d’un rôle" in superuser.post(url, {"name": "Autre"}, follow=True).text
     assert Group.objects.filter(name=ROLE.label).exists()
 
@@ -53,7 +53,7 @@ def test_revoking_role_cancels_its_invitation(florence):
     invitation = invitations.invite(
         email=user.email, first_name="A", last_name="M", roles=[ROLE], by=florence
     )
-    team.end_role(holding=team.grant_role(user=user, role=ROLE, by=florence), by=florence)
+    team.end_role(assignment=team.grant_role(user=user, role=ROLE, by=florence), by=florence)
     invitation.refresh_from_db()
     assert invitation.revoked_at
 
@@ -114,12 +114,14 @@ def test_copy_view_cannot_overwrite_account(superuser):
     assert "/copy/" not in superuser.get("/admin/users/").text
 
 
-@pytest.mark.parametrize(("act", "kind"), [("edit", "account_edited"), ("delete", "role_ended")])
-def test_security_log_names_user_whose_group_changed(superuser, act, kind):
+@pytest.mark.parametrize(("action", "kind"), [("edit", "account_edited"), ("delete", "role_ended")])
+def test_security_log_names_user_whose_group_changed(superuser, action, kind):
     user, form = factories.UserFactory(), {"name": "Invités"}
     for part in ("page", "image", "document", "collection"):
         form |= {f"{part}_permissions-{count}_FORMS": 0 for count in ("TOTAL", "INITIAL")}
-    superuser.post(reverse(f"wagtailusers_groups:{act}", args=[user.groups.create(name="Invités").pk]), form)
+    superuser.post(
+        reverse(f"wagtailusers_groups:{action}", args=[user.groups.create(name="Invités").pk]), form
+    )
     assert SecurityEvent.objects.filter(user=user, kind=kind).exists()
 
 

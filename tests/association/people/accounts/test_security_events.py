@@ -160,7 +160,7 @@ def test_administrators_are_notified_of_reopened_administrator_account(site, sta
 
 def test_removal_from_role_group_is_logged(staff):
     user = staff(Role.TRAINING_MANAGER)
-    user.role_holdings.all().delete()
+    user.role_assignments.all().delete()
     user.groups.clear()
     assert get_event_kinds(user) == [Kind.ROLE_GIVEN, Kind.ROLE_ENDED]
     assert not team.get_expired_role_groups(user)

@@ -231,12 +231,12 @@ class TestInvitationLifecycle:
         assert not User.objects.filter(email=ADDRESS).exists()
         assert "L’invitation est faite." in shown(invite(office))
 
-    @pytest.mark.parametrize("act", ["renvoyer", "annuler"])
-    def test_accepted_invitation_allows_no_further_action(self, office, act):
+    @pytest.mark.parametrize("action", ["renvoyer", "annuler"])
+    def test_accepted_invitation_allows_no_further_action(self, office, action):
         invite(office)
         pk = get_pending_invitation().pk
         accept()
-        page = office.post(f"/admin/equipe/invitations/{pk}/{act}/")
+        page = office.post(f"/admin/equipe/invitations/{pk}/{action}/")
         assert "déjà été acceptée" in shown(page)
 
     @pytest.mark.parametrize("fate", ["lowered", "closed", "deleted"])
@@ -244,7 +244,7 @@ class TestInvitationLifecycle:
         invite(office)
         other = staff(Role.NETWORK_ADMINISTRATOR)
         if fate == "lowered":
-            team.end_role(holding=florence.role_holdings.get(), by=other)
+            team.end_role(assignment=florence.role_assignments.get(), by=other)
         elif fate == "closed":
             team.close_account(user=florence, by=other)
         else:
@@ -302,7 +302,7 @@ class TestInvitationPermissions:
         client.force_login(owner)
         reauthenticate(client)
         assert "rang est plus élevé" in accept(client=client).text
-        assert not owner.role_holdings.exists()
+        assert not owner.role_assignments.exists()
 
 
 def test_invitation_is_logged_with_ids_only(office, florence):

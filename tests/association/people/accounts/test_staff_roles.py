@@ -51,7 +51,7 @@ class TestRoleScreens:
         assert client.get("/admin/").status_code == 302
 
     def test_ending_role_notifies_user(self, office, louis):
-        office.post(reverse("staff_end_role", args=[louis.role_holdings.get().pk]))
+        office.post(reverse("staff_end_role", args=[louis.role_assignments.get().pk]))
         assert Message.objects.get(address=louis.email).subject == "Un de vos rôles a pris fin"
 
     def test_role_is_granted_with_end_date(self, office, louis):
@@ -68,31 +68,31 @@ class TestRoleScreens:
         with time_machine.travel("2026-06-20 10:00"):
             client.force_login(florence)
             reauthenticate(client)
-            holding = louis.role_holdings.get()
-            page = client.post(f"/admin/equipe/roles/{holding.pk}/terminer/", follow=True)
+            assignment = louis.role_assignments.get()
+            page = client.post(f"/admin/equipe/roles/{assignment.pk}/terminer/", follow=True)
             assert "Le rôle est terminé." in shown(page)
             assert "Aucun rôle en cours" in shown(page)
             assert not can_access_back_office(louis)
 
     def test_ending_role_and_closing_account_require_reauthentication(self, client, florence, louis):
         client.force_login(florence)
-        for action in (f"roles/{louis.role_holdings.get().pk}/terminer", f"{louis.pk}/fermer"):
+        for action in (f"roles/{louis.role_assignments.get().pk}/terminer", f"{louis.pk}/fermer"):
             assert "reauthenticate" in client.post(f"/admin/equipe/{action}/").url
         assert can_access_back_office(louis)
 
     def test_role_granted_by_mistake_can_be_ended_the_same_day(self, office, louis):
         office.post(f"/admin/equipe/{louis.pk}/role/", {"role": ADMINISTRATOR})
         assert team.get_user_rank(louis) == 2
-        holding = louis.role_holdings.get(role=ADMINISTRATOR)
-        office.post(f"/admin/equipe/roles/{holding.pk}/terminer/")
+        assignment = louis.role_assignments.get(role=ADMINISTRATOR)
+        office.post(f"/admin/equipe/roles/{assignment.pk}/terminer/")
         assert team.get_roles(louis) == {MANAGER}
         assert team.get_user_rank(louis) == 1
 
     def test_ending_only_role_on_its_first_day_redirects_to_team(self, office, site):
         hired = factories.UserFactory()
         team.grant_role(user=hired, role=MANAGER, by=None)
-        holding = hired.role_holdings.get()
-        page = office.post(f"/admin/equipe/roles/{holding.pk}/terminer/", follow=True)
+        assignment = hired.role_assignments.get()
+        page = office.post(f"/admin/equipe/roles/{assignment.pk}/terminer/", follow=True)
         assert (page.status_code, "Le rôle est terminé." in shown(page)) == (200, True)
 
     def test_an_account_is_closed_then_opened_again(self, office, louis):
@@ -109,8 +109,8 @@ class TestRoleScreens:
         assert "Ses sessions se ferment, et un message l’en avertit." in shown(
             office.get(f"/admin/equipe/{louis.pk}/fermer/")
         )
-        holding = louis.role_holdings.get()
-        page = shown(office.get(f"/admin/equipe/roles/{holding.pk}/terminer/"))
+        assignment = louis.role_assignments.get()
+        page = shown(office.get(f"/admin/equipe/roles/{assignment.pk}/terminer/"))
         assert "Louis Fabre perd dès maintenant les droits de ce rôle." in page
 
     def test_business_rule_error_is_shown_on_page(self, office, louis):
@@ -158,7 +158,7 @@ def get_account_actions(user, by):
         partial(team.close_account, user=user, by=by),
         partial(team.reopen_account, user=user, by=by),
         partial(team.grant_role, user=user, role=Role.NEWSLETTER_MANAGER, by=by),
-        partial(team.end_role, holding=user.role_holdings.get(), by=by),
+        partial(team.end_role, assignment=user.role_assignments.get(), by=by),
     ]
 
 
@@ -182,7 +182,7 @@ class TestRanks:
 
     def test_former_administrator_cannot_close_accounts(self, florence, louis, staff):
         with time_machine.travel("2026-06-16 10:00"):
-            team.end_role(holding=florence.role_holdings.get(), by=staff(ADMINISTRATOR))
+            team.end_role(assignment=florence.role_assignments.get(), by=staff(ADMINISTRATOR))
             with pytest.raises(BusinessRuleError):
                 team.close_account(user=louis, by=florence)  # Uses her stale instance.
 
@@ -205,9 +205,9 @@ class TestTheLastAdministrator:
     def test_administrators_cannot_remove_each_other(self, florence, staff):
         """When two administrators end each other's role, the second attempt fails."""
         other = staff(ADMINISTRATOR)
-        team.end_role(holding=other.role_holdings.get(), by=florence)
+        team.end_role(assignment=other.role_assignments.get(), by=florence)
         with pytest.raises(BusinessRuleError):
-            team.end_role(holding=florence.role_holdings.get(), by=other)
+            team.end_role(assignment=florence.role_assignments.get(), by=other)
         with pytest.raises(BusinessRuleError):
             team.close_account(user=florence, by=other)
         assert team.get_user_rank(florence) == 2
@@ -229,7 +229,7 @@ class TestRoleEndDate:
 
     @pytest.fixture
     def ending(self, louis):
-        louis.role_holdings.update(start_on=date(2026, 1, 1), end_on=date(2026, 6, 20))
+        louis.role_assignments.update(start_on=date(2026, 1, 1), end_on=date(2026, 6, 20))
         return louis
 
     @pytest.mark.parametrize(
@@ -260,7 +260,7 @@ class TestRoleEndDate:
 
     def test_a_role_is_not_ended_in_the_past(self, florence, louis):
         with pytest.raises(BusinessRuleError, match="passé"):
-            team.end_role(holding=louis.role_holdings.get(), by=florence, on=date(2026, 1, 1))
+            team.end_role(assignment=louis.role_assignments.get(), by=florence, on=date(2026, 1, 1))
 
     def test_reopening_account_does_not_restore_expired_role(self, ending, florence):
         team.close_account(user=ending, by=florence)
@@ -272,7 +272,7 @@ class TestRoleEndDate:
 def test_each_action_is_logged_with_its_author(florence, louis):
     with time_machine.travel("2026-06-16 10:00"):
         team.grant_role(user=louis, role=Role.NEWSLETTER_MANAGER, by=florence)
-        team.end_role(holding=louis.role_holdings.get(role=MANAGER), by=florence)
+        team.end_role(assignment=louis.role_assignments.get(role=MANAGER), by=florence)
         team.close_account(user=louis, by=florence)
         team.reopen_account(user=louis, by=florence)
     entries = AuditEntry.objects.for_instance(louis).filter(user=florence)
@@ -291,6 +291,8 @@ def test_granting_role_requires_reauthentication(client, florence, staff):
     assert client.get(page).url.startswith("/compte/reauthenticate/")
     assert "Rien n’est enregistré" in shown(client.post(page, {"role": Role.TRAINING_MANAGER}, follow=True))
     reauthenticate(client, then=page)
-    assert colleague.role_holdings.count() == 1, "what a thief sent meanwhile is not done with her password"
+    assert colleague.role_assignments.count() == 1, (
+        "what a thief sent meanwhile is not done with her password"
+    )
     client.post(page, {"role": Role.TRAINING_MANAGER})
-    assert colleague.role_holdings.count() == 2
+    assert colleague.role_assignments.count() == 2

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
-from association.people.models import RoleHolding, User
+from association.people.models import RoleAssignment, User
 from association.people.rules import staff_ranks
 from association.people.services import staff as team
 from cms.backoffice.roles import Role, sync_roles
@@ -31,9 +31,9 @@ ACTIONS = st.lists(
 
 
 class TestGroupsFollowHoldings(TestCase):
-    @given(acts=ACTIONS, looked_at=DAYS)
+    @given(actions=ACTIONS, looked_at=DAYS)
     @few_examples
-    def test_groups_match_current_roles_after_any_actions(self, acts, looked_at):
+    def test_groups_match_current_roles_after_any_actions(self, actions, looked_at):
         sync_roles()
         superuser = User.objects.create(email="florence@reseau.invalid", is_superuser=True)
         user = User.objects.create(email="louis@reseau.invalid")
@@ -41,7 +41,7 @@ class TestGroupsFollowHoldings(TestCase):
         original = dated.today, team.today
         dated.today = team.today = lambda: clock[0]
         try:
-            for action, role, delay_days, duration_days in acts:
+            for action, role, delay_days, duration_days in actions:
                 clock[0] += timedelta(days=delay_days // 3)
                 with suppress(BusinessRuleError):
                     self.do(
@@ -55,15 +55,15 @@ class TestGroupsFollowHoldings(TestCase):
         finally:
             dated.today, team.today = original
 
-    def do(self, act, user, by, role, start, length):
+    def do(self, action, user, by, role, start, length):
         end = start + timedelta(days=length) if length is not None else None
-        if act == "grant":
+        if action == "grant":
             team.grant_role(user=user, role=role, by=by, start_on=start, end_on=end)
-        elif act == "end" and (holding := user.role_holdings.filter(role=role).first()):
-            team.end_role(holding=holding, by=by, on=start)
-        elif act == "close":
+        elif action == "end" and (assignment := user.role_assignments.filter(role=role).first()):
+            team.end_role(assignment=assignment, by=by, on=start)
+        elif action == "close":
             team.close_account(user=user, by=by)
-        elif act == "reopen":
+        elif action == "reopen":
             team.reopen_account(user=user, by=by)
         else:
             team.sync_groups(user=user)
@@ -72,16 +72,18 @@ class TestGroupsFollowHoldings(TestCase):
         """Sync the groups, then assert that they match today's roles; a closed account has none."""
         user.refresh_from_db()
         team.sync_all_groups()
-        current_roles = {Role(holding.role).label for holding in user.role_holdings.all() if holding.holds()}
+        current_roles = {
+            Role(assignment.role).label for assignment in user.role_assignments.all() if assignment.holds()
+        }
         groups = set(user.groups.values_list("name", flat=True))
         assert groups == (current_roles if user.is_active else set())
 
     def never_twice(self, user):
-        """Assert that no two holdings of the same role overlap."""
-        for holding, other in product(RoleHolding.objects.filter(user=user), repeat=2):
-            if holding.pk < other.pk and holding.role == other.role:
-                assert (holding.end_on and holding.end_on <= other.start_on) or (
-                    other.end_on and other.end_on <= holding.start_on
+        """Assert that no two assignments of the same role overlap."""
+        for assignment, other in product(RoleAssignment.objects.filter(user=user), repeat=2):
+            if assignment.pk < other.pk and assignment.role == other.role:
+                assert (assignment.end_on and assignment.end_on <= other.start_on) or (
+                    other.end_on and other.end_on <= assignment.start_on
                 )
 
 

@@ -146,7 +146,7 @@ def test_site_representative_cannot_access_legal_entity(client, person, hospital
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"phone": "123456"}, "10 chiffres"),
         ({"postcode": "ABC"}, "5 chiffres"),
@@ -156,10 +156,10 @@ def test_site_representative_cannot_access_legal_entity(client, person, hospital
         ({}, "Rien ne change"),
     ],
 )
-def test_invalid_value_shows_field_error(client, person, mine, hospital, changes, said):
+def test_invalid_value_shows_field_error(client, person, mine, hospital, changes, message):
     page = client.post(organisation_url(hospital, "proposer/"), form_data(hospital, **changes))
     assert page.status_code == 200
-    assert said in shown(page)
+    assert message in shown(page)
     assert not ChangeProposal.objects.exists()
 
 

@@ -127,14 +127,14 @@ def test_adding_interest_keeps_previous_one(client, person):
 
 
 @pytest.mark.parametrize(
-    ("fields", "said"),
+    ("fields", "message"),
     [
         ({"liens-0-end_on": "2024-01-01"}, "La fin vient après le début"),
         ({"liens-TOTAL_FORMS": 0}, "Ajoutez au moins un lien"),
     ],
 )
-def test_inconsistent_declaration_is_rejected(client, person, fields, said):
-    assert said in client.post("/espace/interets/declarer/", paper_form_data(**fields)).text
+def test_inconsistent_declaration_is_rejected(client, person, fields, message):
+    assert message in client.post("/espace/interets/declarer/", paper_form_data(**fields)).text
     assert not InterestDeclaration.objects.exists()
 
 

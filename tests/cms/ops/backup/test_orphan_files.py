@@ -57,7 +57,7 @@ def test_cleanup_needs_confirmation_when_no_file_is_referenced():
 def test_scan_needed_to_undo_merge_is_kept():
     name = written("signatures/charte.pdf", storages["private"])
     merge_record = merge(
-        model="people.Person", kept_id=factories.person().pk, absorbed_id=factories.person().pk, user=None
+        model="people.Person", survivor_id=factories.person().pk, absorbed_id=factories.person().pk, user=None
     )
     journal_entry = {"act": "drop", "model": "membership.signature", "pk": 1, "before": {"scan": name}}
     with in_two_days():

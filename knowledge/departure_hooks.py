@@ -5,7 +5,7 @@ from knowledge.guidelines.services.review_requests import withdraw_request
 from knowledge.models import GuidelineReview
 
 
-class PendingReviewsEnding(DepartureHandler):
+class PendingReviewsDepartureHandler(DepartureHandler):
     code = "reviews"
 
     def held_by(self, person):
@@ -14,7 +14,7 @@ class PendingReviewsEnding(DepartureHandler):
         rows = rows.select_related("page__standing")
         return [row for row in rows if row.version == row.page.standing.next_number]
 
-    def vacant(self, person):
+    def describe_vacancies(self, person):
         return [f"{row.get_stage_display()}, « {row.page.title} »" for row in self.held_by(person)]
 
     def end(self, person, on, user):
@@ -22,4 +22,4 @@ class PendingReviewsEnding(DepartureHandler):
             withdraw_request(standing=review.page.standing, review=review, user=user)
 
 
-register(PendingReviewsEnding())
+register(PendingReviewsDepartureHandler())

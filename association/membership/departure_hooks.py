@@ -8,11 +8,13 @@ from cms.core.errors import BusinessRuleError
 VACANCY_LABELS = {"holder": "plus de représentant titulaire"}
 
 
-class EndOfRepresentations(TermDepartureHandler):
+class RepresentativeDepartureHandler(TermDepartureHandler):
     def check_place(self, row):
         memberships = Membership.objects.filter(organisation=row.organisation_id)
         if memberships.exists() and not memberships.open().exists():
             raise BusinessRuleError("Son adhésion a pris fin depuis.")
 
 
-register(EndOfRepresentations("representatives", representatives, VACANCY_LABELS, votes=True))
+register(
+    RepresentativeDepartureHandler("representatives", representatives, VACANCY_LABELS, carries_vote=True)
+)

@@ -6,10 +6,10 @@ from association.people.departure_handlers import DepartureHandler, register
 from training.catalogue.models import Course, CourseSession, Trainer
 
 
-class EndOfTeaching(DepartureHandler):
+class TrainerDepartureHandler(DepartureHandler):
     code = "teaching"
 
-    def vacant(self, person):
+    def describe_vacancies(self, person):
         upcoming = CourseSession.objects.not_cancelled().filter(starts_at__gt=timezone.now())
         courses = Course.objects.filter(team__trainer__person=person, sessions__in=upcoming).distinct()
         return [f"Intervenir dans « {course} »" for course in courses]
@@ -17,9 +17,9 @@ class EndOfTeaching(DepartureHandler):
     def end(self, person, on, user):
         return Trainer.objects.filter(person=person, in_use=True).update(in_use=False)
 
-    def give_back(self, person, kept, user):
+    def restore(self, person, undo_data, user):
         Trainer.objects.filter(person=person).update(in_use=True)
         return []
 
 
-register(EndOfTeaching())
+register(TrainerDepartureHandler())

@@ -25,5 +25,5 @@ def get_guest_invitations(person: Person) -> QuerySet[Participant]:
     return rows.select_related("meeting")
 
 
-register(TermDepartureHandler("seats", mandates, {"holder": "plus de titulaire"}, votes=True))
+register(TermDepartureHandler("seats", mandates, {"holder": "plus de titulaire"}, carries_vote=True))
 register(InvitationDepartureHandler("guest_of_bodies", get_guest_invitations))

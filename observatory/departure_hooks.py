@@ -4,10 +4,10 @@ from association.people.departure_handlers import DepartureHandler, register
 from observatory.models import Lesson, Sentinel
 
 
-class ObservatoryEnding(DepartureHandler):
+class ObservatoryDepartureHandler(DepartureHandler):
     code = "observatory"
 
-    def vacant(self, person):
+    def describe_vacancies(self, person):
         sentinels = Sentinel.objects.active().filter(person=person).select_related("organisation")
         lessons = Lesson.objects.open().filter(responsible=person)
         return [
@@ -16,4 +16,4 @@ class ObservatoryEnding(DepartureHandler):
         ]
 
 
-register(ObservatoryEnding())
+register(ObservatoryDepartureHandler())

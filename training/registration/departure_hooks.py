@@ -6,13 +6,13 @@ from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import withdraw_registrations
 
 
-class RegistrationsEnding(DepartureHandler):
+class RegistrationsDepartureHandler(DepartureHandler):
     code = "registrations"
 
     def held_by(self, person):
         return Registration.objects.filter(person=person, state__in=State.ahead())
 
-    def lines(self, person):
+    def describe(self, person):
         registrations = self.held_by(person).select_related("session__course")
         return [f"Inscription à « {registration.session} »" for registration in registrations]
 
@@ -20,4 +20,4 @@ class RegistrationsEnding(DepartureHandler):
         withdraw_registrations(self.held_by(person), user=user)
 
 
-register(RegistrationsEnding())
+register(RegistrationsDepartureHandler())

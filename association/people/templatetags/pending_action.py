@@ -22,7 +22,7 @@ ACTION_LABELS_BY_URL_NAME = {
 
 
 @register.simple_tag(takes_context=True)
-def awaited_act(context: template.Context) -> str:
+def pending_action(context: template.Context) -> str:
     """Describe in French the action that awaits reauthentication in this session, or return ""."""
     state = context["request"].session.get(STATE_SESSION_KEY)
     if state is None:

@@ -11,12 +11,12 @@ if TYPE_CHECKING:
     from association.people.models import Person
 
 
-class BoardCoordinationEnding(DepartureHandler):
+class BoardCoordinationDepartureHandler(DepartureHandler):
     code = "boards"
 
-    def vacant(self, person: Person) -> list[str]:
+    def describe_vacancies(self, person: Person) -> list[str]:
         boards = TumorBoard.objects.running().filter(coordinator=person).select_related("organisation")
         return [f"Coordination de « {board} »" for board in boards]
 
 
-register(BoardCoordinationEnding())
+register(BoardCoordinationDepartureHandler())

@@ -5,10 +5,10 @@ from newsletter.audiences.models import Wish
 from newsletter.audiences.services.preferences import record_preference
 
 
-class NewslettersEnding(DepartureHandler):
+class NewslettersDepartureHandler(DepartureHandler):
     code = "letters"
 
-    def lines(self, person):
+    def describe(self, person):
         return ["Lettres du réseau"]
 
     def end(self, person, on, user):
@@ -16,9 +16,9 @@ class NewslettersEnding(DepartureHandler):
         opt_out = record_preference(who=person, letter=None, wants=False, source=Wish.Source.STAFF, user=user)
         return None if opt_out.pk in existing_ids else opt_out.pk
 
-    def give_back(self, person, kept, user):
-        Wish.objects.filter(pk=kept, person=person).delete()
+    def restore(self, person, undo_data, user):
+        Wish.objects.filter(pk=undo_data, person=person).delete()
         return []
 
 
-register(NewslettersEnding())
+register(NewslettersDepartureHandler())

@@ -26,7 +26,7 @@ class AffiliationDepartureHandler(DepartureHandler):
         rows = person.affiliations.filter(ends_after_q(today()))
         return rows.select_related("organisation")
 
-    def lines(self, person):
+    def describe(self, person):
         return [str(affiliation) for affiliation in self.held_by(person)]
 
     def end(self, person, on, user):
@@ -39,9 +39,9 @@ class AffiliationDepartureHandler(DepartureHandler):
                 affiliation.delete()
         return undo_data
 
-    def give_back(self, person, kept, user):
+    def restore(self, person, undo_data, user):
         # No affiliation can be added to a departed person, so the restored rows cannot conflict.
-        for pk, values in kept:
+        for pk, values in undo_data:
             Affiliation(pk=pk, **deserialize_values(Affiliation, values) | {"person_id": person.pk}).save()
         return []
 
@@ -55,16 +55,16 @@ class AccountDepartureHandler(DepartureHandler):
     code = "account"
 
     def end(self, person, on, user):
-        if person.gone_because == Person.Gone.DIED and person.user and person.user.is_active:
+        if person.departure_reason == Person.DepartureReason.DIED and person.user and person.user.is_active:
             staff.deactivate_account(person.user, user)
             return person.user_id
         return None
 
-    def give_back(self, person, kept, user):
+    def restore(self, person, undo_data, user):
         # If the account has since been given a role, or reopened and closed again, only a staff manager may
         # reopen it.
         if (
-            person.user_id == kept
+            person.user_id == undo_data
             and not staff.get_rank_if_active(person.user)
             and not self.was_reopened(person)
         ):
@@ -93,7 +93,7 @@ class QueuedEmailDepartureHandler(DepartureHandler):
             .exclude(kind__in=kinds.get_warning_codes())
         )
 
-    def lines(self, person):
+    def describe(self, person):
         count = self.held_by(person).count()
         return [format_count(count, "message en attente")] if count else []
 

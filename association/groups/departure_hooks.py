@@ -29,16 +29,16 @@ def get_pending_invitations(person: Person) -> QuerySet[Invitee]:
     return Invitee.objects.filter(person=person, meeting__state__in=pending_states).select_related("meeting")
 
 
-class OpenActionsEnding(DepartureHandler):
+class OpenActionsDepartureHandler(DepartureHandler):
     """The person's open actions. They are only listed, because the group decides who takes them over."""
 
     code = "group_actions"
 
-    def vacant(self, person: Person) -> list[str]:
+    def describe_vacancies(self, person: Person) -> list[str]:
         rows = Action.objects.filter(owner=person, done_on=None, dropped_on=None).select_related("group")
         return [f"« {row} », {row.group}" for row in rows]
 
 
 register(TermDepartureHandler("group_roles", roles, {"lead": "plus d’animateur"}))
 register(InvitationDepartureHandler("guest_of_groups", get_pending_invitations))
-register(OpenActionsEnding())
+register(OpenActionsDepartureHandler())
