@@ -27,7 +27,7 @@ def get_postcode_department(postcode: str) -> str:
     In Corsica, postcodes that start with 200 or 201 are in the southern department, 2A.
     """
     if postcode.startswith("20"):
-        return "2A" if postcode[2] in "01" else "2B"
+        return "2A" if postcode.startswith(("200", "201")) else "2B"
     return postcode[:3] if postcode.startswith(("97", "98")) else postcode[:2]
 
 

@@ -15,6 +15,7 @@ from association.organisations.rules.duplicates import (
     score_organisation_pair,
 )
 from association.organisations.rules.name_words import normalise_organisation_name
+from association.organisations.rules.places import get_postcode_department
 from association.records.names import normalize_for_search
 
 COLUMNS = (
@@ -58,7 +59,7 @@ def build_features_from_row(row: dict) -> OrganisationFeatures:
         names=frozenset(words for name in names if name and (words := get_significant_words(name))),
         town=expand_town_name(normalize_for_search(row["city"])),
         postcode=row["postcode"],
-        department=row["department"] or row["postcode"][:2],
+        department=row["department"] or get_postcode_department(row["postcode"]),
         street=normalize_for_search(row["street"]),
         phone="".join(digit for digit in row["phone"] if digit.isdigit()),
         email=row["email"].lower(),

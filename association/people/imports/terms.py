@@ -125,15 +125,15 @@ class TermFormat(RecordFormat):
             values = {name: getattr(record, self._attname(name)) for name in fields}
             self.model.objects.filter(pk=record.pk).update(**values)
 
-    def entries(self, one, columns, trace):
+    def entries(self, write, columns, trace):
         """Yield the same audit entries as the equivalent back-office actions."""
-        terms, row = self.terms, one.row
-        if one.before is None:
+        terms, row = self.terms, write.row
+        if write.before is None:
             changes = {name: [None, row.values[name]] for name in (terms.role, "start_on")}
-            yield trace.entry(one.record, terms.designated, line=row.line, changes=changes)
+            yield trace.entry(write.record, terms.designated, line=row.line, changes=changes)
         else:
-            yield trace.entry(one.record, terms.corrected, line=row.line, changes=row.changes)
-        for other, before in one.also.items():
+            yield trace.entry(write.record, terms.corrected, line=row.line, changes=row.changes)
+        for other, before in write.also.items():
             changes = {"end_on": [before["end_on"], row.values["start_on"]]}
             yield trace.entry(other, terms.ended, line=row.line, changes=changes)
 

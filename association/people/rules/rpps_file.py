@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from association.organisations.rules.places import get_postcode_department
 from association.people.rules.rpps import clean_rpps
 
 SEPARATOR = "|"
@@ -80,10 +81,7 @@ class Activity:
 
 def get_workplace_department(cells: Mapping[str, str]) -> str:
     """Return the workplace's department code, falling back on its postcode, or "" if it has neither."""
-    if cells["department"]:
-        return cells["department"]
-    postcode = cells["postcode"]
-    return postcode[:3] if postcode.startswith(("97", "98")) else postcode[:2]
+    return cells["department"] or get_postcode_department(cells["postcode"])
 
 
 def parse_activity_line(

@@ -68,7 +68,9 @@ def process_load(load_pk: int) -> None:
                 stream=stream,
                 departments=department_codes(),
                 file_date=load.file_date,
-                progress=lambda counts: RppsLoad.objects.filter(pk=load_pk).update(lines=counts.line_count),
+                progress=lambda counts: RppsLoad.objects.filter(pk=load_pk).update(
+                    line_count=counts.line_count
+                ),
             )
     except BusinessRuleError as error:
         mark_load_failed(load_pk, str(error))
@@ -103,7 +105,7 @@ def mark_load_failed(load_pk: int, error: str) -> None:
     load = RppsLoad.objects.filter(pk=load_pk, status__in=(Status.WAITING, Status.READING)).first()
     if load:
         load.error = error
-        _finish(load, Status.FAILED, RppsLoadCounts(lines=load.line_count))
+        _finish(load, Status.FAILED, RppsLoadCounts(line_count=load.line_count))
 
 
 @transaction.atomic

@@ -9,7 +9,7 @@ from association.people.models import Affiliation, Person
 from cms.backoffice.roles import Role
 from tests import factories
 
-pytestmark = pytest.expected_hash.django_db
+pytestmark = pytest.mark.django_db
 
 
 def compare(survivor, absorbed, kind="personnes"):
@@ -40,7 +40,7 @@ def test_highest_scoring_pairs_come_first(staffer, suspect):
     ]
 
 
-@pytest.expected_hash.parametrize(
+@pytest.mark.parametrize(
     ("kind", "make"), [("personnes", factories.person), ("organisations", factories.OrganisationFactory)]
 )
 def test_the_queue_of_each_kind_shows_many_pairs(staffer, suspect, kind, make):

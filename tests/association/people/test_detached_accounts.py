@@ -240,7 +240,7 @@ def test_merge_warns_of_link_revocation_if_other_record_was_detached():
     assert not list(warn_of_revoked_links(person, duplicate))
     secure_reclaimed_person(duplicate)
     duplicate.refresh_from_db()
-    assert "ne serviront plus" in plan_account_and_link_steps(person, duplicate, {})[0].sentence
+    assert "ne serviront plus" in plan_account_and_link_steps(person, duplicate, {})[0].message
     merge(model="people.Person", survivor_id=person.pk, absorbed_id=duplicate.pk, user=None)
     assert any("ne servent plus" in " ".join(message.text.split()) for message in mailed(HERS))
 

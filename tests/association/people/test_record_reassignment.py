@@ -30,7 +30,7 @@ from observatory.sentinels.services import appoint_sentinel
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
 from tests.association.people.test_declarations import LINK
-from tests.association.people.test_import_people import EVA, get_refusal_message
+from tests.association.people.test_import_people import EVA, get_error_message
 from tests.cms.mail.reading import mailed
 from tests.training import making
 from tests.training.registration.conftest import course as course
@@ -120,7 +120,7 @@ def test_erased_record_cannot_be_reassigned(staff_client, eva):
     assert "ne se modifie plus" in administrator.post(f"/admin/person/edit/{eva.pk}/", follow=True).text
     with pytest.raises(BusinessRuleError, match="effacée"):
         merged(with_account(HIS), eva)
-    assert "Cette fiche est effacée" in get_refusal_message(**EVA | {"Référence": eva.reference})
+    assert "Cette fiche est effacée" in get_error_message(**EVA | {"Référence": eva.reference})
     assert eva.declarations.get().declarant_email_hash == ""
 
 

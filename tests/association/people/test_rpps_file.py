@@ -76,6 +76,11 @@ def test_only_the_departments_of_the_network_are_kept():
     assert set(RppsEntry.objects.values_list("last_name", flat=True)) == {"LE GOFF", "SANS"}
 
 
+def test_corsican_workplace_without_department_is_placed_by_its_postcode():
+    load(line(**ANNE, department="", postcode="20000"), departments=("2A",))
+    assert RppsEntry.objects.get().last_name == "LE GOFF"
+
+
 def test_emails_and_phone_numbers_are_not_stored():
     load(line(**ANNE, email="secret@exemple.invalid", phone="0561999999"))
     stored = str(list(RppsEntry.objects.values()))

@@ -14,7 +14,7 @@ from cms.mail.message_queue import message_queue
 from cms.mail.sender import drain
 from cms.ops.logs import JSONFormatter
 from tests.association.people.accounts.doing import reauthenticate, sign_up
-from tests.association.people.test_declarations import paper_form_data
+from tests.association.people.test_declarations import signed_form_data
 from tests.cms.mail.reading import link_in, mailed
 
 pytestmark = pytest.mark.django_db
@@ -43,7 +43,7 @@ def run_user_journeys(client, administrator):
     client.post("/espace/profil/adresses/", {"address": "autre.zzcanari@hopital.invalid"})
     client.post("/espace/consentements/", {"purpose": "surveys", "given": "yes"})
     link = {"liens-0-company": COMPANY, "liens-0-subject": "zzcanari"}
-    client.post("/espace/interets/declarer/", paper_form_data(**link))
+    client.post("/espace/interets/declarer/", signed_form_data(**link))
     client.post("/espace/fiche-publique/", {"published": "on", "presentation": "zzcanari"})
     client.post("/compte/reauthenticate/", {"password": NEW_PASSWORD})
     assert COMPANY in client.get("/espace/donnees/telecharger/").content.decode()

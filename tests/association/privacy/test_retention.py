@@ -57,7 +57,7 @@ def get_due_rows(code):
 def test_every_rule_has_reason_and_matches_nothing_in_empty_database():
     for due_purge in get_expired_rows():
         assert due_purge.rule.label and due_purge.rule.basis, due_purge.rule.code
-        assert due_purge.number == 0, due_purge.rule.code
+        assert due_purge.row_count == 0, due_purge.rule.code
 
 
 def test_every_required_retention_period_is_declared():
@@ -294,7 +294,7 @@ def test_a_second_purge_finds_nothing(clock):
     declare_interests(person=person, nothing_to_declare=True, source="space")
     advance_clock(clock, months=40)
     assert purge().counts
-    assert [due_purge.rule.code for due_purge in get_expired_rows() if due_purge.number] == []
+    assert [due_purge.rule.code for due_purge in get_expired_rows() if due_purge.row_count] == []
     assert purge() is None
     assert Purge.objects.count() == 1
 

@@ -13,7 +13,7 @@ from association.people.services.declarations import declare_interests
 from cms.backoffice.roles import Role
 from tests import factories
 from tests.association.people.accounts.doing import reauthenticate
-from tests.association.people.test_declarations import paper_form_data
+from tests.association.people.test_declarations import signed_form_data
 from tests.cms.mail.reading import mailed
 
 pytestmark = pytest.mark.django_db
@@ -106,7 +106,7 @@ def test_consents_are_answered_and_withdrawn(client, person):
 
 
 def test_declaration_of_interests_is_valid_for_a_year(client, person):
-    assert client.post("/espace/interets/declarer/", paper_form_data()).status_code == 302
+    assert client.post("/espace/interets/declarer/", signed_form_data()).status_code == 302
     declaration = InterestDeclaration.objects.get()
     assert declaration.links.get().company == "Laboratoire d’essai"
     assert declaration.valid_until.year == declaration.declared_on.year + 1
@@ -120,7 +120,7 @@ def test_no_interests_are_declared_in_one_click(client, person):
 
 
 def test_adding_interest_keeps_previous_one(client, person):
-    page = client.post("/espace/interets/declarer/", paper_form_data() | {"add": ""}).text
+    page = client.post("/espace/interets/declarer/", signed_form_data() | {"add": ""}).text
     assert "Lien n° 2" in page
     assert "Laboratoire d’essai" in page
     assert not InterestDeclaration.objects.exists()
@@ -134,7 +134,7 @@ def test_adding_interest_keeps_previous_one(client, person):
     ],
 )
 def test_inconsistent_declaration_is_rejected(client, person, fields, message):
-    assert message in client.post("/espace/interets/declarer/", paper_form_data(**fields)).text
+    assert message in client.post("/espace/interets/declarer/", signed_form_data(**fields)).text
     assert not InterestDeclaration.objects.exists()
 
 
