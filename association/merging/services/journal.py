@@ -19,9 +19,9 @@ class Journal:
     """A recorder that writes rows and appends an undo entry for each one."""
 
     def __init__(self) -> None:
-        self.entries = []
-        self._watched = {}
-        self._covering = set()
+        self.entries: list[dict] = []
+        self._watched: dict[tuple[str, int], tuple[str, ...] | None] = {}
+        self._covering: set[tuple[str, int]] = set()
 
     def change(
         self, rows: Sequence[Model], values: dict[str, object], *, watched: tuple[str, ...] | None = None
@@ -33,7 +33,7 @@ class Journal:
         for row in rows:
             before = serialize_row(row, values)
             self.entries.append(
-                {"act": CHANGE, "model": model._meta.label_lower, "pk": row.pk, "before": before}
+                {"action": CHANGE, "model": model._meta.label_lower, "pk": row.pk, "before": before}
             )
             self._watched[model._meta.label_lower, row.pk] = watched
         model._base_manager.filter(pk__in=[row.pk for row in rows]).update(**values)
@@ -42,7 +42,7 @@ class Journal:
         """Delete a row. See steps.Drop for into and covered_by."""
         label = row._meta.label_lower
         self._covering |= {(label, covering_row.pk) for covering_row in covered_by}
-        entry = {"act": DROP, "model": label, "pk": row.pk, "before": serialize_row(row)}
+        entry = {"action": DROP, "model": label, "pk": row.pk, "before": serialize_row(row)}
         self.entries.append(entry | ({"into": into.pk} if into else {}))
         self._watched.pop((label, row.pk), None)
         # If the replacing row is later changed or deleted, an undo would restore data removed on purpose.
@@ -52,7 +52,7 @@ class Journal:
 
     def add(self, row: Model) -> None:
         row.save(force_insert=True)
-        self.entries.append({"act": ADD, "model": row._meta.label_lower, "pk": row.pk})
+        self.entries.append({"action": ADD, "model": row._meta.label_lower, "pk": row.pk})
         self._watched[row._meta.label_lower, row.pk] = None
 
     def get_row_hashes(self) -> list[list]:
@@ -94,11 +94,15 @@ def revert_entries(entries: list[dict], *, missing: Collection[tuple[str, object
 
 def _get_batch_key(entry: dict) -> tuple:
     """Return a key that groups entries with the same action, model and previous values."""
-    before = entry.get("before")
+    before = entry.get("before", {})
     return (
-        entry["act"],
+        entry["action"],
         entry["model"],
-        (tuple(sorted(before.items())) if entry["act"] == CHANGE and _has_only_scalars(before) else before),
+        (
+            tuple(sorted(before.items()))
+            if entry["action"] == CHANGE and _has_only_scalars(before)
+            else before
+        ),
     )
 
 
@@ -110,10 +114,12 @@ def clear_missing_references(
     model: type[Model], values: dict[str, object], missing: Collection[tuple[str, object]]
 ) -> dict[str, object]:
     """Return the values with the foreign keys to deleted rows set to None, as the deletion would have."""
-    fields = {field.attname: field for field in model._meta.concrete_fields}
+    labels = {
+        field.attname: field.remote_field.model._meta.label_lower
+        for field in model._meta.concrete_fields
+        if field.remote_field
+    }
     return {
-        name: None
-        if fields[name].remote_field and (fields[name].related_model._meta.label_lower, value) in missing
-        else value
+        name: None if name in labels and (labels[name], value) in missing else value
         for name, value in values.items()
     }

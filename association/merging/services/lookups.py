@@ -8,15 +8,17 @@ from django.contrib.contenttypes.models import ContentType
 from django.db.models import Exists, Model, OuterRef, QuerySet, TextField
 from django.db.models.functions import Cast
 
-from association.merging.models import Merge, Suspicion
+from association.merging.models import Merge, PossibleDuplicate
 from association.merging.registry import Mergeable, get_mergeables
 from association.merging.services.journal import DROP
 
 
-def get_suspicions(mergeable: Mergeable, state: str = Suspicion.State.WAITING) -> QuerySet[Suspicion]:
+def get_possible_duplicates(
+    mergeable: Mergeable, state: str = PossibleDuplicate.State.WAITING
+) -> QuerySet[PossibleDuplicate]:
     """Return a model's pairs in a given state, highest score first, if both records still exist."""
     records = mergeable.model._base_manager
-    return Suspicion.objects.filter(
+    return PossibleDuplicate.objects.filter(
         Exists(records.filter(pk=OuterRef("first_id"))),
         Exists(records.filter(pk=OuterRef("second_id"))),
         content_type=ContentType.objects.get_for_model(mergeable.model),
@@ -47,15 +49,15 @@ def _get_absorbing_pk(model: type[Model], key: int) -> int | None:
     active_merges = Merge.objects.filter(
         content_type=ContentType.objects.get_for_model(model), undone_at=None
     )
-    return active_merges.filter(absorbed_id=key).values_list("kept_id", flat=True).first()
+    return active_merges.filter(absorbed_id=key).values_list("survivor_id", flat=True).first()
 
 
 def _get_replacing_pk(model: type[Model], key: int) -> int | None:
     """Find a row's replacement in the journals. They last a year, longer than any link to such a row."""
     label = model._meta.label_lower
-    journals = Merge.objects.filter(undone_at=None).annotate(said=Cast("journal", TextField()))
-    for journal in journals.filter(said__contains='"into"').values_list("journal", flat=True):
-        for entry in journal["entries"]:
+    journals = Merge.objects.filter(undone_at=None).annotate(journal_text=Cast("journal", TextField()))
+    for journal in journals.filter(journal_text__contains='"into"').values_list("journal", flat=True):
+        for entry in journal["entries"] if journal else ():
             if "into" in entry and (entry["model"], entry["pk"]) == (label, key):
                 return entry["into"]
     return None
@@ -63,15 +65,17 @@ def _get_replacing_pk(model: type[Model], key: int) -> int | None:
 
 def iter_absorbed_records(model: type[Model]) -> Iterator[tuple[int, dict]]:
     """Yield (surviving pk, {column: former value}) for each absorbed record whose journal still exists."""
-    merges = Merge.objects.filter(content_type=ContentType.objects.get_for_model(model), undone_at=None)
-    merges = merges.values_list("absorbed_id", "kept_id", "journal")
-    merged_into = {absorbed: kept for absorbed, kept, _ in merges}
-    for absorbed, kept, journal in merges:
-        while kept in merged_into:
-            kept = merged_into[kept]
+    content_type = ContentType.objects.get_for_model(model)
+    merges = Merge.objects.filter(content_type=content_type, undone_at=None).values_list(
+        "absorbed_id", "survivor_id", "journal"
+    )
+    merged_into = {absorbed: survivor for absorbed, survivor, _ in merges}
+    for absorbed, survivor, journal in merges:
+        while survivor in merged_into:
+            survivor = merged_into[survivor]
         for entry in journal["entries"] if journal else ():
-            if (entry["act"], entry["model"], entry["pk"]) == (DROP, model._meta.label_lower, absorbed):
-                yield kept, entry["before"]
+            if (entry["action"], entry["model"], entry["pk"]) == (DROP, model._meta.label_lower, absorbed):
+                yield survivor, entry["before"]
 
 
 def get_absorbed_pks(record: Model) -> list[int]:
@@ -81,10 +85,12 @@ def get_absorbed_pks(record: Model) -> list[int]:
     active_merges = Merge.objects.filter(
         content_type=ContentType.objects.get_for_model(type(record)), undone_at=None
     )
-    absorbed_ids, latest = set(), {record.pk}
+    absorbed_ids: set[int] = set()
+    latest = {record.pk}
     while latest:
         latest = (
-            set(active_merges.filter(kept_id__in=latest).values_list("absorbed_id", flat=True)) - absorbed_ids
+            set(active_merges.filter(survivor_id__in=latest).values_list("absorbed_id", flat=True))
+            - absorbed_ids
         )
         absorbed_ids |= latest
     return sorted(absorbed_ids)
@@ -97,11 +103,16 @@ def order_by_completeness(mergeable: Mergeable, first: Model, second: Model) -> 
     fields; older.
     """
 
-    def weight(record):
+    def weight(record: Model) -> tuple:
         # Fields that the site fills in itself, such as what remains to be confirmed, do not count.
         fields = [field for field in mergeable.model._meta.concrete_fields if field.editable]
         filled = sum(getattr(record, field.attname) not in (None, "") for field in fields)
-        return (mergeable.credit(record), getattr(record, "user_id", None) is not None, filled, -record.pk)
+        return (
+            mergeable.verification_rank(record),
+            getattr(record, "user_id", None) is not None,
+            filled,
+            -record.pk,
+        )
 
     return (first, second) if weight(first) >= weight(second) else (second, first)
 

@@ -32,18 +32,22 @@ class OrganisationNameIndex:
     """
 
     def __init__(self) -> None:
-        self._labels, self._signs = {}, {}
-        self._certain, self._by_word, self._by_town = defaultdict(set), defaultdict(set), defaultdict(set)
+        self._labels, self._features = {}, {}
+        self._by_exact_name, self._by_word, self._by_town = (
+            defaultdict(set),
+            defaultdict(set),
+            defaultdict(set),
+        )
         former_names = _get_former_names()
         for values in Organisation.objects.values_list(*COLUMNS).order_by().iterator():
             row = dict(zip(COLUMNS, values, strict=True))
             pk, features = row["pk"], build_features_from_row(row)
             features = replace(features, names=features.names | former_names[pk])
-            self._signs[pk] = features
+            self._features[pk] = features
             self._labels[pk] = ", ".join(filter(None, (row["display_name"], row["city"])))
             self._by_town[features.town].add(pk)
             for name_key in get_exact_name_keys(features):
-                self._certain[name_key].add(pk)
+                self._by_exact_name[name_key].add(pk)
             for word in _get_index_words(features):
                 self._by_word[word].add(pk)
 
@@ -59,10 +63,10 @@ class OrganisationNameIndex:
         matches = {
             pk
             for pk in self._get_exact_matches(features)
-            if can_be_same_organisation(features, self._signs[pk])
+            if can_be_same_organisation(features, self._features[pk])
         }
-        matches = [pk for pk in matches if self._signs[pk].parent not in matches]
-        return matches[0] if len(matches) == 1 else None
+        top_level = [pk for pk in matches if self._features[pk].parent not in matches]
+        return top_level[0] if len(top_level) == 1 else None
 
     def find_similar(self, features: OrganisationFeatures, min_score: int = MIN_DUPLICATE_SCORE) -> list[int]:
         """Return the primary keys of up to MAX_SUGGESTIONS similar organisations, best match first."""
@@ -73,25 +77,27 @@ class OrganisationNameIndex:
                 if len(pks := self._by_word.get(word, ())) <= MAX_ORGANISATIONS_PER_WORD
             )
         )
-        scores = {key: score_organisation_pair(features, self._signs[key])[0] for key in candidates}
+        scores = {key: score_organisation_pair(features, self._features[key])[0] for key in candidates}
         similar = [key for key, score in scores.items() if score >= min_score]
-        return sorted(similar, key=lambda key: (-scores[key], bool(self._signs[key].parent), key))[
+        return sorted(similar, key=lambda key: (-scores[key], bool(self._features[key].parent), key))[
             :MAX_SUGGESTIONS
         ]
 
     def find_in_town(self, features: OrganisationFeatures) -> list[int]:
         """Return the ids of the organisations in the same town, or [] if there are too many to list."""
         pks = self._by_town.get(features.town, ()) if features.town else ()
-        return sorted(pks, key=self._labels.get) if len(pks) <= MAX_SUGGESTIONS else []
+        return sorted(pks, key=lambda pk: self._labels[pk]) if len(pks) <= MAX_SUGGESTIONS else []
 
     def _get_exact_matches(self, features: OrganisationFeatures) -> set[int]:
         town = frozenset(features.town.split())
-        return {pk for name in features.names for pk in self._certain.get((features.town, name - town), ())}
+        return {
+            pk for name in features.names for pk in self._by_exact_name.get((features.town, name - town), ())
+        }
 
 
 def _get_former_names() -> defaultdict[int, frozenset]:
     """Return primary key → the names of the organisations that were merged into that one."""
-    names_by_pk = defaultdict(frozenset)
+    names_by_pk: defaultdict[int, frozenset] = defaultdict(frozenset)
     for pk, absorbed_values in iter_absorbed_records(Organisation):
         names = {name: absorbed_values[name] for name in ("name", "display_name", "short_name")}
         names_by_pk[pk] |= build_features_from_input(**names).names

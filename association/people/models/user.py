@@ -3,12 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from typing import TYPE_CHECKING
 
 from django.contrib.auth.models import AbstractUser, BaseUserManager
 from django.db import models
 from django.db.models.functions import Lower
 
 from cms.core.cleaners import canonical_email
+
+if TYPE_CHECKING:
+    from allauth.account.models import EmailAddress
+    from allauth.mfa.models import Authenticator
+    from allauth.socialaccount.models import SocialAccount
 
 #: The fields that decide who can sign in, and with which permissions.
 ACCESS_FIELDS = ("email", "password", "is_active", "is_superuser", "was_staff")
@@ -44,10 +50,15 @@ class User(AbstractUser):
     username = None
     email = models.EmailField("adresse e-mail", unique=True)
     #: Anybody can sign up under any name, so an unverified name is always displayed with a warning.
-    name_unchecked = models.BooleanField("nom non vérifié", default=False, editable=False)
+    is_name_unverified = models.BooleanField("nom non vérifié", default=False, editable=False)
     #: History pages show an account's current name, so the name of current or former staff is no longer
     #: synchronised with their Person.
     was_staff = models.BooleanField("a eu un rôle dans l’équipe", default=False, editable=False)
+
+    # The reverse relations from allauth's models, which mypy cannot infer.
+    emailaddress_set: models.Manager[EmailAddress]
+    socialaccount_set: models.Manager[SocialAccount]
+    authenticator_set: models.Manager[Authenticator]
 
     USERNAME_FIELD = "email"
     REQUIRED_FIELDS = []
@@ -72,7 +83,7 @@ class User(AbstractUser):
 
     def get_full_name(self):
         name = super().get_full_name()
-        return f"{name} {UNVERIFIED_NAME_SUFFIX}" if name and self.name_unchecked else name
+        return f"{name} {UNVERIFIED_NAME_SUFFIX}" if name and self.is_name_unverified else name
 
     def save(self, **options):
         """Save the account, leaving out the ACCESS_FIELDS that have not changed since it was loaded.

@@ -52,7 +52,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
         BusinessRuleError: The address needs no verification, or the daily limit is reached.
     """
     person = Person.objects.select_for_update(of=("self",)).get(pk=email.person_id)
-    if not email.awaits_proof:
+    if not email.awaits_verification:
         raise BusinessRuleError("Cette adresse n’a pas à être confirmée.")
     since = timezone.now() - timedelta(days=1)
     sent = Message.objects.filter(kind=VERIFICATION_EMAIL_KIND, recipient_id=person.pk, created_at__gte=since)
@@ -61,7 +61,7 @@ def send_verification_link(*, email: PersonEmail) -> None:
     queue_email(
         kind=VERIFICATION_EMAIL_KIND,
         to=email.address,
-        template="people/prove_address",
+        template="people/verify_email",
         context={"person": person, "token": EmailVerificationLink(email).token},
         recipient=person,
     )
@@ -70,15 +70,16 @@ def send_verification_link(*, email: PersonEmail) -> None:
 class EmailVerificationLink(PersonalLink):
     """The link that verifies an e-mail address. It becomes invalid if staff edit the address."""
 
+    target: PersonEmail
     purpose = SALT
     url_name = "espace_email_prove"
     max_age = VERIFICATION_LINK_MAX_AGE
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[PersonEmail]:
         return PersonEmail.objects.all()
 
-    def get_recipient(self):
+    def get_recipient(self) -> str:
         return self.target.address
 
 
@@ -109,7 +110,7 @@ def verify_person_email(*, person: Person, token: str, user: User) -> PersonEmai
     return email
 
 
-def get_allauth_verified_addresses(user: User | int) -> QuerySet:
+def get_allauth_verified_addresses(user: User | int | None) -> QuerySet:
     """Return the account's verified sign-in addresses, as a flat values_list() of strings."""
     return EmailAddress.objects.filter(user=user, verified=True).values_list("email", flat=True)
 

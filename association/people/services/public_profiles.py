@@ -81,7 +81,7 @@ def confirm_identity(*, person: Person, seen: str | None = None, user: User | No
     person.to_confirm = ""
     person.save(update_fields=["to_confirm", "updated_at"])
     audit.record(person, "people.recognise", user=user)
-    if person.user_id:
+    if person.user:
         account_names.sync_account_name(user=person.user)
     if person.preferred_email and get_published_profiles().filter(person=person).exists():
         queue_email(
@@ -101,7 +101,7 @@ def get_published_profiles() -> QuerySet[PublicProfile]:
     """
     consents = Consent.objects.filter(person=OuterRef("person"), purpose=ConsentPurpose.PUBLIC_PROFILE)
     latest_consent = Subquery(consents.order_by("-at", "-pk").values("given")[:1])
-    profiles = PublicProfile.objects.filter(published=True, person__to_confirm="", person__gone_on=None)
+    profiles = PublicProfile.objects.filter(published=True, person__to_confirm="", person__departed_on=None)
     return profiles.annotate(agreed=latest_consent).filter(agreed=True)
 
 

@@ -86,7 +86,7 @@ def load_recipient_token(
         return None
     must_check_email = (
         isinstance(subscriber, Contact)
-        or subscriber.handed_back_at
+        or subscriber.links_revoked_at
         or (not to_unsubscribe and merged_records.get_merged_pks(subscriber))
     )
     if must_check_email and email_hashes and not _owns_email(subscriber, email_hashes[0]):

@@ -21,7 +21,7 @@ def twice(db):
 
 
 def absorb(survivor, absorbed):
-    return merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
+    return merge(model=type(survivor), survivor_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 def meeting(group, **fields):
