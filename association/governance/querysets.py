@@ -29,7 +29,7 @@ class BodyQuerySet(models.QuerySet):
         seats = self.model._meta.get_field("seats").related_model.objects.active()
         seats = seats.filter(body=OuterRef("pk")).order_by()
 
-        def number(rows):
+        def number(rows: QuerySet) -> Coalesce:
             return Coalesce(Subquery(rows.values("body").annotate(n=Count("pk")).values("n")), 0)
 
         return self.annotate(seat_count=number(seats), filled_count=number(seats.filled()))

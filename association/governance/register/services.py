@@ -47,7 +47,7 @@ def add_register_entry(meeting: Meeting, content: bytes, *, user: User | None = 
         "number": number,
         "meeting": meeting.title,
         "day": day.isoformat(),
-        "approved_on": meeting.minutes_approved_on.isoformat(),
+        "approved_on": str(meeting.minutes_approved_on),
         "minutes": file_hash(content),
         "decisions": serialize_decisions(meeting),
     }

@@ -12,7 +12,7 @@ from association.governance.meetings.rules.meetings import (
     get_earliest_second_call,
 )
 from association.governance.meetings.services import attendance, convocation, proxies
-from association.governance.models import AgendaItem, Meeting, RuleSet
+from association.governance.models import AgendaItem, RuleSet
 from cms.core.errors import BusinessRuleError
 from tests.association.governance.making import (
     assembly,
@@ -28,7 +28,7 @@ AGENDA = [AgendaItem(kind="patients")]
 def blocking(*, sent_on, notice_days, on=DAY):
     rules = RuleSet(notice_days=notice_days, notice_article="article 15")
     remarks = get_agenda_and_notice_problems(
-        on=on, sent_on=sent_on, rules=rules, agenda=AGENDA, patients_speak=True
+        on=on, sent_on=sent_on, rules=rules, agenda=AGENDA, has_patients_slot=True
     )
     return [remark.text.replace("\u00a0", " ") for remark in remarks if remark.blocking]
 
@@ -52,7 +52,7 @@ def test_suggested_second_call_date_is_earliest_valid_date(ahead, notice_days, d
 
 def test_a_quarter_of_the_members_may_call_a_meeting_and_one_less_may_not():
     def said(requesters, rules):
-        return get_convener_error(Meeting(called_by="members", requesters=requesters), rules, members=57)
+        return get_convener_error("members", rules, requesters=requesters, members=57)
 
     assert said(15, RuleSet()) is None
     assert "15 sur 57" in said(14, RuleSet())

@@ -109,6 +109,9 @@ class Seat(Dated):
     )
     order = models.PositiveSmallIntegerField("ordre", default=0)
 
+    #: Prefetched by `with_people()`.
+    sitting: list[Mandate]
+
     objects = SeatQuerySet.as_manager()
 
     class Meta:

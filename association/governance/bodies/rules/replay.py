@@ -26,12 +26,12 @@ class AttendanceSnapshot:
     """
 
     members: Sequence[Member]
-    present: Mapping[Hashable, bool]
+    present: Mapping[int, bool]
     given: Sequence[GivenProxy]
-    entrusted: frozenset = frozenset()
-    advising: frozenset = frozenset()
+    entrusted: frozenset[int] = frozenset()
+    advising: frozenset[int] = frozenset()
     #: The organisation type by member key, for the members whose votes can depend on their type.
-    types: Mapping[Hashable, Hashable] = field(default_factory=dict)
+    types: Mapping[int, int | None] = field(default_factory=dict)
 
 
 def recount_quorum(snapshot: AttendanceSnapshot, statutes: Statutes, rule: QuorumRule) -> Quorum:

@@ -45,7 +45,7 @@ def get_seat_status(terms: Iterable[Term], on: date, *, belongs: bool = True) ->
     current = next((term for term in holders if term.covers(on)), None)
     if current is None:
         past = [term for term in holders if term.start_on <= on]
-        last = max(past, key=lambda term: term.end_on, default=None)
+        last = max(past, key=lambda term: term.end_on or date.max, default=None)
         return SeatStatus.VACANT if last is None or last.cut_short else SeatStatus.EXPIRED
     if not belongs:
         return SeatStatus.ORPHANED

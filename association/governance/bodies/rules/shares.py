@@ -17,7 +17,7 @@ class Share:
     denominator: int
     strict: bool = False
 
-    def __post_init__(self):
+    def __post_init__(self) -> None:
         if not 0 <= self.numerator <= self.denominator or self.denominator < 1:
             raise ValueError(f"not a part of a whole: {self.numerator}/{self.denominator}")
         # `strict` is ignored for 100%, which cannot be exceeded, and for 0, which means no requirement.
@@ -44,7 +44,7 @@ class Share:
             Fraction(self.numerator, self.denominator), f"{self.numerator}/{self.denominator}"
         )
 
-    def __str__(self):
+    def __str__(self) -> str:
         """Return the share in French, to be followed by « de »: « un quart », « la moitié plus un »."""
         return f"{self.part} plus un" if self.strict else self.part
 

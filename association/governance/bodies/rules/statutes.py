@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from django.db.models import TextChoices
 
 if TYPE_CHECKING:
-    from association.governance.models import DecisionRule
+    from association.governance.models import DecisionRule, RuleSet
 
 
 class VersionStatus(TextChoices):
@@ -48,8 +48,8 @@ class Statutes:
             says (circular 2007/357).
     """
 
-    rules: object
-    decisions: Sequence
+    rules: RuleSet
+    decisions: Sequence[DecisionRule]
     voices: Sequence[VoteWeight] = ()
     #: The vote weights of the organisation types that override those of the colleges.
     types: Sequence[VoteWeight] = ()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from association.governance.bodies.rules.statutes import Statutes, VoteWeight
 from association.governance.votes.rules.seat_allocation import ElectionMethod
@@ -88,12 +88,16 @@ class Change:
     after: Clause | None
 
     @property
+    def _clause(self) -> Clause:
+        return cast(Clause, self.after or self.before)
+
+    @property
     def key(self) -> str:
-        return (self.after or self.before).key
+        return self._clause.key
 
     @property
     def subject(self) -> str:
-        return (self.after or self.before).subject
+        return self._clause.subject
 
 
 def build_chapters(statutes: Statutes) -> list[Chapter]:
@@ -127,8 +131,8 @@ def compare_statutes(before: Statutes, after: Statutes) -> list[Change]:
     old, new = _index_clauses(before), _index_clauses(after)
     differences = []
     for key in [*new, *(key for key in old if key not in new)]:
-        heading, new_clause = new.get(key, (None, None))
-        former_heading, old_clause = old.get(key, (None, None))
+        heading, new_clause = new.get(key, ("", None))
+        former_heading, old_clause = old.get(key, ("", None))
         if old_clause != new_clause:
             differences.append(Change(heading or former_heading, old_clause, new_clause))
     return differences
@@ -258,7 +262,7 @@ def _describe_vote_weights(statutes: Statutes) -> Clause:
 
 def _format_weight_groups(voices: Sequence[VoteWeight], voter_noun: str) -> str:
     """Group names by weight: « Hôpitaux · CHU : chaque membre a 2 voix. Libéraux : … »"""
-    names = {}
+    names: dict[int, list[str]] = {}
     for entry in voices:
         names.setdefault(entry.number, []).append(entry.name)
     return " ".join(

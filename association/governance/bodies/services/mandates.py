@@ -6,6 +6,8 @@ a college, each represents a member of that college.
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from contextlib import AbstractContextManager
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -37,8 +39,8 @@ class MandateService(TermService):
     model = Mandate
     within = "seat"
     clashes = {
-        TermConflict.TAKEN: lambda one, other: one.role == other.role,
-        TermConflict.TWICE: lambda one, other: one.person == other.person,
+        TermConflict.TAKEN: lambda term, other: term.role == other.role,
+        TermConflict.TWICE: lambda term, other: term.person == other.person,
     }
     designated = "governance.seat_somebody"
     ended = "governance.end_mandate"
@@ -55,7 +57,7 @@ class MandateService(TermService):
     def is_superseded_by(self, other: Mandate, row: Mandate) -> bool:
         return other.kind == row.kind
 
-    def warning(self, place):
+    def warning(self, place: Seat) -> AbstractContextManager[None]:
         return notify_on_mandate_change(place)
 
     def end_locked(self, row: Mandate, on: date, user: User | None, reason: str = EndReason.REPLACED) -> None:
@@ -84,7 +86,7 @@ class MandateService(TermService):
         audit.record(seat, "governance.close_seat", user=user, changes={"end_on": [before, on]})
         return seat
 
-    def _refuse(self, row, changed):
+    def _refuse(self, row: Mandate, changed: Collection[str]) -> None:
         validate_seat_dates(row.seat, row.start_on, row.end_on)
         if row.pk is None or "organisation" in changed:
             validate_seat_college(row.seat, row.organisation, row.start_on)

@@ -117,7 +117,7 @@ def create_default_bodies(*, on: date) -> dict[Body.Kind, Body]:
 
 def get_proposed_rules(kind: str) -> tuple[dict, dict[str, dict]]:
     """Return the default rules of a kind of body, as (RuleSet values, {regime: DecisionRule values})."""
-    proposal = PROPOSALS.get(kind)
+    proposal = PROPOSALS.get(Kind(kind))
     values, decisions = (
         (proposal.rules, proposal.decisions) if proposal else (OTHER_RULES, {Regime.ORDINARY: HALF})
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Hashable
 from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING
@@ -22,7 +22,7 @@ from association.governance.bodies.rules.replay import (
 from association.governance.bodies.services.statutes import load_statutes
 from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule
 from association.governance.meetings.rules.quorum import Count, Quorum, QuorumRule, compute_quorum
-from association.governance.meetings.services.quorum import NO_COLLEGE
+from association.governance.meetings.services.quorum import get_college_names
 from association.governance.models import (
     EX_OFFICIO,
     Ballot,
@@ -83,9 +83,9 @@ def replay_meetings(body: Body, statutes: Statutes) -> list[PastMeeting]:
     It runs ten queries, whatever the number of meetings and members.
     """
     colleges = list(College.objects.all())
-    names = {college.pk: college.short_name for college in colleges} | {NO_COLLEGE: EX_OFFICIO}
-    held = body.meetings.filter(state__in=Meeting.State.over()).order_by("-starts_at", "-pk")
-    held = _prefetch_records(held)[:MAX_REPLAYED_MEETINGS]
+    names = get_college_names(colleges)
+    meetings = body.meetings.filter(state__in=Meeting.State.over()).order_by("-starts_at", "-pk")
+    held = _prefetch_records(meetings)[:MAX_REPLAYED_MEETINGS]
     votes = get_changed_decisions([meeting.pk for meeting in held], statutes)
     past_meetings = []
     for meeting in held:
@@ -107,9 +107,7 @@ def _prefetch_records(meetings: QuerySet[Meeting]) -> QuerySet[Meeting]:
         "rule_set__decision_rules",
         "rule_set__college_voices",
         "rule_set__type_voices",
-        Prefetch("participants", roll, to_attr="roll"),
-        "roll__presences",
-        "roll__given",
+        Prefetch("participants", roll.prefetch_related("presences", "given"), to_attr="roll"),
         Prefetch("stamps", QuorumStamp.objects.select_related("item").order_by("pk")),
     )
 
@@ -138,7 +136,9 @@ def _get_attendance_snapshot(meeting: Meeting, at: datetime) -> AttendanceSnapsh
     )
 
 
-def _replay_quorums(meeting: Meeting, before: Statutes, after: Statutes, names: dict) -> list[ReplayResult]:
+def _replay_quorums(
+    meeting: Meeting, before: Statutes, after: Statutes, names: dict[Hashable, str]
+) -> list[ReplayResult]:
     """Return one result for each regime that has a quorum record."""
     stamps_by_regime = defaultdict(list)
     for stamp in meeting.stamps.all():
@@ -152,7 +152,7 @@ def _replay_quorums(meeting: Meeting, before: Statutes, after: Statutes, names: 
 
 
 def _replay_regime_quorum(
-    stamps: list[QuorumStamp], meeting: Meeting, before: Statutes, after: Statutes, names: dict
+    stamps: list[QuorumStamp], meeting: Meeting, before: Statutes, after: Statutes, names: dict[Hashable, str]
 ) -> ReplayResult:
     part = stamps[0].get_regime_display()
     meeting_rule, new_rule = (statutes.decision(stamps[0].regime) for statutes in (before, after))
@@ -213,7 +213,7 @@ def _has_same_counting_rules(before: Statutes, after: Statutes, old: QuorumRule,
     )
 
 
-def _get_stamp_counts(stamp: QuorumStamp) -> tuple[Count, dict[str, Count]]:
+def _get_stamp_counts(stamp: QuorumStamp) -> tuple[Count, dict[Hashable, Count]]:
     """Return a quorum record's overall count, and its counts by college name (ex officio excluded)."""
     return Count(stamp.present, stamp.represented, stamp.required, stamp.entitled), {
         name: Count(*figures[:4]) for name, *figures in stamp.colleges if name != EX_OFFICIO
@@ -253,7 +253,11 @@ def _has_ended(end: datetime | None, at: datetime) -> bool:
 
 #: The number of characters of a resolution that are quoted, enough to recognise it.
 MAX_EXCERPT_LENGTH = 80
-OUTCOME_LABELS = {Outcome.ADOPTED: "adoptée", Outcome.REJECTED: "rejetée", Outcome.TIED: "à égalité des voix"}
+OUTCOME_LABELS: dict[str, str] = {
+    Outcome.ADOPTED: "adoptée",
+    Outcome.REJECTED: "rejetée",
+    Outcome.TIED: "à égalité des voix",
+}
 
 
 def get_changed_decisions(

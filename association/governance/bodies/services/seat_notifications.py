@@ -75,7 +75,7 @@ def notify_voting_right_changed(seat: Seat) -> None:
     _notify(_get_unexpired_mandates(seat), "governance/seat_vote_changed", seat=seat)
 
 
-def _notify(mandates: Iterable[Mandate], template: str, **context) -> None:
+def _notify(mandates: Iterable[Mandate], template: str, **context: object) -> None:
     for person in dict.fromkeys(mandate.person for mandate in mandates if mandate.person.preferred_email):
         queue_email(
             kind="governance.seat_changed",

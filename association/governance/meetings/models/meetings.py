@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from django.db import models
 from django.db.models import F, Q
 from django.urls import reverse
@@ -14,6 +16,10 @@ from association.meetings.models import BaseMeeting
 from cms.backoffice.soft_deletion import NotRemovedManager, Removable
 from cms.core.account_field import account_field
 from cms.storage.private_storage import private_storage
+
+if TYPE_CHECKING:
+    from association.governance.meetings.models.participants import Participant
+    from association.membership.models import College
 
 
 class Meeting(BaseMeeting):
@@ -82,6 +88,11 @@ class Meeting(BaseMeeting):
     minutes_at = models.DateTimeField("procès-verbal établi le", null=True, blank=True, editable=False)
     minutes_approved_on = models.DateField("procès-verbal approuvé le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
+
+    #: The participants other than guests, prefetched by the replay of past meetings.
+    roll: list[Participant]
+    #: All the colleges, cached by the quorum services.
+    _colleges: list[College]
 
     objects = MeetingQuerySet.as_manager()
 
@@ -192,6 +203,9 @@ class AgendaItem(AgendaLine, Removable):
     opened_at = models.DateTimeField("abordé à", null=True, blank=True, editable=False)
     #: The summary for the minutes. For the patients' slot, it says who spoke, or that nobody asked to.
     said = models.TextField("ce qui a été dit", blank=True, help_text="Sans aucune donnée de patient.")
+
+    #: Annotated by `with_document_count()`.
+    papers: int
 
     objects = NotRemovedManager.from_queryset(AgendaItemQuerySet)()
 

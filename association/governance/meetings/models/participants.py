@@ -43,6 +43,9 @@ class Participant(models.Model):
     no_vote_because = models.CharField("ne vote pas", max_length=300, blank=True)
     invited_at = models.DateTimeField("convoqué le", null=True, blank=True, editable=False)
 
+    #: Set by `get_possible_holders()`.
+    coming: bool
+
     objects = ParticipantQuerySet.as_manager()
 
     class Meta:
@@ -190,6 +193,9 @@ class Presence(models.Model):
     arrived_at = models.DateTimeField("arrivée")
     left_at = models.DateTimeField("départ", null=True, blank=True)
     recorded_by = account_field(verbose_name=None)
+
+    #: Set by `get_officer_candidates()`: a Seat.Office value, or "".
+    office: str
 
     class Meta:
         verbose_name = "présence"

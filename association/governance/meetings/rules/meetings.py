@@ -8,15 +8,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Self
+from typing import Protocol, Self
 
 from django.db.models import TextChoices
 
+from association.governance.bodies.rules.shares import Share
 from association.governance.bodies.rules.wording import format_article_reference
 from cms.core.french import format_count
-
-if TYPE_CHECKING:
-    from association.governance.models import AgendaItem, Meeting, RuleSet
 
 
 class State(TextChoices):
@@ -128,7 +126,7 @@ LEFT_OPEN_AFTER = timedelta(hours=6)
 MAX_EARLY_OPENING = timedelta(hours=3)
 
 
-def get_action_error(action: MeetingAction, state: State, *, over: bool = False) -> str | None:
+def get_action_error(action: MeetingAction, state: str, *, over: bool = False) -> str | None:
     """Return the French message that explains why an action is not allowed in a state, or None.
 
     Args:
@@ -149,21 +147,47 @@ class ConvocationProblem:
     blocking: bool
 
 
+class ConvocationRules(Protocol):
+    """What the checks of a convocation read from a RuleSet."""
+
+    notice_days: int
+    notice_article: str
+    speaking_article: str
+    president_calls: bool
+    board_calls: bool
+
+    @property
+    def callers(self) -> Share | None: ...
+
+
+class ConvocationItem(Protocol):
+    """What the checks of a convocation read from an AgendaItem."""
+
+    title: str
+    kind: str
+    papers_expected: bool
+    papers: int
+
+
 def get_agenda_and_notice_problems(
-    *, on: date, sent_on: date, rules: RuleSet, agenda: Sequence[AgendaItem], patients_speak: bool
+    *,
+    on: date,
+    sent_on: date,
+    rules: ConvocationRules,
+    agenda: Sequence[ConvocationItem],
+    has_patients_slot: bool,
 ) -> list[ConvocationProblem]:
     """Return the problems with the agenda and the notice period of a convocation.
 
     Args:
         on: The day of the meeting.
         sent_on: The day the convocation is sent. The notice is the number of whole days between the two.
-        agenda: The items, each annotated with its number of documents (`papers`).
         has_patients_slot: The patients' associations are entitled to a speaking slot (circulaire 2007/357).
     """
     problems = []
     if not agenda:
         problems.append(ConvocationProblem("L’ordre du jour est vide.", blocking=True))
-    elif patients_speak and not any(item.kind == ItemKind.PATIENTS for item in agenda):
+    elif has_patients_slot and not any(item.kind == ItemKind.PATIENTS for item in agenda):
         problems.append(
             ConvocationProblem(
                 "L’ordre du jour ne prévoit pas le temps de parole des associations de patients"
@@ -197,22 +221,26 @@ def get_convocation_deadline(on: date, notice_days: int) -> date:
     return on - timedelta(days=notice_days)
 
 
-def get_convener_error(meeting: Meeting, rules: RuleSet, *, members: int) -> str | None:
-    """Return the French message that explains why `meeting.called_by` may not convene it, or None.
+def get_convener_error(
+    called_by: str, rules: ConvocationRules, *, requesters: int, members: int
+) -> str | None:
+    """Return the French message that explains why `called_by` may not convene a meeting, or None.
 
     Args:
+        called_by: A Meeting.Caller value.
+        requesters: The number of members who ask for the meeting.
         members: The number of members of the body.
     """
-    if meeting.called_by == "president" and not rules.president_calls:
+    if called_by == "president" and not rules.president_calls:
         return "Les statuts ne laissent pas la présidence convoquer cette instance."
-    if meeting.called_by == "board" and not rules.board_calls:
+    if called_by == "board" and not rules.board_calls:
         return "Les statuts ne laissent pas le conseil d’administration convoquer cette instance."
-    if meeting.called_by != "members":
+    if called_by != "members":
         return None
     share = rules.callers
     if share is None:
         return "Les statuts ne laissent pas les membres convoquer cette instance."
-    if not share.reached(meeting.requesters, members):
+    if not share.reached(requesters, members):
         return f"Il faut {share} des membres pour convoquer : {share.least(members)} sur {members}."
     return None
 

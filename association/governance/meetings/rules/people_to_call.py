@@ -1,21 +1,21 @@
 """The choice of members to phone before a meeting to reach the quorum, most votes first."""
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Hashable, Iterable, Mapping
+from collections.abc import Collection, Container, Hashable, Iterable, Mapping
 
 from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule, partition_proxies
 from association.governance.meetings.rules.quorum import Quorum
 
 
 def get_members_to_call(
-    roll: Mapping[Hashable, Member],
-    present: Iterable[Hashable],
-    given: Iterable[GivenProxy],
+    roll: Mapping[int, Member],
+    present: Collection[int],
+    given: Collection[GivenProxy],
     quorum: Quorum,
     *,
-    answered: Container[Hashable],
+    answered: Container[int],
     proxies: ProxyRule,
-) -> list[Hashable]:
+) -> list[int]:
     """Return the keys of the members whose attendance would reach the quorum, in the order to call them.
 
     Members who have not replied come before those who declined. Each college below its quorum is filled
@@ -41,7 +41,16 @@ class CallPlanner:
         gained: What their attendance adds to the count of each college.
     """
 
-    def __init__(self, roll, present, given, *, by_voices, answered, proxies):
+    def __init__(
+        self,
+        roll: Mapping[int, Member],
+        present: Collection[int],
+        given: Collection[GivenProxy],
+        *,
+        by_voices: bool,
+        answered: Container[int],
+        proxies: ProxyRule,
+    ) -> None:
         self.roll, self.by_voices, self.answered, self.proxies = roll, by_voices, answered, proxies
         self.counted = set(present) | {
             proxy.giver for proxy in partition_proxies(roll, present, given, proxies)[0]
@@ -50,7 +59,8 @@ class CallPlanner:
         #: in.
         self.blank = [proxy.giver for proxy in given if proxy.holder is None]
         self.chosen_by = self._get_givers_by_absent_holder(set(present), given)
-        self.called, self.gained = [], Counter()
+        self.called: list[int] = []
+        self.gained: Counter[Hashable] = Counter()
         away = [key for key, member in roll.items() if member.votes and key not in self.counted]
         self.away = sorted(away, key=self._order)
 
@@ -61,7 +71,7 @@ class CallPlanner:
         """
         self.away = [key for key in self.away if key not in self.counted]
         # The list is sorted best first, so only the first member of each college needs to be compared.
-        first = {}
+        first: dict[tuple[Hashable, bool], int] = {}
         for key in self.away:
             if college in (None, self.roll[key].college):
                 first.setdefault((self.roll[key].college, key in self.answered), key)
@@ -76,27 +86,27 @@ class CallPlanner:
         for key in brought[best]:
             self.gained[self.roll[key].college] += self._weight([key])
 
-    def _get_members_gained(self, key: Hashable, waiting: list[Hashable]) -> list[Hashable]:
+    def _get_members_gained(self, key: int, waiting: list[int]) -> list[int]:
         """Return who would count if a member came: itself, its named givers, then givers of blank proxies."""
         chose = [giver for giver in self.chosen_by[key] if giver not in self.counted]
         free = [giver for giver in waiting if giver != key]
         return [key, *chose, *free[: self.proxies.cap - len(chose)]]
 
-    def _order(self, key):
+    def _order(self, key: int) -> tuple[bool, int, bool]:
         return key in self.answered, -self._weight([key, *self.chosen_by[key]]), key in self.blank
 
-    def _weight(self, keys):
+    def _weight(self, keys: Iterable[int]) -> int:
         return sum(self.roll[key].voices if self.by_voices else 1 for key in keys)
 
-    def _pool(self, key: Hashable) -> Hashable | None:
+    def _pool(self, key: int) -> Hashable | None:
         """Return the college within which a member's blank proxy is assigned, or None for any college."""
         return self.roll[key].college if self.proxies.same_college else None
 
     def _get_givers_by_absent_holder(
-        self, present: set[Hashable], given: Iterable[GivenProxy]
-    ) -> dict[Hashable, list[Hashable]]:
+        self, present: set[int], given: Collection[GivenProxy]
+    ) -> dict[int, list[int]]:
         """Map each absent holder to the givers whose proxies would count if it came."""
-        holders = {proxy.holder for proxy in given} - present
+        holders = {proxy.holder for proxy in given if proxy.holder is not None} - present
         chosen_by = defaultdict(list)
         for proxy in partition_proxies(self.roll, present | holders, given, self.proxies)[0]:
             if proxy.holder in holders:

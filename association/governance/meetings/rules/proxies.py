@@ -30,11 +30,12 @@ class Member:
     """A member on the roll: an organisation at a general assembly, a seat in other bodies.
 
     Attributes:
+        key: The ID of the participant.
         college: None for a seat outside any college. For `same_college`, such seats form one group.
         voices: The number of votes. 0 for an advisory member, or one that may not vote at this meeting.
     """
 
-    key: Hashable
+    key: int
     college: Hashable
     voices: int = 1
 
@@ -55,11 +56,11 @@ class GivenProxy:
             leaves.
     """
 
-    giver: Hashable
-    holder: Hashable | None
+    giver: int
+    holder: int | None
     entrusted: bool = False
 
-    def waits(self, present: Collection[Hashable]) -> bool:
+    def waits(self, present: Collection[int]) -> bool:
         """Return whether the proxy is blank, or was assigned automatically to a holder who is now absent."""
         return self.holder is None or (self.entrusted and self.holder not in present)
 
@@ -78,7 +79,7 @@ class UncountedReason(TextChoices):
 
 
 def partition_proxies(
-    roll: Mapping[Hashable, Member], present: Iterable[Hashable], given: Iterable[GivenProxy], rule: ProxyRule
+    roll: Mapping[int, Member], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
 ) -> tuple[list[GivenProxy], list[tuple[GivenProxy, UncountedReason]]]:
     """Split proxies into those that count now and those that do not, each of the latter with its reason.
 
@@ -90,11 +91,13 @@ def partition_proxies(
         roll: The members by key.
         present: The keys of the members in the meeting, with or without a vote.
     """
-    present, latest_by_giver = set(present), {}
+    present = set(present)
+    latest_by_giver: dict[int, GivenProxy] = {}
     for proxy in given:
         latest_by_giver.pop(proxy.giver, None)  # The new proxy goes to the end of the order.
         latest_by_giver[proxy.giver] = proxy
-    counting, uncounted, held = [], [], Counter()
+    counting, uncounted = [], []
+    held: Counter[int | None] = Counter()
     for proxy in latest_by_giver.values():
         reason = _get_uncounted_reason(roll, present, proxy, rule)
         if reason is None and held[proxy.holder] >= rule.cap:
@@ -108,11 +111,11 @@ def partition_proxies(
 
 
 def _get_uncounted_reason(
-    roll: Mapping[Hashable, Member], present: set[Hashable], proxy: GivenProxy, rule: ProxyRule
+    roll: Mapping[int, Member], present: set[int], proxy: GivenProxy, rule: ProxyRule
 ) -> UncountedReason | None:
-    giver, holder = roll.get(proxy.giver), roll.get(proxy.holder)
     if proxy.holder is None:
         return UncountedReason.BLANK
+    giver, holder = roll.get(proxy.giver), roll.get(proxy.holder)
     if proxy.giver == proxy.holder:
         return UncountedReason.SELF
     if proxy.giver in present:
@@ -145,7 +148,7 @@ class ProxyDenialReason(TextChoices):
 
 
 def get_proxy_denial_reason(
-    roll: Mapping[Hashable, Member], active: Iterable[GivenProxy], wanted: GivenProxy, rule: ProxyRule
+    roll: Mapping[int, Member], active: Iterable[GivenProxy], wanted: GivenProxy, rule: ProxyRule
 ) -> ProxyDenialReason | None:
     """Return the reason why the `wanted` proxy cannot be given now, or None.
 
@@ -158,8 +161,8 @@ def get_proxy_denial_reason(
 
 
 def choose_blank_proxy_holders(
-    roll: Mapping[Hashable, Member], present: Iterable[Hashable], given: Iterable[GivenProxy], rule: ProxyRule
-) -> dict[Hashable, Hashable]:
+    roll: Mapping[int, Member], present: Iterable[int], given: Iterable[GivenProxy], rule: ProxyRule
+) -> dict[int, int]:
     """Choose a holder for each blank proxy under the published rule, and return {giver: holder}.
 
     In the order they were given, each proxy goes to the eligible attendee who holds the fewest; ties go to
@@ -184,35 +187,37 @@ def choose_blank_proxy_holders(
     return holders
 
 
-def _count_proxies(
-    active: Iterable[GivenProxy], but: Hashable | None = None
-) -> tuple[Counter[Hashable], set[Hashable]]:
+def _count_proxies(active: Iterable[GivenProxy], but: int | None = None) -> tuple[Counter[int], set[int]]:
     """Return the number of proxies per holder and the set of givers, ignoring the proxy given by `but`."""
     others = [proxy for proxy in active if proxy.giver != but]
     held = Counter(proxy.holder for proxy in others if proxy.holder is not None)
     return held, {proxy.giver for proxy in others}
 
 
-def _get_denial_reason(roll, held, gave, wanted, rule):
-    giver, holder = roll.get(wanted.giver), roll.get(wanted.holder)
+def _get_denial_reason(
+    roll: Mapping[int, Member], held: Counter[int], gave: set[int], wanted: GivenProxy, rule: ProxyRule
+) -> ProxyDenialReason | None:
+    giver = roll.get(wanted.giver)
     if rule.cap == 0:
         return ProxyDenialReason.NONE_ALLOWED
     if giver is None or not giver.votes:
         return ProxyDenialReason.GIVER
     if wanted.giver in held:
         return ProxyDenialReason.GIVER_HOLDS
-    return (
-        None if wanted.holder is None else _get_holder_denial_reason(held, gave, wanted, giver, holder, rule)
-    )
+    if wanted.holder is None:
+        return None
+    return _get_holder_denial_reason(held, gave, giver, roll.get(wanted.holder), rule)
 
 
-def _get_holder_denial_reason(held, gave, wanted, giver, holder, rule):
-    if wanted.holder == wanted.giver:
+def _get_holder_denial_reason(
+    held: Counter[int], gave: set[int], giver: Member, holder: Member | None, rule: ProxyRule
+) -> ProxyDenialReason | None:
+    if holder is giver:
         return ProxyDenialReason.SELF
     if holder is None or not holder.votes:
         return ProxyDenialReason.HOLDER
     if rule.same_college and giver.college != holder.college:
         return ProxyDenialReason.COLLEGE
-    if wanted.holder in gave:
+    if holder.key in gave:
         return ProxyDenialReason.HOLDER_GAVE
-    return ProxyDenialReason.CAP if held[wanted.holder] >= rule.cap else None
+    return ProxyDenialReason.CAP if held[holder.key] >= rule.cap else None

@@ -1,9 +1,10 @@
 """The history of who held each proxy during a meeting, as holders leave and proxies are transferred."""
 
-from collections.abc import Collection, Hashable, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import pairwise
+from typing import Generic, TypeVar
 
 from association.governance.meetings.rules.proxies import (
     GivenProxy,
@@ -13,9 +14,11 @@ from association.governance.meetings.rules.proxies import (
     partition_proxies,
 )
 
+Value = TypeVar("Value")
+
 
 @dataclass(frozen=True)
-class TimedValue:
+class TimedValue(Generic[Value]):
     """A value that applied during a period of time.
 
     Attributes:
@@ -23,7 +26,7 @@ class TimedValue:
         until: The end of the period, excluded. None if it never ended.
     """
 
-    what: Hashable
+    what: Value
     since: datetime
     until: datetime | None
 
@@ -32,14 +35,14 @@ class TimedValue:
 
 
 def get_proxy_history(
-    roll: Mapping[Hashable, Member],
-    presences: Collection[TimedValue],
-    given: Collection[TimedValue],
+    roll: Mapping[int, Member],
+    presences: Collection[TimedValue[int]],
+    given: Collection[TimedValue[GivenProxy]],
     rule: ProxyRule,
     *,
     opened: datetime,
     closed: datetime,
-) -> tuple[dict[Hashable, list[TimedValue]], dict[Hashable, tuple[GivenProxy, UncountedReason]]]:
+) -> tuple[dict[int, list[TimedValue[int | None]]], dict[int, tuple[GivenProxy, UncountedReason]]]:
     """Work out who held each proxy between the opening and the closing of a meeting.
 
     Proxies are evaluated again at each arrival, departure or change of proxy.
@@ -48,14 +51,15 @@ def get_proxy_history(
         Two dicts keyed by giver: the successive holders of its proxy; and, for a proxy that never counted,
         the proxy and the last reason why.
     """
-    periods = [*presences, *given]
+    periods: list[TimedValue] = [*presences, *given]
     change_times = {
         moment
         for period in periods
         for moment in (period.since, period.until)
         if moment and opened < moment < closed
     }
-    carried, uncounted = {}, {}
+    carried: dict[int, list[TimedValue[int | None]]] = {}
+    uncounted: dict[int, tuple[GivenProxy, UncountedReason]] = {}
     for since, until in pairwise([opened, *sorted(change_times), closed]):
         present = [period.what for period in presences if period.applies_at(since)]
         active = [period.what for period in given if period.applies_at(since)]

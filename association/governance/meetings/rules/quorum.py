@@ -92,7 +92,7 @@ class Quorum:
 
 def compute_quorum(
     members: Iterable[Member],
-    present: Iterable[Hashable],
+    present: Iterable[int],
     given: Iterable[GivenProxy],
     *,
     rule: QuorumRule,
@@ -114,8 +114,8 @@ def compute_quorum(
     voters_present = [member for member in roll.values() if member.votes and member.key in present]
     counting, uncounted = partition_proxies(roll, present, () if rule.in_person else given, proxies)
 
-    def weighed(group):
-        total = Counter()
+    def weighed(group: Iterable[Member]) -> Counter[Hashable]:
+        total: Counter[Hashable] = Counter()
         for member in group:
             total[member.college] += member.voices if rule.by_voices else 1
         return total

@@ -3,7 +3,7 @@
 It uses the same `compute_quorum()` as the meeting itself, so a correct forecast gives the same figures.
 """
 
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from association.governance.meetings.rules.people_to_call import get_members_to_call
@@ -23,12 +23,12 @@ ATTENDING_ANSWERS = frozenset({"present", "remote", "deputy"})
 class Forecast:
     quorum: Quorum
     #: The members whose attendance would reach the quorum, in the order to call them. Empty if it is reached.
-    to_call: list[Hashable]
+    to_call: list[int]
 
 
 def forecast_quorum(
     members: Iterable[Member],
-    answers: Mapping[Hashable, str],
+    answers: Mapping[int, str],
     given: Iterable[GivenProxy],
     *,
     rule: QuorumRule,

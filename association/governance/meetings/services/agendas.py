@@ -33,7 +33,7 @@ COPIED_ITEM_FIELDS = ("regime", "order", "title", "kind", "minutes", "papers_exp
 
 
 @transaction.atomic
-def plan_meeting(*, body: Body, user: User | None = None, **values) -> Meeting:
+def plan_meeting(*, body: Body, user: User | None = None, **values: object) -> Meeting:
     """Create a draft meeting with the usual agenda of its body, without notifying anybody.
 
     The meeting is tied to the rule set in force on its day.
@@ -58,7 +58,7 @@ def plan_meeting(*, body: Body, user: User | None = None, **values) -> Meeting:
 
 
 @transaction.atomic
-def update_draft_meeting(*, meeting: Meeting, user: User | None = None, **values) -> Meeting:
+def update_draft_meeting(*, meeting: Meeting, user: User | None = None, **values: object) -> Meeting:
     """Update a draft meeting and tie it to the rule set in force on its day.
 
     Raises:
@@ -76,7 +76,7 @@ def update_draft_meeting(*, meeting: Meeting, user: User | None = None, **values
 
 @transaction.atomic
 def add_item(
-    *, meeting: Meeting, after: AgendaItem | None = None, user: User | None = None, **values
+    *, meeting: Meeting, after: AgendaItem | None = None, user: User | None = None, **values: object
 ) -> AgendaItem:
     """Add an item to the agenda of a draft meeting.
 
@@ -101,7 +101,7 @@ def add_item(
 
 
 @transaction.atomic
-def change_item(*, item: AgendaItem, user: User | None = None, **values) -> AgendaItem:
+def change_item(*, item: AgendaItem, user: User | None = None, **values: object) -> AgendaItem:
     """Update an agenda item of a draft meeting. An item moved to another part comes last in it.
 
     Raises:
@@ -157,8 +157,7 @@ def move_item(*, item: AgendaItem, up: bool, user: User | None = None) -> None:
     meeting = lock_meeting(item.meeting, MeetingAction.PREPARE)
     items = list(meeting.items.filter(regime=item.regime))
     index = next((index for index, row in enumerate(items) if row.pk == item.pk), None)
-    other_index = None if index is None else index + (-1 if up else 1)
-    if other_index is None or not 0 <= other_index < len(items):
+    if index is None or not 0 <= (other_index := index + (-1 if up else 1)) < len(items):
         return
     items[index], items[other_index] = items[other_index], items[index]
     _renumber_items(items)

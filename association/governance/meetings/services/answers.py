@@ -62,8 +62,8 @@ def record_answer(
     active_proxy = participant.given.filter(ended_at=None).first()
     revokes_proxy = active_proxy and kind != Kind.PROXY
     # Each channel has its own count, so that abuse of a forwarded link does not block « Mon espace ».
-    made = participant.answers.filter(via=via, answered_at__gte=get_rate_limit_start(participant))
-    if via != Answer.Via.STAFF and not revokes_proxy and made.count() >= MAX_ANSWERS:
+    earlier_answers = participant.answers.filter(via=via, answered_at__gte=get_rate_limit_start(participant))
+    if via != Answer.Via.STAFF and not revokes_proxy and earlier_answers.count() >= MAX_ANSWERS:
         raise BusinessRuleError("Votre réponse a changé trop souvent : demandez au réseau de la noter.")
     last = participant.answers.standing().order_by("pk").last()
     proxy = None
@@ -71,24 +71,29 @@ def record_answer(
         proxy = proxies.give_proxy_locked(meeting, participant, holder, instruction, via, user, by)
     elif active_proxy:
         proxies.end_proxy_locked(meeting, participant, Proxy.End.REVOKED, user, by)
-    is_same_answer = last is not None and (last.kind, last.deputy_id) == (kind, deputy.pk if deputy else None)
-    if is_same_answer and proxy == active_proxy:
+    if (
+        last
+        and (last.kind, last.deputy_id) == (kind, deputy.pk if deputy else None)
+        and proxy == active_proxy
+    ):
         return last
     if kind == Kind.ABSENT:
         proxies.decline_proxies_locked(meeting, participant.held.all(), user)
-    made = Answer.objects.create(participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user)
+    answer = Answer.objects.create(
+        participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user
+    )
     log_meeting_action(
-        meeting, "governance.answer", user, data={"participant": participant.pk, "answer": made.pk}
+        meeting, "governance.answer", user, data={"participant": participant.pk, "answer": answer.pk}
     )
     if deputy:
-        notify_deputy(made, "deputy_expected", deputy)
+        notify_deputy(answer, "deputy_expected", deputy)
     if last and last.kind == Kind.DEPUTY and last.deputy != deputy:
-        notify_deputy(made, "deputy_released", last.deputy)
+        notify_deputy(answer, "deputy_released", last.deputy)
     if proxy and proxy.holder and proxy != active_proxy:
         notify_participant(proxy.holder, "proxy_received", proxy.pk, giver=proxy.giver)
     if active_proxy and active_proxy.holder and proxy != active_proxy:
         notify_participant(active_proxy.holder, "proxy_taken_back", active_proxy.pk, giver=active_proxy.giver)
-    return made
+    return answer
 
 
 @transaction.atomic

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -18,6 +18,8 @@ from association.governance.models import Elector, Meeting, Officer, Participant
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
     from association.people.models import Person, User
 
 
@@ -106,13 +108,13 @@ def undo_arrival(*, participant: Participant, user: User | None = None) -> bool:
     presence = _get_current_presences(meeting).filter(participant=participant).first()
     if presence is None:
         return False
-    if presence.stamped:
+    if presence.is_in_quorum_record:
         raise BusinessRuleError(
             f"Le quorum a été vérifié avec {participant} dans la salle : notez plutôt son départ."
         )
-    if presence.voted:
+    if presence.has_voted:
         raise BusinessRuleError(f"{participant} a pris part à un vote : notez plutôt son départ.")
-    if presence.assessed:
+    if presence.has_assessed_secret_ballot:
         raise BusinessRuleError(f"{participant} est assesseur d’un vote secret : notez plutôt son départ.")
     proxies.reinstate_proxy(meeting, participant, ended_since=presence.arrived_at)
     # An unused code printed before the arrival stays valid for whoever comes later.
@@ -129,16 +131,22 @@ def undo_arrival(*, participant: Participant, user: User | None = None) -> bool:
 
 def get_undoable_arrivals(meeting: Meeting) -> set[int]:
     """Return the IDs of the participants whose arrival `undo_arrival()` would accept to undo."""
-    undoable = _get_current_presences(meeting).filter(stamped=False, voted=False, assessed=False)
+    undoable = _get_current_presences(meeting).filter(
+        is_in_quorum_record=False, has_voted=False, has_assessed_secret_ballot=False
+    )
     return set(undoable.values_list("participant", flat=True))
 
 
-def _get_current_presences(meeting: Meeting) -> QuerySet[Presence]:
-    """Return the current presences, annotated with what has happened since each arrival.
+class EventsSinceArrival(TypedDict):
+    """What has happened since an arrival, and prevents undoing it."""
 
-    `stamped`: the quorum was recorded. `voted`: the member voted. `assessed`: the person was assessor of a
-    secret ballot.
-    """
+    is_in_quorum_record: bool
+    has_voted: bool
+    has_assessed_secret_ballot: bool
+
+
+def _get_current_presences(meeting: Meeting) -> QuerySet[WithAnnotations[Presence, EventsSinceArrival]]:
+    """Return the current presences, annotated with what has happened since each arrival."""
     since = OuterRef("arrived_at")
     votes = Elector.objects.filter(
         Q(ballot__closed_at=None) | Q(ballot__closed_at__gte=since),
@@ -148,9 +156,9 @@ def _get_current_presences(meeting: Meeting) -> QuerySet[Presence]:
     secret_ballots = officers.get_secret_ballots_since(meeting, since)
     assessor_roles = meeting.officers.filter(presence=OuterRef("pk"), role=Officer.Role.ASSESSOR)
     return Presence.objects.filter(participant__meeting=meeting, left_at=None).annotate(
-        stamped=Exists(meeting.stamps.filter(stamped_at__gte=since)),
-        voted=Exists(votes),
-        assessed=Exists(assessor_roles) & Exists(secret_ballots),
+        is_in_quorum_record=Exists(meeting.stamps.filter(stamped_at__gte=since)),
+        has_voted=Exists(votes),
+        has_assessed_secret_ballot=Exists(assessor_roles) & Exists(secret_ballots),
     )
 
 

@@ -76,8 +76,8 @@ def get_convocation_problems(
         on=meeting.day,
         sent_on=timezone.localdate(),
         rules=meeting.rule_set,
-        agenda=meeting.items.with_document_count(),
-        patients_speak=has_patients_slot(meeting),
+        agenda=list(meeting.items.with_document_count()),
+        has_patients_slot=has_patients_slot(meeting),
     )
     if meeting.starts_at <= timezone.now():
         problems.append(
@@ -223,7 +223,7 @@ def send_meeting_reminders(*, meeting: Meeting, user: User | None = None) -> Not
         meeting,
         "reminder",
         get_meeting_recipients(meeting, unanswered),
-        occasion=meeting.reminded_on.isoformat(),
+        occasion=str(meeting.reminded_on),
     )
     log_meeting_action(meeting, "governance.remind", user, data={"written": result.written})
     return result
@@ -297,7 +297,7 @@ def _get_second_call_problems(meeting: Meeting) -> list[ConvocationProblem]:
 def _get_convener_problems(meeting: Meeting, roll: list[Participant]) -> list[ConvocationProblem]:
     """Report that those who convene the meeting are not entitled to."""
     rules = meeting.rule_set
-    error = get_convener_error(meeting, rules, members=len(roll))
+    error = get_convener_error(meeting.called_by, rules, requesters=meeting.requesters, members=len(roll))
     return (
         [ConvocationProblem(f"{error[:-1]}{format_article_reference(rules.callers_article)}.", blocking=True)]
         if error

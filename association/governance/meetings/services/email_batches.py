@@ -28,7 +28,7 @@ STALLED_AFTER = timedelta(minutes=2)
 
 
 def send_emails(
-    meeting: Meeting, kind: str, to: Sequence[Recipient], *, occasion: str | int, **context
+    meeting: Meeting, kind: str, to: Sequence[Recipient], *, occasion: str | int, **context: object
 ) -> NotificationResult:
     """Queue an e-mail of one kind, such as "convocation", for each recipient who has an address.
 
@@ -47,7 +47,7 @@ def send_emails(
         for recipient in reachable:
             write(recipient)
         return result
-    keys = [[recipient.participant.pk, recipient.person.pk] for recipient in reachable]
+    keys = [[recipient.participant.pk, recipient.person.pk] for recipient in reachable if recipient.person]
     batch = EmailBatch.objects.create(
         meeting=meeting, kind=kind, occasion=str(occasion), context=context, to=keys, total=len(keys)
     )
@@ -59,8 +59,8 @@ def send_emails(
 @task(backend="background")
 def process_email_batch(key: int) -> None:
     """Queue the remaining e-mails of a batch, saving the progress after each one."""
-    batch = EmailBatch.objects.select_related("meeting__body", "meeting__rule_set", "meeting__first_call")
-    batch = batch.filter(pk=key).first()
+    batches = EmailBatch.objects.select_related("meeting__body", "meeting__rule_set", "meeting__first_call")
+    batch = batches.filter(pk=key).first()
     if batch is None or not batch.to:
         return
     if batch.meeting.state == Meeting.State.CANCELLED and batch.kind != "cancelled":

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
+from typing import cast
 
 from django.db.models import QuerySet, prefetch_related_objects
 
@@ -78,31 +79,31 @@ class ConvocationLink(RevocableLink):
     url_name = "governance_convocation"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Participant]:
         participants = Participant.objects.with_names().exclude(invited_at=None)
         return participants.select_related("meeting__body", "meeting__rule_set")
 
-    def get_allowed_recipients(self):
+    def get_allowed_recipients(self) -> QuerySet[Person]:
         return get_representatives(self.target)
 
-    def get_revocation_target_id(self):
+    def get_revocation_target_id(self) -> int:
         return self.target.meeting_id
 
-    def is_valid(self):
+    def is_valid(self) -> bool:
         return not is_over(self.target.meeting)
 
 
 def load_participant_and_person(participant_id: int, person_id: int) -> tuple[Participant, Person] | None:
     """Load a participant and a person, or return None if their convocation link would no longer be valid."""
-    line = ConvocationLink.get_target(participant_id)
-    found = merged_records.get_record_or_successor(Person.objects.not_erased(), person_id)
-    if line is None or found is None or not can_represent(line, found):
+    participant = ConvocationLink.get_target(participant_id)
+    person = merged_records.get_record_or_successor(Person.objects.not_erased(), person_id)
+    if participant is None or person is None or not can_represent(participant, person):
         return None
-    return None if is_over(line.meeting) else (line, found)
+    return None if is_over(participant.meeting) else (participant, person)
 
 
 def make_email_sender(
-    meeting: Meeting, kind: str, *, occasion: str | int, **context
+    meeting: Meeting, kind: str, *, occasion: str | int, **context: object
 ) -> Callable[[Recipient], None]:
     """Return a function that queues an e-mail of this kind for a recipient, who must have an address.
 
@@ -113,21 +114,22 @@ def make_email_sender(
         attachments.append(make_convocation_attachment(meeting))
     common = get_meeting_email_context(meeting) | context
 
-    def write_to(recipient):
+    def write_to(recipient: Recipient) -> None:
+        person = cast(Person, recipient.person)
         queue_email(
             kind=f"governance.{kind}",
-            to=recipient.address,
+            to=cast(str, recipient.address),
             template=f"governance/{kind}",
             context=common
             | {
-                "person": recipient.person,
+                "person": person,
                 "participant": recipient.participant,
-                "link": ConvocationLink(recipient.participant, recipient.person).url,
+                "link": ConvocationLink(recipient.participant, person).url,
             },
-            recipient=recipient.person,
+            recipient=person,
             about=recipient.participant if kind in (*KINDS_WITH_PDF, "new_link") else None,
             attachments=attachments,
-            key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{recipient.person.pk}:{occasion}",
+            key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{person.pk}:{occasion}",
         )
 
     return write_to
@@ -151,7 +153,9 @@ def get_message_key_prefix(meeting: Meeting) -> str:
     return f"governance:{meeting.pk}:"
 
 
-def notify_participant(participant: Participant, kind: str, occasion: str | int, **context) -> Person | None:
+def notify_participant(
+    participant: Participant, kind: str, occasion: str | int, **context: object
+) -> Person | None:
     """E-mail one participant about an answer or a proxy, and return the person e-mailed, if any."""
     (recipient,) = get_meeting_recipients(participant.meeting, [participant])
     _notify(recipient, kind, occasion, **context)
@@ -163,9 +167,9 @@ def notify_deputy(answer: Answer, kind: str, deputy: Person) -> None:
     _notify(Recipient(answer.participant, deputy), kind, answer.pk)
 
 
-def _notify(one: Recipient, kind: str, occasion: str | int, **context) -> None:
-    if one.address:
-        make_email_sender(one.participant.meeting, kind, occasion=occasion, **context)(one)
+def _notify(recipient: Recipient, kind: str, occasion: str | int, **context: object) -> None:
+    if recipient.address:
+        make_email_sender(recipient.participant.meeting, kind, occasion=occasion, **context)(recipient)
 
 
 def get_meeting_email_context(meeting: Meeting) -> dict[str, object]:

@@ -62,20 +62,20 @@ def is_left_open(meeting: Meeting) -> bool:
 
 
 def change_state(
-    meeting: Meeting, act: MeetingAction, action: str, *, user: User | None = None, **values
+    meeting: Meeting, action: MeetingAction, log_action: str, *, user: User | None = None, **values: object
 ) -> Meeting:
     """Check, save and log a transition. The caller must have locked the meeting.
 
     Args:
-        action: The name of the audit log action.
+        log_action: The name of the audit log action.
         **values: Other fields to save with the new state.
     """
-    check_action_allowed(meeting, act)
-    before, meeting.state = meeting.state, TARGET_STATES[act]
+    check_action_allowed(meeting, action)
+    before, meeting.state = meeting.state, TARGET_STATES[action]
     for name, value in values.items():
         setattr(meeting, name, value)
     meeting.save(update_fields=["state", "updated_at", *values])
-    log_meeting_action(meeting, action, user, changes={"state": [before, meeting.state]})
+    log_meeting_action(meeting, log_action, user, changes={"state": [before, meeting.state]})
     return meeting
 
 

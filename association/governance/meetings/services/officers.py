@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from typing import cast
 
 from django.db import transaction
 from django.db.models import OuterRef, Q, QuerySet
@@ -37,25 +38,30 @@ def get_officer_candidates(meeting: Meeting, presences: Iterable[Presence] | Non
         presences = presences.exclude(person=None).select_related("person", "participant")
     offices = _get_offices(meeting)
     people = {
-        presence.person_id: presence
+        _get_attendee(presence): presence
         for presence in sorted(presences, key=lambda presence: presence.participant.votes)
     }
-    for presence in people.values():
-        presence.office = offices.get(presence.person_id, "")
+    for person, presence in people.items():
+        presence.office = offices.get(person.pk, "")
     ranks = [*Seat.Office, ""]
     return sorted(
         people.values(),
         key=lambda presence: (
             ranks.index(presence.office),
-            presence.person.last_name,
-            presence.person.first_name,
+            _get_attendee(presence).last_name,
+            _get_attendee(presence).first_name,
         ),
     )
 
 
+def _get_attendee(presence: Presence) -> Person:
+    """Return the person of a presence that can be an officer's: such a presence always names one."""
+    return cast(Person, presence.person)
+
+
 def _get_offices(meeting: Meeting) -> dict[int, Seat.Office]:
     """Map person IDs to their office on the meeting day. An assembly has no seats, so it uses the board's."""
-    bodies = (
+    bodies: dict[str, object] = (
         {"seat__body__kind": Body.Kind.BOARD} if meeting.body.of_members else {"seat__body": meeting.body_id}
     )
     rows = Mandate.objects.active(meeting.day).filter(kind=Mandate.Kind.HOLDER, **bodies)
@@ -80,7 +86,9 @@ def get_chair_names(meeting: Meeting) -> list[str]:
     """Return the names that the minutes may give as chair: those who chaired, then the other attendees."""
     chaired = meeting.officers.filter(role=Role.CHAIR).values_list("name", flat=True)
     presences = get_possible_chairs(meeting).order_by("person__last_name", "person__first_name")
-    return list(dict.fromkeys([*chaired, *(presence.person.formal_name[:150] for presence in presences)]))
+    return list(
+        dict.fromkeys([*chaired, *(_get_attendee(presence).formal_name[:150] for presence in presences)])
+    )
 
 
 def needs_chair(meeting: Meeting) -> bool:
@@ -114,7 +122,7 @@ def get_vote_counter_name(meeting: Meeting, user: User) -> str:
         role=Role.ASSESSOR, presence__person__user=user, presence__participant__guest=False
     )
     if assessor := rows.select_related("presence__participant").last():
-        participant = assessor.presence.participant
+        participant = cast(Presence, assessor.presence).participant
         return f"{assessor.name} ({participant.organisation or participant.seat})"
     return f"{user} (équipe du réseau, compte n° {user.pk})"
 
@@ -144,13 +152,15 @@ def appoint_officers(
     meeting = lock_meeting(meeting, MeetingAction.RUN)
     requested = [(Role.CHAIR, chair), *((Role.ASSESSOR, attendee) for attendee in assessors)]
     requested += [(Role.SECRETARY, secretary)] if secretary else []
-    present = Presence.objects.filter(participant__meeting=meeting, left_at=None).select_related("person")
-    present = {row.pk: row for row in present}
+    presences = Presence.objects.filter(participant__meeting=meeting, left_at=None).select_related("person")
+    present = {row.pk: row for row in presences}
     if departed := [attendee for _, attendee in requested if attendee.pk not in present]:
         raise BusinessRuleError(
             f"{departed[0].person} n’est plus dans la salle : choisissez quelqu’un qui y est."
         )
-    wanted = {(role, attendee.pk, present[attendee.pk].person.formal_name) for role, attendee in requested}
+    wanted: set[tuple[str, int | None, str]] = {
+        (role, attendee.pk, _get_attendee(present[attendee.pk]).formal_name) for role, attendee in requested
+    }
     if secretary is None and user is not None:
         wanted.add((Role.SECRETARY, None, str(user)))
     current = {(row.role, row.presence_id, row.name): row for row in meeting.officers.filter(until=None)}
@@ -220,7 +230,7 @@ def describe_chairs(meeting: Meeting) -> str:
 
 def _format_name_with_office(officer: Officer, offices: dict[int, Seat.Office]) -> str:
     """Return « Paul Petit (vice-présidence) », or the name alone for the president or without an office."""
-    office = offices.get(officer.presence.person_id)
+    office = offices.get(cast(int, cast(Presence, officer.presence).person_id))
     return (
         f"{officer.name} ({office.label.lower()})"
         if office and office != Seat.Office.PRESIDENT

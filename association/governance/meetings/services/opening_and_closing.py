@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import datetime, time
+from typing import cast
 
 from django.db import transaction
 from django.db.models import Max
@@ -225,12 +226,14 @@ def _get_missing_notes_message(item: AgendaItem) -> str:
     return f"« {item.title} » : notez qui a parlé, ou que personne n’a demandé la parole."
 
 
-def _close(meeting: Meeting, action: str, user: User | None, at: datetime, **values) -> Meeting:
+def _close(meeting: Meeting, action: str, user: User | None, at: datetime, **values: object) -> Meeting:
     chair, secretary = meeting.get_signers()
     if not chair and officers.needs_chair(meeting):
         raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
     if user and not secretary:  # Nobody came, so the user signs the record.
-        meeting.officers.create(role=officers.Role.SECRETARY, name=str(user)[:150], since=meeting.opened_at)
+        meeting.officers.create(
+            role=officers.Role.SECRETARY, name=str(user)[:150], since=cast(datetime, meeting.opened_at)
+        )
     close_presences(meeting, at)
     Proxy.objects.filter(giver__meeting=meeting).exclude(instruction="").update(instruction="")
     return change_state(

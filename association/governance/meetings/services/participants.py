@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from typing import cast
 
 from django.db.models import F, QuerySet
 
@@ -64,7 +65,7 @@ class RollDifferences:
     #: Participants whose vote has changed (dues paid, another college), with their new values.
     otherwise: list[Participant]
 
-    def __bool__(self):
+    def __bool__(self) -> bool:
         return bool(self.missing or self.replaced or self.gone or self.otherwise)
 
     @property
@@ -123,7 +124,7 @@ def sync_participants(meeting: Meeting) -> list[Participant]:
 
 
 def _get_field_changes(
-    participant: Participant, expected: dict[tuple[str, int], Participant]
+    participant: Participant, expected: dict[tuple[str, int | None], Participant]
 ) -> dict[str, object]:
     """Return the new value of each field in which a saved participant differs from the expected roll."""
     if new := expected.get(_get_roll_key(participant)):
@@ -182,8 +183,8 @@ def get_holders_and_deputies(
 
 def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
     on = meeting.day
-    memberships = Membership.objects.active(on).with_college(on).select_related("organisation")
-    memberships = list(memberships.order_by("college_order", "organisation__search_text"))
+    active = Membership.objects.active(on).with_college(on).select_related("organisation")
+    memberships = list(active.order_by("college_order", "organisation__search_text"))
     organisations = [membership.organisation_id for membership in memberships]
     holders = dict(
         Representative.objects.active(on)
@@ -238,19 +239,21 @@ def _keep_one_seat_per_person(meeting: Meeting, participants: list[Participant])
     recorded = meeting.participants.filter(no_vote_because="").values_list("seat", "person", "pk")
     convened = {(seat, person): pk for seat, person, pk in recorded}
 
-    def rank(participant):
+    def rank(participant: Participant) -> tuple[int, float, bool, int, bool]:
+        seat = cast(Seat, participant.seat)
         recorded_pk = convened.get((participant.seat_id, participant.person_id), math.inf)
         return (
             -participant.voices,
             recorded_pk,
             participant.person is None,
-            -len(participant.seat.sitting),
-            not participant.seat.office,
+            -len(seat.sitting),
+            not seat.office,
         )
 
-    seat_by_person = {}
+    seat_by_person: dict[int, int] = {}
     for participant in sorted(participants, key=rank):
-        seat_by_person.setdefault(participant.seat.sitting[0].person_id, participant.seat_id)
+        seat = cast(Seat, participant.seat)
+        seat_by_person.setdefault(seat.sitting[0].person_id, seat.pk)
     return [participant for participant in participants if participant.seat_id in seat_by_person.values()]
 
 
@@ -293,7 +296,7 @@ def get_votes_by_college(rule_set: RuleSet, colleges: Iterable[College] | None =
     return defaults | {row.college_id: row.voices for row in rule_set.college_voices.all()}
 
 
-def _get_roll_key(participant: Participant) -> tuple[str, int]:
+def _get_roll_key(participant: Participant) -> tuple[str, int | None]:
     return (
         ("seat", participant.seat_id)
         if participant.seat_id
@@ -301,11 +304,12 @@ def _get_roll_key(participant: Participant) -> tuple[str, int]:
     )
 
 
-def get_representatives(participant: Participant) -> QuerySet:
+def get_representatives(participant: Participant) -> QuerySet[Person]:
     """Return the people who may act for a participant: its holder and deputies on the day of the meeting."""
     on = participant.meeting.day
     if participant.guest:
-        return Person.objects.filter(pk=participant.person_id)
+        return Person.objects.filter(pk=cast(int, participant.person_id))
+    rows: QuerySet[Mandate] | QuerySet[Representative]
     if participant.seat_id:
         rows = Mandate.objects.active(on).filter(seat=participant.seat_id)
     else:

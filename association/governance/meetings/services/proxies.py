@@ -106,7 +106,7 @@ def give_proxy_locked(
     if active is not None:
         # An assigned blank proxy differs from one given by name, because it may be assigned again.
         if active.holder_id == (holder.pk if holder else None) and not active.assigned_at:
-            if instruction not in (None, active.instruction):
+            if instruction is not None and instruction != active.instruction:
                 if (
                     via != Answer.Via.STAFF
                     and _count_instruction_changes(meeting, active, via) >= MAX_PROXY_CHANGES

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
@@ -12,7 +12,13 @@ from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.rules.proxies import GivenProxy, Member
-from association.governance.meetings.rules.quorum import Quorum, QuorumRule, compute_quorum, explain_quorum
+from association.governance.meetings.rules.quorum import (
+    Count,
+    Quorum,
+    QuorumRule,
+    compute_quorum,
+    explain_quorum,
+)
 from association.governance.meetings.rules.simulation import forecast_quorum
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.models import (
@@ -63,8 +69,8 @@ class QuorumStatus:
     label: str
     quorum: Quorum
     explanation: str
-    #: (college name, Count) pairs, in college order.
-    colleges: list
+    #: The name and the count of each college, in college order.
+    colleges: list[tuple[str, Count]]
 
     @property
     def reached(self) -> bool:
@@ -237,15 +243,20 @@ def build_quorum_stamps(
 def _build_quorum_status(
     meeting: Meeting, rule: DecisionRule, quorum_rule: QuorumRule, result: Quorum
 ) -> QuorumStatus:
-    names = {college.pk: college.short_name for college in _get_colleges(meeting)} | {NO_COLLEGE: EX_OFFICIO}
+    names = get_college_names(_get_colleges(meeting))
     order = {pk: rank for rank, pk in enumerate(names)}
     return QuorumStatus(
         rule.regime,
         rule.get_regime_display(),
         result,
         explain_quorum(result, rule=quorum_rule, version=meeting.rule_set.version, names=names),
-        [(names[pk], result.colleges[pk]) for pk in sorted(result.colleges, key=order.get)],
+        [(names[pk], result.colleges[pk]) for pk in sorted(result.colleges, key=order.__getitem__)],
     )
+
+
+def get_college_names(colleges: Iterable[College]) -> dict[Hashable, str]:
+    """Map each college ID to its short name, and NO_COLLEGE to the heading of the ex officio seats."""
+    return {college.pk: college.short_name for college in colleges} | {NO_COLLEGE: EX_OFFICIO}
 
 
 def _get_colleges(meeting: Meeting) -> list[College]:

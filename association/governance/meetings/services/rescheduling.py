@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 @transaction.atomic
-def move_meeting(*, meeting: Meeting, user: User | None = None, **values) -> NotificationResult:
+def move_meeting(*, meeting: Meeting, user: User | None = None, **values: object) -> NotificationResult:
     """Change the time or place of a convened meeting, and e-mail everybody an updated calendar file.
 
     If the day changes, the notice is checked again and the rule set and roll become those of the new day.
@@ -84,7 +84,8 @@ def _send_change_emails(
     meeting: Meeting, newcomers: set[int], deputies: list[Recipient], again: bool
 ) -> NotificationResult:
     """E-mail the change to those already convened and expected deputies, and a convocation to newcomers."""
-    already_convened, new = list(deputies), []
+    already_convened = list(deputies)
+    new: list[Recipient] = []
     for recipient in get_meeting_recipients(meeting):
         (new if recipient.participant.pk in newcomers else already_convened).append(recipient)
     result = send_emails(meeting, "meeting_changed", already_convened, occasion=meeting.sequence, again=again)

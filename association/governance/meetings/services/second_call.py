@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from pathlib import PurePath
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.core.files import File
 from django.db import transaction
@@ -86,7 +86,7 @@ def get_earliest_day_for_items(meeting: Meeting, items: Iterable[AgendaItem]) ->
 
 def get_earliest_day_after_first_call(second: Meeting) -> date:
     """Return the earliest day that the statutes allow for a second meeting, ignoring its notice period."""
-    first = second.first_call
+    first = cast(Meeting, second.first_call)
     return first.day + timedelta(days=_get_delay_days(first, second.items.all()))
 
 

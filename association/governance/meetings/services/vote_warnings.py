@@ -8,6 +8,7 @@ from collections import defaultdict
 from functools import reduce
 from hashlib import sha256
 from operator import or_
+from typing import cast
 
 from django.db.models import Q
 
@@ -51,7 +52,7 @@ def notify_of_renamed_holders(meeting: Meeting) -> None:
             )
 
 
-def notify_vote_activity(participant: Participant, by: Person | None, occasion: str, **what) -> None:
+def notify_vote_activity(participant: Participant, by: Person | None, occasion: str, **what: object) -> None:
     """Notify the people convened for a participant that somebody else used or changed its vote.
 
     Args:
@@ -64,7 +65,7 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
             as {resolution, member, answer, corrected}.
     """
     insider_ids = _get_insider_ids(participant) if what.keys() & CONFIDENTIAL_EVENTS else None
-    for email, person in _get_emails_to_notify(participant, but=by and by.pk).items():
+    for email, person in _get_emails_to_notify(participant, but=by.pk if by else None).items():
         email_hash = hash_declarant_email(email)[:16]
         # After a record was taken back from somebody, a former address may be theirs, so it gets no names.
         is_former = email != _get_current_email(person)
@@ -104,12 +105,15 @@ def _get_emails_to_notify(participant: Participant, but: int | None) -> dict[str
     convened = _get_convocation_emails(participant)
     holder = get_holders_and_deputies(participant.meeting, [participant])[0].holder
     attendee_ids = participant.presences.values_list("person", flat=True)
-    people_by_email = {}
-    for person_id in {*convened, *attendee_ids, participant.person_id, holder and holder.pk} - {None}:
+    people_by_email: dict[str, Person] = {}
+    person_ids = {*convened, *attendee_ids, participant.person_id, holder.pk if holder else None}
+    for person_id in filter(None, person_ids):
         if person := merged_records.get_record_or_successor(Person.objects.not_erased(), person_id):
             current_email = _get_current_email(person)
             skipped = current_email if person.pk == but else None
-            people_by_email |= dict.fromkeys({current_email, *convened[person_id]} - {None, skipped}, person)
+            people_by_email |= dict.fromkeys(
+                filter(None, {current_email, *convened[person_id]} - {skipped}), person
+            )
     return people_by_email
 
 
@@ -117,10 +121,10 @@ def _get_current_email(person: Person) -> str | None:
     return person.preferred_email or get_email_before_departure(person)
 
 
-def _get_convocation_emails(participant: Participant) -> defaultdict[int, set[str]]:
+def _get_convocation_emails(participant: Participant) -> defaultdict[int | None, set[str]]:
     """Map person IDs to the addresses they were convened at, for a participant and those merged into it."""
     prefix = get_message_key_prefix(participant.meeting)
-    is_merged = participant.organisation_id and merged_records.get_merged_pks(participant.organisation)
+    is_merged = participant.organisation and merged_records.get_merged_pks(participant.organisation)
     participant_part = "" if is_merged else f"{participant.pk}:"
     sent = get_meeting_messages(participant.meeting).filter(
         reduce(
@@ -132,7 +136,7 @@ def _get_convocation_emails(participant: Participant) -> defaultdict[int, set[st
     )
     emails = defaultdict(set)
     for key, person, address in sent.values_list("key", "recipient_id", "address"):
-        original_id = int(key.removeprefix(prefix).split(":")[1])
+        original_id = int(cast(str, key).removeprefix(prefix).split(":")[1])
         if participant.pk == (
             original_id
             if original_id in existing_ids

@@ -55,7 +55,7 @@ def explain_majority(rule: MajorityRule, votes: Tally, *, present: int) -> list[
     """Explain the result in three French lines: votes counted, majority required and votes in favour."""
     for_, against, blank = votes.of(FOR), votes.of(AGAINST), votes.blank + votes.void
     needed, base_votes = get_majority_threshold(rule, votes, present=present)
-    sums = {
+    sums: dict[str, str] = {
         MajorityBase.CAST: f"{for_} pour + {against} contre = {base_votes}",
         MajorityBase.BALLOTS: f"{for_} pour + {against} contre + {blank} sans choix = {base_votes}",
         MajorityBase.PRESENT: f"{base_votes} voix présentes ou représentées",

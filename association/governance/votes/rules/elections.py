@@ -2,10 +2,14 @@
 
 from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+#: What identifies a candidate or a list.
+Key = TypeVar("Key", bound=Hashable)
 
 
 @dataclass(frozen=True)
-class ElectionResult:
+class ElectionResult(Generic[Key]):
     """The result of one round of an election.
 
     Attributes:
@@ -14,8 +18,8 @@ class ElectionResult:
         left: The number of seats still unfilled.
     """
 
-    elected: tuple[Hashable, ...]
-    tied: tuple[Hashable, ...]
+    elected: tuple[Key, ...]
+    tied: tuple[Key, ...]
     left: int
 
 
@@ -24,7 +28,7 @@ def absolute_majority(valid: int) -> int:
     return valid // 2 + 1
 
 
-def elect(votes: Mapping[Hashable, int], *, seats: int, needed: int = 1) -> ElectionResult:
+def elect(votes: Mapping[Key, int], *, seats: int, needed: int = 1) -> ElectionResult[Key]:
     """Give the seats to the candidates with the most votes.
 
     A candidate without any vote is never elected. If tied candidates outnumber the remaining seats, none of
@@ -36,7 +40,9 @@ def elect(votes: Mapping[Hashable, int], *, seats: int, needed: int = 1) -> Elec
         needed: The minimum number of votes to be elected.
     """
     eligible = sorted(
-        (candidate for candidate in votes if votes[candidate] >= max(needed, 1)), key=votes.get, reverse=True
+        (candidate for candidate in votes if votes[candidate] >= max(needed, 1)),
+        key=votes.__getitem__,
+        reverse=True,
     )
     if len(eligible) <= seats:
         return ElectionResult(tuple(eligible), (), seats - len(eligible))

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Hashable, Iterable
 from dataclasses import dataclass, replace
+from typing import cast
 
 from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule, partition_proxies
 
@@ -11,10 +12,10 @@ class Vote:
     """A member's right to vote, and who casts the vote: the member or their proxy holder."""
 
     member: Member
-    caster: Hashable
+    caster: int
 
 
-def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[Hashable]) -> list[Member]:
+def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[int]) -> list[Member]:
     """Return the members with the withdrawn ones' votes set to zero.
 
     As a result, the proxies that a withdrawn member gave or holds do not count either.
@@ -24,11 +25,11 @@ def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[Hashab
 
 def get_electorate(
     members: Iterable[Member],
-    present: Iterable[Hashable],
+    present: Iterable[int],
     given: Iterable[GivenProxy],
     *,
     proxies: ProxyRule,
-    withdrawn: Collection[Hashable] = (),
+    withdrawn: Collection[int] = (),
     colleges: Collection[Hashable] | None = None,
 ) -> list[Vote]:
     """Return the votes that can be cast in a ballot opened now, in the order of `members`.
@@ -42,7 +43,9 @@ def get_electorate(
     members_by_key = {member.key: member for member in remove_voting_rights(members, withdrawn)}
     present = set(present)
     valid_proxies, _ = partition_proxies(members_by_key, present, given, proxies)
-    casters = {proxy.giver: proxy.holder for proxy in valid_proxies} | {key: key for key in present}
+    casters = {proxy.giver: cast(int, proxy.holder) for proxy in valid_proxies} | {
+        key: key for key in present
+    }
     return [
         Vote(member, casters[member.key])
         for member in members_by_key.values()

@@ -30,7 +30,7 @@ class MajorityRule:
             MajorityBase.BALLOTS: "de tous les votes, blancs et abstentions compris",
             MajorityBase.PRESENT: "des voix présentes et représentées",
             MajorityBase.MEMBERS: "des voix de tous les membres, présents ou non",
-        }[self.base]
+        }[MajorityBase(self.base)]
         return f"{self.part} {base_label}"
 
     @property
@@ -59,7 +59,7 @@ def count_base_votes(rule: MajorityRule, *, for_: int, against: int, blank: int 
         MajorityBase.BALLOTS: for_ + against + blank,
         MajorityBase.PRESENT: present,
         MajorityBase.MEMBERS: present,
-    }[rule.base]
+    }[MajorityBase(rule.base)]
 
 
 def is_majority_reached(

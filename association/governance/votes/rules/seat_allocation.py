@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from math import lcm
 
@@ -34,13 +34,11 @@ class SeatAllocation:
         tied: The lists or people tied for the last seats.
     """
 
-    won: Mapping[Hashable, int]
-    tied: tuple[Hashable, ...]
+    won: Mapping[str, int]
+    tied: tuple[str, ...]
 
 
-def allocate_seats(
-    votes: Mapping[Hashable, int], *, seats: int, method: str, needed: int = 1
-) -> SeatAllocation:
+def allocate_seats(votes: Mapping[str, int], *, seats: int, method: str, needed: int = 1) -> SeatAllocation:
     """Allocate the seats among lists, or among individual candidates, who win one seat at most.
 
     Args:
@@ -60,7 +58,7 @@ def allocate_seats(
     )
 
 
-def _allocate_by_highest_average(votes: Mapping[Hashable, int], seats: int) -> SeatAllocation:
+def _allocate_by_highest_average(votes: Mapping[str, int], seats: int) -> SeatAllocation:
     """Apply the D'Hondt method: seats go to the highest quotients of each list's votes by 1, 2, 3…"""
     scale = lcm(*range(1, seats + 1))  # Scaling to integers makes ties between averages exact.
     averages = {
@@ -70,7 +68,7 @@ def _allocate_by_highest_average(votes: Mapping[Hashable, int], seats: int) -> S
     return SeatAllocation(Counter(key for key, _ in result.elected), tuple(key for key, _ in result.tied))
 
 
-def _allocate_by_largest_remainder(votes: Mapping[Hashable, int], seats: int) -> SeatAllocation:
+def _allocate_by_largest_remainder(votes: Mapping[str, int], seats: int) -> SeatAllocation:
     """Give one seat per full quota of votes, then the remaining seats to the largest remainders."""
     total = sum(votes.values())
     if not total:

@@ -24,6 +24,7 @@ def group_into_ballot_boxes(
     """
     group_sizes = Counter((vote.member.voices, vote.member.college) for vote in votes)
     has_equal_weights = len({voices for voices, _ in group_sizes}) == 1
+    keys: list[tuple[int, Hashable]]
     if has_equal_weights or (secret and min(group_sizes.values(), default=0) < MIN_VOTERS_FOR_SECRECY):
         keys = [(vote.member.voices, None) for vote in votes]
         labels = dict.fromkeys(keys, ALL_VOTERS_LABEL)
@@ -87,7 +88,7 @@ def get_publishable_tallies(urns: Sequence[Urn], tallies: Sequence[Tally]) -> li
 
 def _count_by_weight(pairs: Iterable[tuple[int, int]]) -> Counter[int]:
     """Add up (weight, number of people) pairs by weight."""
-    people_by_weight = Counter()
+    people_by_weight: Counter[int] = Counter()
     for voices, number in pairs:
         people_by_weight[voices] += number
     return people_by_weight

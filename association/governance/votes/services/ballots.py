@@ -17,12 +17,13 @@ from association.governance.meetings.services.officers import NO_CHAIR_MESSAGE, 
 from association.governance.meetings.services.quorum import (
     AttendanceSnapshot,
     get_attendance_snapshot,
+    get_college_names,
     get_current_quorums,
     get_withdrawn_participant_ids,
     record_quorum_locked,
 )
 from association.governance.meetings.services.vote_warnings import notify_of_renamed_holders
-from association.governance.models import EX_OFFICIO, Ballot, Elector, Meeting, Presence, Resolution
+from association.governance.models import Ballot, Elector, Meeting, Presence, Resolution
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.posts import fit_open_seats
 from association.governance.votes.rules.electorate import get_electorate
@@ -75,7 +76,7 @@ def open_ballot(
         college_suffix = f" du collège « {current.college} »" if current.college else ""
         raise BusinessRuleError(f"Aucun membre{college_suffix} ne peut voter en ce moment.")
     options, max_choices = _get_options(current)
-    college_names = dict(College.objects.values_list("pk", "short_name")) | {None: EX_OFFICIO}
+    college_names = get_college_names(College.objects.all())
     urns, urn_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
     notify_of_renamed_holders(meeting)
     record_quorum_locked(meeting, item=current.item, user=user)

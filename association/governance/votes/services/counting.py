@@ -77,7 +77,9 @@ def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) 
     _refuse_second_candidate(locked_ballot, user)
     figures = [[count.ballots, count.blank, count.void, dict(count.votes)] for count in tallies]
     Count.objects.update_or_create(ballot=locked_ballot, entered_by=user, defaults={"figures": figures})
-    meeting, agree, differ = locked_ballot.resolution.item.meeting, [], []
+    meeting = locked_ballot.resolution.item.meeting
+    agree: list[str] = []
+    differ: list[str] = []
     for count in locked_ballot.counts.select_related("entered_by"):
         (agree if count.figures == figures else differ).append(
             get_vote_counter_name(meeting, count.entered_by)
@@ -221,7 +223,7 @@ def cast_deciding_vote(*, ballot: Ballot, in_favour: bool, user: User | None = N
 def get_chair_with_casting_vote(ballot: Ballot) -> Officer | None:
     """Return the chair if they are an elector who casts their own vote in this ballot, otherwise None."""
     chair = get_current_chair(ballot.resolution.item.meeting)
-    participant = chair and chair.presence.participant
+    participant = chair.presence.participant if chair and chair.presence else None
     return (
         chair
         if participant and ballot.electors.filter(participant=participant, caster=participant).exists()
@@ -288,7 +290,7 @@ def _close_ballot(
 
 def _tally_phone_votes(ballot: Ballot) -> list[Tally]:
     cast = ballot.secret_votes if ballot.secret else ballot.electors.filter(voted=True)
-    choices = [[] for _ in ballot.urns]
+    choices: list[list[list[str]]] = [[] for _ in ballot.urns]
     for urn, choice in cast.values_list("urn", "choice"):
         choices[urn].append(choice)
     return [tally_choices(urn_choices) for urn_choices in choices]
@@ -329,7 +331,8 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
         if method == ElectionMethod.PEOPLE
         else [(seats, list(cast))]
     )
-    won, tied = {}, []
+    won: dict[str, int] = {}
+    tied: list[str] = []
     for number, options in contests:
         allocation = allocate_seats(
             {key: cast[key] for key in options}, seats=number, method=method, needed=needed
@@ -340,7 +343,7 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
         key: fit_open_seats(ballot.resolution, candidates_by_key[key])[:number] for key, number in won.items()
     }
     elected = [candidate for winners in winners_by_key.values() for candidate in winners]
-    result = {
+    result: dict[str, object] = {
         "outcome": Outcome.LEFT if len(elected) < seats else Outcome.FILLED,
         "seats": seats,
         "needed": needed,

@@ -108,8 +108,8 @@ def preview_proclamation(resolution: Resolution) -> list[tuple[Candidate, Seat, 
     for candidate, seat in _assign_seats(resolution, day):
         holder = holders.filter(seat=seat).first()
         outgoing = holder.person if holder and holder.person_id != candidate.person_id else None
-        other_seats = holders.filter(person=candidate.person_id, seat__body=seat.body_id)
-        other_seats = [mandate.seat for mandate in other_seats.exclude(seat__in=resolution.seats.all())]
+        other_mandates = holders.filter(person=candidate.person_id, seat__body=seat.body_id)
+        other_seats = [mandate.seat for mandate in other_mandates.exclude(seat__in=resolution.seats.all())]
         preview.append((candidate, seat, outgoing, other_seats))
     return preview
 

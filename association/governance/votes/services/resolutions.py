@@ -246,7 +246,7 @@ def assign_follow_up(
         BusinessRuleError: The resolution is neither adopted nor proclaimed.
     """
     decision = _lock_adopted(resolution)
-    changes = {
+    changes: dict[str, list] = {
         "owner": [str(decision.owner or ""), str(owner or "")],
         "due_on": [decision.due_on, due_on],
     }
@@ -302,7 +302,7 @@ def _check_after_a_round(
     Args:
         former: The same person's earlier candidacy in this election.
     """
-    others = election.candidates.filter(list_name=list_name).exclude(pk=former and former.pk)
+    others = election.candidates.filter(list_name=list_name).exclude(pk__in=[former.pk] if former else [])
     if (not former or former.withdrawn) and list_name and others.exists():
         raise BusinessRuleError("Un tour a eu lieu : cette liste ne s’allonge plus. Présentez-en une autre.")
     if former and (former.organisation, former.deputy, former.list_name) != (organisation, deputy, list_name):

@@ -7,7 +7,7 @@ from association.governance.models import Ballot, Resolution
 from association.governance.votes.rules.decisions import Outcome
 
 State = Resolution.State
-STATE_BY_OUTCOME = {Outcome.ADOPTED: State.ADOPTED, Outcome.REJECTED: State.REJECTED}
+STATE_BY_OUTCOME: dict[str, str] = {Outcome.ADOPTED: State.ADOPTED, Outcome.REJECTED: State.REJECTED}
 
 
 def apply_result(ballot: Ballot) -> None:

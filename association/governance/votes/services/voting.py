@@ -52,9 +52,9 @@ def cast_phone_vote(
             and the statutes forbid remote voting.
     """
     elector_ids = set(electors)
-    locked_electors = Elector.objects.select_for_update(of=("self",)).select_related("ballot")
-    locked_electors = locked_electors.filter(ballot=ballot, caster__in=casters, pk__in=elector_ids)
-    locked_electors = list(_with_presence(locked_electors).order_by("pk"))
+    rows = Elector.objects.select_for_update(of=("self",)).select_related("ballot")
+    rows = rows.filter(ballot=ballot, caster__in=casters, pk__in=elector_ids)
+    locked_electors = list(_with_presence(rows).order_by("pk"))
     if not locked_electors or len(locked_electors) != len(elector_ids):
         is_open = Ballot.objects.filter(pk=ballot.pk, state=Ballot.State.OPEN).exists()
         raise BusinessRuleError("Dites pour qui vous votez." if is_open else BALLOT_CLOSED_MESSAGE)
