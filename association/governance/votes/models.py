@@ -288,9 +288,6 @@ class Elector(models.Model):
     by_call = models.BooleanField("à l’appel de son nom", default=False)
     choice = models.JSONField("vote", null=True, blank=True)
 
-    #: Annotated during a phone vote: whether the caster attends remotely, or None if they are not present.
-    remote: bool | None
-
     class Meta:
         verbose_name = "électeur"
         verbose_name_plural = "électeurs"

@@ -101,20 +101,20 @@ def replay_meetings(body: Body, statutes: Statutes) -> list[PastMeeting]:
 
 
 def _prefetch_records(meetings: QuerySet[Meeting]) -> QuerySet[Meeting]:
-    """Prefetch what a replay reads. Each meeting gets `roll`, its participants other than guests."""
-    roll = Participant.objects.filter(guest=False).select_related("seat", "organisation").order_by("pk")
+    """Prefetch what a replay reads."""
+    participants = Participant.objects.select_related("seat", "organisation").order_by("pk")
     return meetings.select_related("rule_set__body").prefetch_related(
         "rule_set__decision_rules",
         "rule_set__college_voices",
         "rule_set__type_voices",
-        Prefetch("participants", roll.prefetch_related("presences", "given"), to_attr="roll"),
+        Prefetch("participants", participants.prefetch_related("presences", "given")),
         Prefetch("stamps", QuorumStamp.objects.select_related("item").order_by("pk")),
     )
 
 
 def _get_attendance_snapshot(meeting: Meeting, at: datetime) -> AttendanceSnapshot:
     """Return who was present, and which proxies were valid, at a given time."""
-    roll = meeting.roll
+    roll = [participant for participant in meeting.participants.all() if not participant.guest]
     presences = [row for participant in roll for row in participant.presences.all()]
     present = [row for row in presences if row.arrived_at <= at and not _has_ended(row.left_at, at)]
     proxies = sorted((row for participant in roll for row in participant.given.all()), key=lambda row: row.pk)

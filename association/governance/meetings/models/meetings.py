@@ -18,7 +18,6 @@ from cms.core.account_field import account_field
 from cms.storage.private_storage import private_storage
 
 if TYPE_CHECKING:
-    from association.governance.meetings.models.participants import Participant
     from association.membership.models import College
 
 
@@ -89,8 +88,6 @@ class Meeting(BaseMeeting):
     minutes_approved_on = models.DateField("procès-verbal approuvé le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
 
-    #: The participants other than guests, prefetched by the replay of past meetings.
-    roll: list[Participant]
     #: All the colleges, cached by the quorum services.
     _colleges: list[College]
 

@@ -89,9 +89,10 @@ def add_item(
             `_check_item()` refuses the item.
     """
     meeting = lock_meeting(meeting, MeetingAction.PREPARE)
-    _check_item(meeting, AgendaItem(**values), is_new_decision=True)
-    order = _get_last_order(meeting, values.get("regime", "ordinary")) + 1
-    item = AgendaItem.objects.create(meeting=meeting, **values | {"order": order})
+    item = AgendaItem(meeting=meeting, **values)
+    _check_item(meeting, item, is_new_decision=True)
+    item.order = _get_last_order(meeting, item.regime) + 1
+    item.save()
     items = list(meeting.items.filter(regime=item.regime))
     if after in items:
         items.insert(items.index(after) + 1, items.pop())

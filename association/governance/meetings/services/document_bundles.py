@@ -6,7 +6,7 @@ changes, there is no bundle until the new one is built.
 """
 
 import json
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from hashlib import sha256
 
@@ -57,7 +57,7 @@ def build_document_bundles() -> None:
             storage.delete(path)
 
 
-def _iter_bundle_contents() -> Iterator[tuple[Meeting, Collection[AgendaDocument]]]:
+def _iter_bundle_contents() -> Iterator[tuple[Meeting, Iterable[AgendaDocument]]]:
     """Yield (meeting, documents) for each audience that can read more than one document."""
     upcoming = Meeting.objects.filter(state__in=(State.CONVENED, State.OPEN))
     for meeting in upcoming.select_related("body", "rule_set"):
@@ -66,7 +66,7 @@ def _iter_bundle_contents() -> Iterator[tuple[Meeting, Collection[AgendaDocument
                 yield meeting, documents
 
 
-def _make_bundle_path(meeting: Meeting, documents: Collection[AgendaDocument]) -> str:
+def _make_bundle_path(meeting: Meeting, documents: Iterable[AgendaDocument]) -> str:
     """Return a path derived from a hash of everything the PDF shows."""
     content = [
         get_meeting_header_data(meeting),

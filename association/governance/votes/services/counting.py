@@ -290,7 +290,7 @@ def _close_ballot(
 
 def _tally_phone_votes(ballot: Ballot) -> list[Tally]:
     cast = ballot.secret_votes if ballot.secret else ballot.electors.filter(voted=True)
-    choices: list[list[list[str]]] = [[] for _ in ballot.urns]
+    choices: list[list] = [[] for _ in ballot.urns]
     for urn, choice in cast.values_list("urn", "choice"):
         choices[urn].append(choice)
     return [tally_choices(urn_choices) for urn_choices in choices]

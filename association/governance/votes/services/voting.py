@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from typing import TYPE_CHECKING, TypedDict
+from collections.abc import Collection, Iterable, Sequence
 
 from django.db import transaction
 from django.db.models import OuterRef, QuerySet, Subquery
@@ -13,7 +14,15 @@ from association.governance.votes.posts import fit_open_seats
 from association.governance.votes.receipts import get_ballot_receipts, make_secret_vote_key, make_vote_receipt
 from cms.core.errors import BusinessRuleError
 
+if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
 BALLOT_CLOSED_MESSAGE = "Ce vote est clos : votre choix n’est pas enregistré."
+
+
+class CasterPresence(TypedDict):
+    #: Whether the caster attends remotely, or None if they are not present.
+    remote: bool | None
 
 
 @transaction.atomic
@@ -90,14 +99,13 @@ def cast_phone_vote(
     return receipts
 
 
-def _with_presence(electors: QuerySet[Elector]) -> QuerySet[Elector]:
-    """Annotate `remote`: whether the caster attends remotely, or None if they are not present."""
+def _with_presence(electors: QuerySet[Elector]) -> QuerySet[WithAnnotations[Elector, CasterPresence]]:
     presences = Presence.objects.filter(participant=OuterRef("caster"), left_at=None).order_by()
     return electors.annotate(remote=Subquery(presences.values("remote")[:1]))
 
 
 def _is_resubmission(
-    ballot: Ballot, electors: list[Elector], receipts: list[str], choice: Collection[str]
+    ballot: Ballot, electors: Sequence[Elector], receipts: list[str], choice: Collection[str]
 ) -> bool:
     """Return whether the votes already recorded are the ones that this form submits."""
     if ballot.secret:
@@ -129,7 +137,7 @@ def _check_posts(ballot: Ballot, choice: Collection[str]) -> None:
         )
 
 
-def _check_presence(ballot: Ballot, electors: list[Elector]) -> None:
+def _check_presence(ballot: Ballot, electors: Sequence[WithAnnotations[Elector, CasterPresence]]) -> None:
     if any(elector.remote is None for elector in electors):
         raise BusinessRuleError("Vous êtes noté parti de la séance : notez-vous présent pour voter.")
     if not any(elector.remote for elector in electors):
