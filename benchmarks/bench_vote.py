@@ -43,8 +43,8 @@ def lane():
         meeting = voters.assembly(VOTERS)
         people = meeting.participants.select_related("person__user")
         phones = [
-            voters.Browser(one.person.user, choix=CHOICES[rank % len(CHOICES)])
-            for rank, one in enumerate(people)
+            voters.Browser(participant.person.user, choix=CHOICES[rank % len(CHOICES)])
+            for rank, participant in enumerate(people)
         ]
         console = voters.signed_in(voters.secretary())
         measuring.vacuum()
@@ -83,10 +83,10 @@ def one_round(port, meeting, phones):
     sent = zip(phones, answers, strict=True)
     accepted = Counter(phone.answers["choix"] for phone, (taken, _) in sent if taken)
     ballots.close_phone_voting(ballot=ballot)
-    urns = counting.close_without_manual_count(ballot=ballot).sheet["urns"]
-    counted = sum((Counter(urn["votes"] | {"blanc": urn["blank"]}) for urn in urns), Counter())
+    boxes = counting.close_without_manual_count(ballot=ballot).result_sheet["urns"]
+    counted = sum((Counter(box["votes"] | {"blanc": box["blank"]}) for box in boxes), Counter())
     return {
-        "counted": sum(urn["ballots"] for urn in urns),
+        "counted": sum(box["ballots"] for box in boxes),
         "lost": (accepted - counted).total(),
         "double": (counted - accepted).total(),
         "votes_per_s": round(len(phones) / spent, 1),

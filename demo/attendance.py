@@ -32,7 +32,9 @@ class Attendance:
     def __init__(self, meeting, lines, rate, silent=()):
         self.meeting, self.rate, self.silent = meeting, rate, silent
         self.lines = {line.pk: line for line in lines}
-        self.members = [Member(line.pk, line.college_id, line.voices if line.votes else 0) for line in lines]
+        self.members = [
+            Member(line.pk, line.college_id, line.vote_weight if line.has_vote else 0) for line in lines
+        ]
         speakers = zip(self.lines, get_holders_and_deputies(meeting, lines), strict=True)
         self.deputies = {pk: known.deputies for pk, known in speakers}
         self.offered = set(get_allowed_answers(meeting)) | {""}
@@ -66,7 +68,7 @@ class Attendance:
             left_at=left_at,
         )
         if pk in self.proxies:
-            self.proxies[pk].ended_at, self.proxies[pk].end = at, Proxy.End.GIVER_CAME
+            self.proxies[pk].ended_at, self.proxies[pk].end_reason = at, Proxy.EndReason.GIVER_CAME
 
     def situation(self, at):
         """Return the members, presences and proxies at a given time, for the quorum rules."""
@@ -111,7 +113,7 @@ class Attendance:
         offered = {kind: weight for kind, weight in weights.items() if kind in self.offered}
         if not self.deputies[line.pk]:
             offered.pop(Kind.DEPUTY, None)
-        if not line.votes:
+        if not line.has_vote:
             offered.pop(Kind.PROXY, None)
         return rng.choices(list(offered), list(offered.values()))[0]
 

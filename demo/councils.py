@@ -91,7 +91,7 @@ def _add_board_seats(board, presidents):
                 body=board,
                 label=f"Présidence du {mandate.seat.body.name.lower()}",
                 order=last + rank,
-                votes=False,
+                has_vote=False,
                 start_on=BEGUN,
             )
             for rank, mandate in enumerate(presidents, start=1)

@@ -101,4 +101,6 @@ def _vote(room, resolution, at, elected, beaten):
         return choices
 
     max_choices = min(resolution.seats.count(), len(names) + len(others))
-    return hold_ballot(room, resolution, at, choose, options=names + others, most=max_choices, secret=True)
+    return hold_ballot(
+        room, resolution, at, choose, options=names + others, max_choices=max_choices, secret=True
+    )

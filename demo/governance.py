@@ -46,7 +46,7 @@ def _bodies():
     bodies = create_default_bodies(on=FOUNDING)
     for order, (kind, (name, short_name, slug, _)) in enumerate(ADVISING.items(), start=len(bodies) + 1):
         bodies[kind] = Body.objects.create(
-            name=name, short_name=short_name, slug=slug, kind=kind, part=Body.Part.ADVISES, order=order
+            name=name, short_name=short_name, slug=slug, kind=kind, role=Body.Role.ADVISES, order=order
         )
     for kind, body in bodies.items():
         body.mission = apply_typography(MISSIONS.get(kind) or ADVISING[kind][3])

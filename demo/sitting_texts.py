@@ -20,7 +20,7 @@ DISCUSSION_SUMMARIES = {
     "Préparation du conseil": "L’ordre du jour du prochain conseil est arrêté.",
     "Date de la prochaine": "La prochaine assemblée se tiendra dans un an, à Carcassonne.",
     "Questions diverses": "Aucune question n’est soulevée.",
-} | {subject.title: subject.said for subject in SUBJECTS.values()}
+} | {subject.title: subject.notes for subject in SUBJECTS.values()}
 ASKED = [
     "demande une version courte des comptes rendus, sans sigle.",
     "rappelle que les trajets comptent autant que les délais.",

@@ -5,12 +5,12 @@ from datetime import date, timedelta
 
 from django.db.models import prefetch_related_objects
 
-from association.governance.meetings.models.participants import Participant, QuorumStamp
+from association.governance.meetings.models.participants import Participant, QuorumRecord
 from association.governance.meetings.services.agendas import COPIED_ITEM_FIELDS, get_rule_set_in_force
 from association.governance.meetings.services.minutes import approve_minutes, draft_minutes
 from association.governance.meetings.services.officers import get_officer_candidates
 from association.governance.meetings.services.participants import build_participants
-from association.governance.meetings.services.quorum import build_quorum_stamps, get_current_quorums
+from association.governance.meetings.services.quorum import build_quorum_records, get_current_quorums
 from association.governance.models import (
     AgendaItem,
     Body,
@@ -87,7 +87,7 @@ def _create_meeting(body, sitting, before, secretary):
     meeting = _meeting(body, sitting, before, secretary)
     with without_auto_now_add(Meeting):
         Meeting.objects.bulk_create([meeting])
-    prefetch_related_objects([meeting.rule_set], "decision_rules", "college_voices")
+    prefetch_related_objects([meeting.rule_set], "decision_rules", "college_weights")
     lines = build_participants(meeting)
     for line in lines:
         line.invited_at = meeting.convened_at
@@ -106,7 +106,7 @@ def _create_meeting(body, sitting, before, secretary):
 
 def _preside(meeting, secretary):
     """Record the chair (the president, or else a vice-president present) and a staff member as secretary."""
-    came = Presence.objects.filter(participant__meeting=meeting, participant__voices__gt=0).exclude(
+    came = Presence.objects.filter(participant__meeting=meeting, participant__vote_weight__gt=0).exclude(
         person=None
     )
     chair = get_officer_candidates(meeting, came.select_related("person", "participant"))[0]
@@ -118,7 +118,7 @@ def _preside(meeting, secretary):
 def _date_minutes(meeting):
     """Mark the minutes as drafted eight days later. Their PDF is rendered only on approval."""
     chair, clerk = meeting.get_signers()
-    written = {"state": State.DRAFTED, "minutes_at": meeting.closed_at + timedelta(days=8)}
+    written = {"state": State.DRAFTED, "minutes_drafted_at": meeting.closed_at + timedelta(days=8)}
     Meeting.objects.filter(pk=meeting.pk).update(**written, chair=chair, secretary=clerk)
 
 
@@ -156,7 +156,7 @@ def _agenda(meeting):
         AgendaItem(meeting=meeting, **{name: getattr(usual_item, name) for name in COPIED_ITEM_FIELDS})
         for usual_item in usual
     ]
-    if meeting.body.of_members:
+    if meeting.body.is_assembly:
         items.append(election(meeting, items, "Élection d’un tiers du conseil d’administration"))
     if meeting.body.publishes_decisions:
         make_decisions_public(items)
@@ -211,32 +211,32 @@ def _hold(meeting, attendance, before):
         before: The previous meeting, whose minutes are approved.
     """
     items, at = _agenda(meeting), meeting.opened_at
-    stamps = _build_quorum_stamps(meeting, attendance, at)
+    stamps = _build_quorum_records(meeting, attendance, at)
     meeting.without_quorum = not any(stamp.reached for stamp in stamps)
     if meeting.without_quorum:
-        stamps += _build_quorum_stamps(meeting, attendance, at + timedelta(minutes=40))
+        stamps += _build_quorum_records(meeting, attendance, at + timedelta(minutes=40))
         at += timedelta(minutes=45)
     else:
         patients = attendance.present_of("usagers")
         rng = seeded_random(f"said {meeting.title}")
         last = f"du {french_date(before.day)}" if before else "précédente"
         for item in items:
-            item.opened_at, item.said = at, apply_typography(get_discussion_summary(item, patients, rng))
-            stamps += _build_quorum_stamps(meeting, attendance, at, item)
+            item.opened_at, item.notes = at, apply_typography(get_discussion_summary(item, patients, rng))
+            stamps += _build_quorum_records(meeting, attendance, at, item)
             if item.kind in ItemKind.deciding():
                 room = VoteContext(item, attendance.situation(at), stamps[-1].explanation, at)
                 elect(room) if item.kind == ItemKind.ELECTION else vote(room, last)
             at += timedelta(minutes=item.minutes)
-        AgendaItem.objects.bulk_update(items, ["opened_at", "said"])
-    with without_auto_now_add(QuorumStamp):
-        QuorumStamp.objects.bulk_create(stamps)
+        AgendaItem.objects.bulk_update(items, ["opened_at", "notes"])
+    with without_auto_now_add(QuorumRecord):
+        QuorumRecord.objects.bulk_create(stamps)
     attendance.close(at)
     meeting.closed_at = at
     meeting.save(update_fields=["closed_at", "without_quorum"])
 
 
-def _build_quorum_stamps(meeting, attendance, at, item=None):
-    stamps = build_quorum_stamps(meeting, get_current_quorums(meeting, attendance.situation(at)), item=item)
+def _build_quorum_records(meeting, attendance, at, item=None):
+    stamps = build_quorum_records(meeting, get_current_quorums(meeting, attendance.situation(at)), item=item)
     for stamp in stamps:
-        stamp.stamped_at = at
+        stamp.recorded_at = at
     return stamps

@@ -109,7 +109,7 @@ def _create_imminent_assembly(body, secretary, silent):
         title=NEW_STATUTES,
         kind=ItemKind.DECISION,
         minutes=45,
-        papers_expected=True,
+        expects_documents=True,
         order=98,
     )
     AgendaItem.objects.create(
@@ -189,7 +189,7 @@ def _convene(meeting, days, rate, silent):
 def _attach_documents(meeting):
     """Attach a document to each item that expects one, using the actual previous minutes where relevant."""
     before = meeting.body.meetings.exclude(minutes="").order_by("starts_at").last()
-    for item in meeting.items.filter(papers_expected=True):
+    for item in meeting.items.filter(expects_documents=True):
         if item.title == LAST_MINUTES:
             with before.minutes.open() as file:
                 title, content = f"Procès-verbal : {before}", file.read()

@@ -75,8 +75,18 @@ def create_resolution(item, text, **values):
         return Resolution.objects.create(item=item, text=text, created_at=item.meeting.convened_at, **values)
 
 
-def hold_ballot(room, resolution, at, choose, *, options=(FOR, AGAINST), most=1, secret=False, by_phone=False,
-         withdrawn=()):  # fmt: skip
+def hold_ballot(
+    room,
+    resolution,
+    at,
+    choose,
+    *,
+    options=(FOR, AGAINST),
+    max_choices=1,
+    secret=False,
+    by_phone=False,
+    withdrawn=(),
+):
     """Create, count and return a closed ballot.
 
     Args:
@@ -92,15 +102,15 @@ def hold_ballot(room, resolution, at, choose, *, options=(FOR, AGAINST), most=1,
         colleges=[resolution.college_id] if resolution.college_id else None,
     )
     names = dict(College.objects.values_list("pk", "short_name")) | {None: EX_OFFICIO}
-    urns, places = group_into_ballot_boxes(votes, names, secret=secret)
+    boxes, places = group_into_ballot_boxes(votes, names, secret=secret)
     ballot = Ballot.objects.create(
         resolution=resolution,
         secret=secret,
         by_phone=by_phone,
         state=Ballot.State.CLOSED,
-        urns=[[urn.name, urn.voices, urn.heads] for urn in urns],
+        box_data=[[box.name, box.vote_weight, box.elector_count] for box in boxes],
         options=list(options),
-        most=most,
+        max_choices=max_choices,
         quorum=room.quorum,
         opened_by=meeting.created_by,
         opened_at=at,
@@ -112,7 +122,7 @@ def hold_ballot(room, resolution, at, choose, *, options=(FOR, AGAINST), most=1,
             ballot=ballot,
             participant_id=cast_vote.member.key,
             caster_id=cast_vote.caster,
-            urn=place,
+            box_index=place,
             voted=by_phone,
             choice=choice if by_phone else None,
         )
@@ -120,13 +130,13 @@ def hold_ballot(room, resolution, at, choose, *, options=(FOR, AGAINST), most=1,
     )
     tallies = [
         tally_choices(choice for choice, place in zip(choices, places, strict=True) if place == number)
-        for number in range(len(urns))
+        for number in range(len(boxes))
     ]
-    others = [Tally() for _ in urns] if by_phone else tallies
+    others = [Tally() for _ in boxes] if by_phone else tallies
     result_sheet = build_result_sheet(ballot, tallies, others, _assessors() if secret else [])
-    ballot.sheet = result_sheet | compute_ballot_result(ballot, sum_tallies(urns, tallies)[1])
-    ballot.outcome = ballot.sheet["outcome"]
-    ballot.save(update_fields=["sheet", "outcome"])
+    ballot.result_sheet = result_sheet | compute_ballot_result(ballot, sum_tallies(boxes, tallies)[1])
+    ballot.outcome = ballot.result_sheet["outcome"]
+    ballot.save(update_fields=["result_sheet", "outcome"])
     return ballot
 
 
@@ -134,7 +144,7 @@ def decide(resolution, ballot, state):
     """Set the resolution's state as of the ballot's closing, and mark the elected candidates."""
     resolution.state, resolution.decided_at = state, ballot.closed_at
     resolution.save(update_fields=["state", "decided_at"])
-    resolution.candidates.filter(pk__in=ballot.sheet.get("seated", ())).update(elected=True)
+    resolution.candidates.filter(pk__in=ballot.result_sheet.get("seated", ())).update(elected=True)
 
 
 def _choices(text, electors, name):
@@ -153,8 +163,8 @@ def _break_tie(ballot):
     """Break a tie with the chair's casting vote in favour."""
     if ballot.outcome == Outcome.TIED:
         ballot.outcome = Outcome.ADOPTED
-        ballot.sheet |= {"outcome": ballot.outcome, "casting_vote": "for"}
-        ballot.save(update_fields=["sheet", "outcome"])
+        ballot.result_sheet |= {"outcome": ballot.outcome, "casting_vote": "for"}
+        ballot.save(update_fields=["result_sheet", "outcome"])
 
 
 def _follow(resolution, text, room):

@@ -355,7 +355,7 @@ def governance(site):
     college = factories.CollegeFactory(name=LONG[:110])
     organisation = factories.OrganisationFactory(name=LONG[:150], display_name=LONG[:150])
     factories.member(organisation, college)
-    president_seat = governing.seat(board, "Siège 1", college, office="president", votes=False)
+    president_seat = governing.seat(board, "Siège 1", college, office="president", has_vote=False)
     for kind in ("holder", "deputy"):
         person = factories.person(last_name=f"{LONG[:50]} {kind}")
         governing.mandate(

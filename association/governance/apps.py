@@ -19,6 +19,6 @@ class GovernanceConfig(AppConfig):
             "governance_ballot",
             where="secret AND state IN ('open', 'counting')",
             state="'void'",
-            void_because="'Vote secret en cours au moment de la sauvegarde : il est à refaire.'",
+            void_reason="'Vote secret en cours au moment de la sauvegarde : il est à refaire.'",
             closed_at="opened_at",
         )

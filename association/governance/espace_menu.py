@@ -31,7 +31,7 @@ def has_governance_role(request: HttpRequest) -> bool:
     has_role = (
         Exists(Representative.objects.speaking().filter(person=person))
         | Exists(Mandate.objects.filter(person=person))
-        | Exists(Participant.objects.filter(guest=True, invited_at__isnull=False, person=person))
+        | Exists(Participant.objects.filter(is_guest=True, invited_at__isnull=False, person=person))
     )
     return Person.objects.filter(has_role, user=request.user).exists()
 

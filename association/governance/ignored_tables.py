@@ -8,7 +8,7 @@ from association.governance.models import (
     Participant,
     Presence,
     Proxy,
-    QuorumStamp,
+    QuorumRecord,
     SecretVote,
     VotingCode,
 )
@@ -23,7 +23,7 @@ tables = (
     Participant,
     Presence,
     Proxy,
-    QuorumStamp,
+    QuorumRecord,
     SecretVote,
     VotingCode,
 )

@@ -15,6 +15,8 @@ if TYPE_CHECKING:
 def describe_assembly_invitation(membership: Membership) -> str:
     """Return a French label if the member was called to an assembly since it joined, otherwise ""."""
     first_event = membership.events.first()
-    participants = Participant.objects.filter(organisation=membership.organisation_id, seat=None, guest=False)
+    participants = Participant.objects.filter(
+        organisation=membership.organisation_id, seat=None, is_guest=False
+    )
     was_invited = first_event and participants.filter(meeting__starts_at__date__gte=first_event.on).exists()
     return "convocation à une assemblée" if was_invited else ""

@@ -34,14 +34,14 @@ HOLDER_AND_DEPUTY_MESSAGE = "une fiche est titulaire, l’autre suppléante : l
 
 def merge_mandates(sides: Sides) -> list[Add | Change | Collision | Drop | Move]:
     """Return the steps that merge mandates, removing the days on which a seat's holder is also its deputy."""
-    kept_ids = {row.pk for row in sides.kept_rows}
+    survivor_ids = {row.pk for row in sides.kept_rows}
     rows = [*sides.kept_rows, *sides.absorbed_rows]
     drops, shortened, moved, adds, collisions = [], [], [], [], []
     for row in rows:
         holders = tuple(other for other in rows if other.seat_id == row.seat_id and other.kind == HOLDER)
         pieces = [row.term] if row.kind == HOLDER else row.term.outside([other.term for other in holders])
         if pieces == [row.term]:
-            moved += [] if row.pk in kept_ids else [row]
+            moved += [] if row.pk in survivor_ids else [row]
             continue
         collisions.append(Collision(f"« {row.seat} » : {HOLDER_AND_DEPUTY_MESSAGE}"))
         if not pieces:
@@ -76,10 +76,10 @@ def merge_person_participants(sides: Sides) -> list:
 
     A person cannot be a guest twice at one meeting, nor a guest at a meeting not yet opened where they sit.
     """
-    kept, absorbed = _group_by_meeting(sides.kept_rows), _group_by_meeting(sides.absorbed_rows)
+    survivor, absorbed = _group_by_meeting(sides.kept_rows), _group_by_meeting(sides.absorbed_rows)
     pairs = []
-    for meeting in sorted(kept.keys() & absorbed.keys()):
-        (seats, guest), (their_seats, their_guest) = kept[meeting], absorbed[meeting]
+    for meeting in sorted(survivor.keys() & absorbed.keys()):
+        (seats, guest), (their_seats, their_guest) = survivor[meeting], absorbed[meeting]
         if guest and their_guest:
             pairs.append((guest, their_guest))
         # Once the meeting has been opened, a guest's row is kept as the record of their attendance.
@@ -101,11 +101,14 @@ def merge_presences(sides: Sides) -> list:
     ]
     for row in given_an_account:
         meeting = row.participant.meeting
-        is_ongoing = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
-        if row.left_at is None and is_ongoing and not row.participant.guest:
+        if row.left_at is None and _is_ongoing(meeting) and not row.participant.is_guest:
             message = f"L’une des deux siège à « {meeting} » : fusionnez après la séance."
             return [Obstacle(message)]
     return move_all_rows(sides)
+
+
+def _is_ongoing(meeting: Meeting) -> bool:
+    return meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
 
 
 def _group_by_meeting(rows: Iterable[Participant]) -> dict[int, tuple[list[Participant], Participant | None]]:
@@ -113,23 +116,23 @@ def _group_by_meeting(rows: Iterable[Participant]) -> dict[int, tuple[list[Parti
     by_meeting = {}
     for row in rows:
         seats, guest = by_meeting.get(row.meeting_id, ([], None))
-        by_meeting[row.meeting_id] = (seats, row) if row.guest else ([*seats, row], guest)
+        by_meeting[row.meeting_id] = (seats, row) if row.is_guest else ([*seats, row], guest)
     return by_meeting
 
 
 def merge_organisation_participants(sides: Sides) -> list:
     """Return the steps that leave the merged organisation one participant row per assembly."""
-    kept_by_meeting = {row.meeting_id: row for row in sides.kept_rows if _is_member_row(row)}
+    survivor_by_meeting = {row.meeting_id: row for row in sides.kept_rows if _is_member_row(row)}
     pairs = [
-        (kept_by_meeting[row.meeting_id], row)
+        (survivor_by_meeting[row.meeting_id], row)
         for row in sides.absorbed_rows
-        if _is_member_row(row) and row.meeting_id in kept_by_meeting
+        if _is_member_row(row) and row.meeting_id in survivor_by_meeting
     ]
     return _merge_pairs_and_move_others(sides, pairs)
 
 
 def _is_member_row(row: Participant) -> bool:
-    return not row.guest and row.seat_id is None
+    return not row.is_guest and row.seat_id is None
 
 
 def _merge_pairs_and_move_others(sides: Sides, pairs: Sequence[tuple[Participant, Participant]]) -> list:
@@ -153,13 +156,12 @@ def merge_candidacies(sides: Sides) -> list:
 
     Votes, and the seat they give, must not pass to another person before the result is proclaimed.
     """
-    kept_election_ids = {row.resolution_id for row in sides.kept_rows}
+    survivor_election_ids = {row.resolution_id for row in sides.kept_rows}
     for row in sides.absorbed_rows:
         election, meeting = row.resolution, row.resolution.item.meeting
-        is_ongoing = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
-        if is_ongoing and election.state == Resolution.State.PREPARED:
+        if _is_ongoing(meeting) and election.state == Resolution.State.PREPARED:
             changes_name = (
-                not row.withdrawn and election.pk not in kept_election_ids and str(row) != str(sides.kept)
+                not row.withdrawn and election.pk not in survivor_election_ids and str(row) != str(sides.kept)
             )
             if changes_name or election.ballots.exists():
                 return [Obstacle(f"{row} se présente à « {meeting} » : fusionnez après l’élection.")]

@@ -22,7 +22,7 @@ from association.governance.models import (
 from association.merging.steps import Change, Collision, Drop, Obstacle
 
 #: If only the absorbed participant can vote, these fields are copied to the kept one.
-VOTING_RIGHT_FIELDS = ("college_id", "voices", "no_vote_because")
+VOTING_RIGHT_FIELDS = ("college_id", "vote_weight", "no_vote_reason")
 
 
 def merge_participants(
@@ -40,40 +40,42 @@ def merge_participants(
     proxies = Proxy.objects.filter(Q(giver__in=participants) | Q(holder__in=participants)).order_by("pk")
     proxies = list(proxies.select_related("giver__organisation", "giver__person", "giver__seat__body"))
     steps = merge_votes(pairs)
-    for kept, absorbed in pairs:
+    for survivor, absorbed in pairs:
         steps += [
-            Change.only(row, participant_id=kept.pk) for row in answers if row.participant_id == absorbed.pk
+            Change.only(row, participant_id=survivor.pk)
+            for row in answers
+            if row.participant_id == absorbed.pk
         ]
-        steps += _get_obstacles(kept, absorbed, presences, proxies)
-        steps += _move_presences(kept, absorbed, presences)
-        steps += _move_given_proxies(kept, absorbed, proxies)
-        steps += _move_held_proxies(kept, absorbed, proxies)
-        steps.append(Drop(absorbed, into=kept))
-        if values := _get_inherited_fields(kept, absorbed):
-            steps.append(Change.only(kept, **values))
-        steps.append(Collision(f"« {kept.meeting} » : les deux fiches y sont, une seule ligne reste."))
+        steps += _get_obstacles(survivor, absorbed, presences, proxies)
+        steps += _move_presences(survivor, absorbed, presences)
+        steps += _move_given_proxies(survivor, absorbed, proxies)
+        steps += _move_held_proxies(survivor, absorbed, proxies)
+        steps.append(Drop(absorbed, into=survivor))
+        if values := _get_inherited_fields(survivor, absorbed):
+            steps.append(Change.only(survivor, **values))
+        steps.append(Collision(f"« {survivor.meeting} » : les deux fiches y sont, une seule ligne reste."))
     return steps
 
 
 def _get_obstacles(
-    kept: Participant, absorbed: Participant, presences: Sequence[Presence], proxies: Sequence[Proxy]
+    survivor: Participant, absorbed: Participant, presences: Sequence[Presence], proxies: Sequence[Proxy]
 ) -> list[Obstacle]:
     """Block the merge until the meeting is over if either participant is present, votes or gave a proxy.
 
     What one member did with its vote must not be attributed to another.
     """
-    both = (kept.pk, absorbed.pk)
+    both = (survivor.pk, absorbed.pk)
     voting = Elector.objects.filter(participant__in=both, ballot__state__in=Ballot.State.running())
     used = any(row.participant_id in both and row.left_at is None for row in presences) or voting.exists()
     if (
-        (kept.guest and absorbed.guest)
-        or _is_over(kept)
+        (survivor.is_guest and absorbed.is_guest)
+        or _is_over(survivor)
         or not (used or _get_active_proxies_to_others(both, proxies))
     ):
         return []
     return [
         Obstacle(
-            f"« {kept.meeting} » : les deux y sont convoquées, et l’une siège ou a donné "
+            f"« {survivor.meeting} » : les deux y sont convoquées, et l’une siège ou a donné "
             "pouvoir. Fusionnez après la séance."
         )
     ]
@@ -83,58 +85,64 @@ def _is_over(participant: Participant) -> bool:
     return participant.meeting.state in Meeting.State.ended()
 
 
-def _move_presences(kept: Participant, absorbed: Participant, presences: Sequence[Presence]) -> list[Change]:
+def _move_presences(
+    survivor: Participant, absorbed: Participant, presences: Sequence[Presence]
+) -> list[Change]:
     """Move all the presences. If both participants are in the room, the absorbed one's presence ends now."""
-    is_present = any(row.participant_id == kept.pk and row.left_at is None for row in presences)
+    is_present = any(row.participant_id == survivor.pk and row.left_at is None for row in presences)
     departure = {"left_at": timezone.now()}
     return [
-        Change.only(row, participant_id=kept.pk, **(departure if is_present and row.left_at is None else {}))
+        Change.only(
+            row, participant_id=survivor.pk, **(departure if is_present and row.left_at is None else {})
+        )
         for row in presences
         if row.participant_id == absorbed.pk
     ]
 
 
-def _move_given_proxies(kept: Participant, absorbed: Participant, proxies: Sequence[Proxy]) -> list[Change]:
+def _move_given_proxies(
+    survivor: Participant, absorbed: Participant, proxies: Sequence[Proxy]
+) -> list[Change]:
     """Move the proxies given. Only the latest stays active, and a participant cannot hold its own."""
-    both = (kept.pk, absorbed.pk)
+    both = (survivor.pk, absorbed.pk)
     given = [row for row in proxies if row.giver_id in both]
     last = _get_active_proxies_to_others(both, given)[-1:]
     steps = []
     for row in given:
-        values = {"giver_id": kept.pk} if row.giver_id == absorbed.pk else {}
+        values = {"giver_id": survivor.pk} if row.giver_id == absorbed.pk else {}
         if row.holder_id in both:
             values["holder_id"] = None
         if row.ended_at is None and row not in last:
-            values |= {"ended_at": timezone.now(), "end": Proxy.End.REPLACED}
+            values |= {"ended_at": timezone.now(), "end_reason": Proxy.EndReason.REPLACED}
         if values:
             steps.append(Change.only(row, **values))
     return steps
 
 
 def _move_held_proxies(
-    kept: Participant, absorbed: Participant, proxies: Sequence[Proxy]
+    survivor: Participant, absorbed: Participant, proxies: Sequence[Proxy]
 ) -> list[Change | Collision]:
     """Move the proxies held. The latest ones above the limit become blank, for others to hold.
 
     Proxies counted at a meeting that is over are kept. If the rules forbid blank proxies, the excess ones are
     kept too, but the rules no longer count them. In both cases of excess, the user is told who gave them.
     """
-    both = (kept.pk, absorbed.pk)
+    both = (survivor.pk, absorbed.pk)
     held = [row for row in proxies if row.holder_id in both and row.giver_id not in both]
-    rules = kept.meeting.rule_set
+    rules = survivor.meeting.rule_set
     cap = 0 if _get_active_proxies_to_others(both, proxies) else rules.proxy_cap
-    excess = [] if _is_over(kept) else [row for row in held if row.ended_at is None][cap:]
+    excess = [] if _is_over(survivor) else [row for row in held if row.ended_at is None][cap:]
     blank = rules.takes_blank_proxies
     steps = []
     for row in held:
-        holder = None if blank and row in excess else kept.pk
+        holder = None if blank and row in excess else survivor.pk
         if row.holder_id != holder:
             steps.append(Change.only(row, holder_id=holder))
     if excess:
         givers = ", ".join(str(row.giver) for row in excess)
         outcome = "redeviennent en blanc" if blank else "ne comptent plus"
         message = f"des pouvoirs au-delà du nombre permis {outcome}, ceux de {givers}."
-        steps.append(Collision(f"« {kept.meeting} » : {message}"))
+        steps.append(Collision(f"« {survivor.meeting} » : {message}"))
     return steps
 
 
@@ -145,12 +153,12 @@ def _get_active_proxies_to_others(both: Collection[int], proxies: Iterable[Proxy
     ]
 
 
-def _get_inherited_fields(kept: Participant, absorbed: Participant) -> dict:
+def _get_inherited_fields(survivor: Participant, absorbed: Participant) -> dict:
     values = {}
-    if not kept.votes and absorbed.votes:
+    if not survivor.has_vote and absorbed.has_vote:
         values |= {name: getattr(absorbed, name) for name in VOTING_RIGHT_FIELDS}
     for name in ("person_id", "invited_at"):
-        if getattr(kept, name) is None and getattr(absorbed, name) is not None:
+        if getattr(survivor, name) is None and getattr(absorbed, name) is not None:
             values[name] = getattr(absorbed, name)
     return values
 
@@ -160,46 +168,54 @@ def _get_inherited_fields(kept: Participant, absorbed: Participant) -> dict:
 
 def merge_votes(pairs: Sequence[tuple[Participant, Participant]]) -> list[Change | Drop]:
     """Return the steps that move or delete the absorbed participants' electors, interests and codes."""
-    kept_ids = {absorbed.pk: kept.pk for kept, absorbed in pairs}
-    participant_ids = [*kept_ids, *kept_ids.values()]
+    survivor_ids = {absorbed.pk: survivor.pk for survivor, absorbed in pairs}
+    participant_ids = [*survivor_ids, *survivor_ids.values()]
     return [
-        *_merge_unique_rows(Elector.objects.filter(participant__in=participant_ids), kept_ids, "ballot_id"),
-        *_merge_unique_rows(Interest.objects.filter(participant__in=participant_ids), kept_ids, "item_id"),
+        *_merge_unique_rows(
+            Elector.objects.filter(participant__in=participant_ids), survivor_ids, "ballot_id"
+        ),
+        *_merge_unique_rows(
+            Interest.objects.filter(participant__in=participant_ids), survivor_ids, "item_id"
+        ),
         *(
-            Change.only(row, caster_id=kept_ids[row.caster_id])
-            for row in Elector.objects.filter(caster__in=kept_ids)
-            .exclude(participant__in=kept_ids)
+            Change.only(row, caster_id=survivor_ids[row.caster_id])
+            for row in Elector.objects.filter(caster__in=survivor_ids)
+            .exclude(participant__in=survivor_ids)
             .order_by("pk")
         ),
-        *(Drop(row) for row in VotingCode.objects.filter(participant__in=kept_ids)),
+        *(Drop(row) for row in VotingCode.objects.filter(participant__in=survivor_ids)),
     ]
 
 
-def _merge_unique_rows(rows: QuerySet, kept_ids: Mapping[int, int], scope_field: str) -> list[Change | Drop]:
+def _merge_unique_rows(
+    rows: QuerySet, survivor_ids: Mapping[int, int], scope_field: str
+) -> list[Change | Drop]:
     """Merge rows that are unique per participant and ballot, or agenda item. The kept participant's row wins.
 
     Args:
-        kept_ids: Maps the id of each absorbed participant to the id of the kept one.
+        survivor_ids: Maps the id of each absorbed participant to the id of the kept one.
     """
     rows = list(rows.order_by("pk"))
     existing = {
-        (row.participant_id, getattr(row, scope_field)) for row in rows if row.participant_id not in kept_ids
+        (row.participant_id, getattr(row, scope_field))
+        for row in rows
+        if row.participant_id not in survivor_ids
     }
-    return list(chain.from_iterable(_move_or_drop(row, kept_ids, existing, scope_field) for row in rows))
+    return list(chain.from_iterable(_move_or_drop(row, survivor_ids, existing, scope_field) for row in rows))
 
 
 def _move_or_drop(
     row: Elector | Interest,
-    kept_ids: Mapping[int, int],
+    survivor_ids: Mapping[int, int],
     existing: Collection[tuple[int, int]],
     scope_field: str,
 ) -> list[Change | Drop]:
-    if row.participant_id not in kept_ids:
+    if row.participant_id not in survivor_ids:
         return []
-    kept_id = kept_ids[row.participant_id]
-    if (kept_id, getattr(row, scope_field)) in existing:
+    survivor_id = survivor_ids[row.participant_id]
+    if (survivor_id, getattr(row, scope_field)) in existing:
         return [Drop(row)]
-    values = {"participant_id": kept_id}
-    if getattr(row, "caster_id", None) in kept_ids:
-        values["caster_id"] = kept_ids[row.caster_id]
+    values = {"participant_id": survivor_id}
+    if getattr(row, "caster_id", None) in survivor_ids:
+        values["caster_id"] = survivor_ids[row.caster_id]
     return [Change.only(row, **values)]

@@ -21,7 +21,7 @@ def get_guest_invitations(person: Person) -> QuerySet[Participant]:
     and nobody is convened for a vacant seat.
     """
     upcoming_states = (Meeting.State.DRAFT, Meeting.State.CONVENED)
-    rows = Participant.objects.filter(person=person, guest=True, meeting__state__in=upcoming_states)
+    rows = Participant.objects.filter(person=person, is_guest=True, meeting__state__in=upcoming_states)
     return rows.select_related("meeting")
 
 

@@ -39,7 +39,7 @@ def end_mandates(rows: QuerySet[Mandate], subject: Subject) -> None:
 def remove_from_upcoming_meetings(rows: QuerySet[Participant], subject: Subject) -> None:
     """Remove an erased person from meetings not yet held: delete guest rows, unlink member rows."""
     upcoming = rows.filter(meeting__state__in=(Meeting.State.DRAFT, Meeting.State.CONVENED))
-    upcoming.filter(guest=True).delete()
+    upcoming.filter(is_guest=True).delete()
     upcoming.update(person=None)
 
 
@@ -90,7 +90,7 @@ declare_table(
     describe={
         "Séance": "meeting",
         "Pour": get_represented_name,
-        "Invitation": lambda row: "Sans voix" if row.guest else "",
+        "Invitation": lambda row: "Sans voix" if row.is_guest else "",
         "Convoqué le": "invited_at",
     },
     related=("organisation", "seat__body"),

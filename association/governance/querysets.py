@@ -43,11 +43,11 @@ class SeatQuerySet(DatedQuerySet):
         return self.filter(Exists(holders))
 
     def with_people(self, on: date | None = None) -> Self:
-        """Prefetch into `sitting` the mandates active on that day, holder first, with their people."""
+        """Prefetch into `active_mandates` the mandates active on that day, holder first, with people."""
         mandates = self.model._meta.get_field("mandates").related_model
         rows = mandates.objects.active(on).select_related("person", "organisation")
         return self.prefetch_related(
-            Prefetch("mandates", rows.order_by("-kind", "start_on"), to_attr="sitting")
+            Prefetch("mandates", rows.order_by("-kind", "start_on"), to_attr="active_mandates")
         )
 
     def with_history(self, on: date | None = None) -> Self:
@@ -60,7 +60,7 @@ class SeatQuerySet(DatedQuerySet):
 
 class MandateQuerySet(DatedQuerySet):
     def with_organisation_link(self, on: date | None = None) -> Self:
-        """Annotate `belongs`: whether the person is linked, on that day, to the organisation they sit for.
+        """Annotate `is_affiliated`: whether the person is linked that day to the organisation they sit for.
 
         They are if they work there or at one of its sites, or represent it. It is always true for a mandate
         without an organisation.
@@ -75,10 +75,10 @@ class MandateQuerySet(DatedQuerySet):
         represents = representatives.active(on).filter(
             organisation=OuterRef("organisation"), person=OuterRef("person")
         )
-        return self.annotate(belongs=Q(organisation=None) | Exists(works) | Exists(represents))
+        return self.annotate(is_affiliated=Q(organisation=None) | Exists(works) | Exists(represents))
 
     def with_membership(self, on: date | None = None) -> Self:
-        """Annotate `still_member`: whether the organisation is a member of the seat's college on that day.
+        """Annotate `is_still_member`: whether the organisation is a member of the seat's college on that day.
 
         It is always true for a mandate without an organisation, and for a seat without a college.
         """
@@ -86,7 +86,7 @@ class MandateQuerySet(DatedQuerySet):
         memberships = organisation._meta.get_field("memberships").related_model.objects
         members = memberships.active(on).with_college(on).filter(organisation=OuterRef("organisation"))
         return self.annotate(
-            still_member=Q(seat__college=None)
+            is_still_member=Q(seat__college=None)
             | Q(organisation=None)
             | Exists(members.filter(college_id=OuterRef("seat__college")))
         )
@@ -103,7 +103,7 @@ class RuleSetQuerySet(models.QuerySet):
     def with_version_status(self) -> Self:
         """Annotate the status of each version.
 
-        `standing` is its VersionStatus today, `until` is the day the next adopted version takes effect, if
+        `valid` is its VersionStatus today, `until` is the day the next adopted version takes effect, if
         any, and `has_draft` is whether the body has a draft version.
         """
         on = today()
@@ -113,7 +113,7 @@ class RuleSetQuerySet(models.QuerySet):
             until=Subquery(later.values("effective_on")[:1]),
             has_draft=Exists(others.filter(effective_on=None)),
         ).annotate(
-            standing=models.Case(
+            status=models.Case(
                 models.When(effective_on=None, then=models.Value(VersionStatus.DRAFT)),
                 models.When(effective_on__gt=on, then=models.Value(VersionStatus.COMING)),
                 models.When(until__lte=on, then=models.Value(VersionStatus.FORMER)),
@@ -145,10 +145,10 @@ class AgendaItemQuerySet(models.QuerySet):
         return self.filter(kind__in=ItemKind.deciding())
 
     def with_document_count(self) -> Self:
-        """Annotate `papers`: the number of attached documents, excluding removed ones."""
-        return self.annotate(papers=Count("documents", filter=Q(documents__removed_at=None)))
+        """Annotate `document_count`: the number of attached documents, excluding removed ones."""
+        return self.annotate(document_count=Count("documents", filter=Q(documents__removed_at=None)))
 
-    def unsettled(self) -> Self:
+    def awaiting_decision(self) -> Self:
         """Keep the decision items that have no decided resolution, or still have one to put to the vote."""
         resolutions = self.model._meta.get_field("resolutions").related_model.objects
         waiting = resolutions.filter(state="prepared").values("item")
@@ -159,24 +159,28 @@ class AgendaItemQuerySet(models.QuerySet):
 
         For an item that was never taken up, the last check for its regime in the meeting is used.
         """
-        stamps = self.model._meta.get_field("stamps").related_model.objects.order_by("-pk").values("reached")
-        item_checks = stamps.filter(item=OuterRef("pk"))
-        regime_checks = stamps.filter(meeting=OuterRef("meeting"), regime=OuterRef("regime"))
+        records = (
+            self.model._meta.get_field("quorum_records")
+            .related_model.objects.order_by("-pk")
+            .values("reached")
+        )
+        item_checks = records.filter(item=OuterRef("pk"))
+        regime_checks = records.filter(meeting=OuterRef("meeting"), regime=OuterRef("regime"))
         last = Coalesce(Subquery(item_checks[:1]), Subquery(regime_checks[:1]))
-        return self.unsettled().annotate(had_quorum=last).filter(had_quorum=False)
+        return self.awaiting_decision().annotate(had_quorum=last).filter(had_quorum=False)
 
 
 class AnswerQuerySet(models.QuerySet):
-    def standing(self) -> Self:
+    def valid(self) -> Self:
         """Keep the valid answers: those given since answers were last reset, which a change of day does."""
-        asked = "participant__meeting__asked_again_at"
+        asked = "participant__meeting__answers_reset_at"
         return self.filter(Q(**{asked: None}) | Q(answered_at__gt=F(asked)))
 
 
 class ParticipantQuerySet(models.QuerySet):
     def voting(self) -> Self:
         """Keep the participants that have voting rights, and so count towards the quorum."""
-        return self.filter(voices__gt=0, no_vote_because="")
+        return self.filter(vote_weight__gt=0, no_vote_reason="")
 
     def visible_to(self, user: User) -> Self:
         """Keep the invited participants for which a user is a holder, deputy, representative or guest.
@@ -193,20 +197,20 @@ class ParticipantQuerySet(models.QuerySet):
             self.alias(day=self._day())
             .filter(invited_at__isnull=False)
             .filter(
-                Q(guest=True, person__user=user)
-                | Q(Exists(representatives.filter(person__user=user)), guest=False, seat=None)
+                Q(is_guest=True, person__user=user)
+                | Q(Exists(representatives.filter(person__user=user)), is_guest=False, seat=None)
                 | Q(Exists(mandates.filter(person__user=user)))
             )
         )
 
     def with_right_to_answer(self, user: User) -> Self:
-        """Annotate `decides`: whether the user is the guest, the holder, or a deputy with no holder."""
+        """Annotate `can_answer`: whether the user is the guest, the holder, or a deputy with no holder."""
         representatives, mandates = (
             rows.filter(kind="holder") for rows in self._get_representation_subqueries()
         )
         others = ~Q(person__user=user)
         return self.alias(day=self._day()).annotate(
-            decides=Q(guest=True)
+            can_answer=Q(is_guest=True)
             | Q(~Exists(representatives.filter(others)), seat=None)
             | Q(~Exists(mandates.filter(others)), seat__isnull=False)
         )
@@ -238,14 +242,14 @@ class ParticipantQuerySet(models.QuerySet):
         return self.select_related("organisation", "person", "college", "seat__body")
 
     def with_proxy(self) -> Self:
-        """Annotate `gives`: whether the participant has given a proxy that is still active."""
-        given = self.model._meta.get_field("given").related_model.objects
-        return self.annotate(gives=Exists(given.filter(giver=OuterRef("pk"), ended_at=None)))
+        """Annotate `has_given_proxy`: whether the participant has given a proxy that is still active."""
+        given = self.model._meta.get_field("given_proxies").related_model.objects
+        return self.annotate(has_given_proxy=Exists(given.filter(giver=OuterRef("pk"), ended_at=None)))
 
     def with_answer(self) -> Self:
         """Annotate `answer`, `answered_at` and `answer_deputy` from the latest valid answer."""
         last = self.model._meta.get_field("answers").related_model.objects
-        last = last.standing().filter(participant=OuterRef("pk")).order_by("-pk")
+        last = last.valid().filter(participant=OuterRef("pk")).order_by("-pk")
         return self.annotate(
             answer=Coalesce(Subquery(last.values("kind")[:1]), models.Value("")),
             answered_at=Subquery(last.values("answered_at")[:1]),
@@ -253,9 +257,9 @@ class ParticipantQuerySet(models.QuerySet):
         )
 
     def with_presence(self) -> Self:
-        """Annotate `here`: whether somebody is currently present for the participant."""
+        """Annotate `is_present`: whether somebody is currently present for the participant."""
         presences = self.model._meta.get_field("presences").related_model.objects
-        return self.annotate(here=Exists(presences.filter(participant=OuterRef("pk"), left_at=None)))
+        return self.annotate(is_present=Exists(presences.filter(participant=OuterRef("pk"), left_at=None)))
 
 
 class ResolutionQuerySet(models.QuerySet):
@@ -279,21 +283,21 @@ class ResolutionQuerySet(models.QuerySet):
 
 class BallotQuerySet(models.QuerySet):
     def running(self) -> Self:
-        return self.filter(state__in=["open", "counting"])
+        return self.filter(state__in=self.model.State.running())
 
-    def standing(self) -> Self:
+    def valid(self) -> Self:
         """Exclude the ballots that were voided or held again."""
         return self.exclude(state__in=["void", "redone"])
 
     def with_turnout(self) -> Self:
         """Annotate the numbers of electors.
 
-        `due` counts them all, `cast` those who voted (by phone or roll call), and `waited` those who have
-        neither voted nor declined to take part.
+        `elector_count` counts them all, `voted_count` those who voted (by phone or roll call), and
+        `pending_count` those who have neither voted nor declined to take part.
         """
-        waited = Q(electors__voted=False, electors__declines=False)
+        is_pending = Q(electors__voted=False, electors__has_declined=False)
         return self.annotate(
-            due=Count("electors"),
-            cast=Count("electors", filter=Q(electors__voted=True)),
-            waited=Count("electors", filter=waited),
+            elector_count=Count("electors"),
+            voted_count=Count("electors", filter=Q(electors__voted=True)),
+            pending_count=Count("electors", filter=is_pending),
         )

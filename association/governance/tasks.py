@@ -17,12 +17,12 @@ def seats_digest() -> None:
     label="Documents des séances, en un fichier",
     cron="*/5 * * * *",
 )
-def bound_papers() -> None:
+def build_bundles() -> None:
     """Merge the documents of each meeting into one file. They may change until the meeting is over."""
     build_document_bundles.call()
 
 
 @periodic("governance.left_emails", label="Messages d’instances restés à écrire", cron="*/5 * * * *")
-def left_emails() -> None:
+def resume_email_batches() -> None:
     """Resume the e-mail batches that were left unfinished."""
     resume_stalled_email_batches()

@@ -39,7 +39,7 @@
     #heading(level: 3, outlined: false)[Pouvoir, à remettre sur papier]
     #set par(leading: 1.1em)
     Je soussigné(e) #blank\
-    #if data.of_members [représentant l’organisation membre #blank\ ]
+    #if data.is_assembly [représentant l’organisation membre #blank\ ]
     donne pouvoir à #blank\
     pour voter en mon nom à la séance «~#data.title~» (#data.when).
     #v(4pt)

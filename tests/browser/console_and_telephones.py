@@ -49,7 +49,7 @@ def open_vote(page, way):
         )
 
 
-def enter_count(page, sound=None, **urns):
+def enter_count(page, sound=None, **boxes):
     """Enter a vote count. Each keyword is a ballot box name, with its votes as (for, against).
 
     Args:
@@ -61,7 +61,7 @@ def enter_count(page, sound=None, **urns):
         expect(submit_button).to_be_visible()
     if sound:
         sound(page)
-    for name, (for_, against) in urns.items():
+    for name, (for_, against) in boxes.items():
         ballot_box = page.get_by_role("group", name=name)
         ballot_box.get_by_label("Pour", exact=True).fill(str(for_))
         ballot_box.get_by_label("Contre", exact=True).fill(str(against))

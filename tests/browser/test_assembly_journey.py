@@ -73,7 +73,7 @@ def convene_assembly(page, meeting):
 
 def voters(meeting):
     """Return the voting members with an e-mail address: (those of one college, all of them)."""
-    participants = meeting.participants.voting().filter(guest=False, person__emails__isnull=False)
+    participants = meeting.participants.voting().filter(is_guest=False, person__emails__isnull=False)
     participants = list(participants.select_related("organisation", "person").distinct())
     return [
         participant for participant in participants if participant.college_id == participants[0].college_id

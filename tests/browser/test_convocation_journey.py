@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 def test_member_replies_gives_proxy_and_checks_in(open_page, sound):
     make_site()
-    meeting = assembly(colleges=("Hôpitaux",), each=10, convened=False)
+    meeting = assembly(colleges=("Hôpitaux",), per_college=10, convened=False)
     member(College.objects.get(name="Hôpitaux"), "Clinique de l’Étoile")
     convocation.convene(meeting=meeting)
     path = get_convocation_link(meeting, "Hôpitaux 1")
@@ -45,7 +45,7 @@ def test_member_replies_gives_proxy_and_checks_in(open_page, sound):
 
 def test_proxy_holder_list_works_without_javascript(open_page):
     make_site()
-    meeting = assembly(colleges=("Hôpitaux",), each=10)
+    meeting = assembly(colleges=("Hôpitaux",), per_college=10)
     page = open_page(NARROW, javascript=False)
     page.goto(get_convocation_link(meeting, "Hôpitaux 1"))
     page.get_by_text("Je donne pouvoir").click()

@@ -13,14 +13,14 @@ pytestmark = [pytest.mark.browser, pytest.mark.django_db(transaction=True)]
 
 
 def test_meeting_screens_are_accessible(enter, sound):
-    draft = assembly(each=1, convened=False)
+    draft = assembly(per_college=1, convened=False)
     convened, held = create_draft_meeting(draft.body), create_draft_meeting(draft.body)
     for meeting in (convened, held):
         convocation.convene(meeting=meeting)
     answers.record_answer(participant=get_participant(convened, "Hôpitaux 1"), kind="present", via="link")
     held = opened(held)
     opening_and_closing.save_item_notes(
-        item=held.items.get(kind="patients"), said="Personne n’a demandé la parole."
+        item=held.items.get(kind="patients"), notes="Personne n’a demandé la parole."
     )
     opening_and_closing.close_meeting(meeting=held)
     page = enter(SECRETARY)
@@ -37,7 +37,7 @@ def test_meeting_screens_are_accessible(enter, sound):
 
 
 def test_agenda_is_reordered_without_javascript(enter):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     page = enter(SECRETARY, javascript=False)
     page.goto(meeting_action_url(meeting, "ordre-du-jour"))
     titles = page.locator(".ag-title")

@@ -62,7 +62,7 @@ MINUTES = Path(__file__).with_name("mixed_evening_minutes.txt")
 @pytest.fixture
 def meeting(live_server):
     """An assembly of ten members about to begin. The president (Hôpitaux 1) is absent and gave a proxy."""
-    new_meeting = assembly(each=5, convened=False, title="Assemblée d’automne")
+    new_meeting = assembly(per_college=5, convened=False, title="Assemblée d’automne")
     new_meeting.items.exclude(title__in=[REPORT, BUDGET, SPEAKING]).delete()
     agendas.add_item(meeting=new_meeting, title=ELECTION, kind=ItemKind.ELECTION)
     agendas.add_item(meeting=new_meeting, title=STATUTES, kind=ItemKind.DECISION, regime="extraordinary")
@@ -85,7 +85,7 @@ def meeting(live_server):
     new_meeting = move_start_to_now(new_meeting)
     for name in ROOM:
         attendance.record_arrival(participant=get_participant(new_meeting, name))
-    attendance.record_arrival(participant=new_meeting.participants.get(guest=True))
+    attendance.record_arrival(participant=new_meeting.participants.get(is_guest=True))
     return prepare_resolutions(new_meeting, [seat(board, f"Siège {number}") for number in (1, 2)])
 
 
@@ -196,7 +196,7 @@ def approve_report(page, meeting):
     page.get_by_role("region", name="Vote").get_by_role("button", name="Unanimité").click()
     expect_console_status(page, "à l’unanimité")
     summary = "Quarante-deux réunions en un an.\nLa salle remercie l’équipe."
-    opening_and_closing.save_item_notes(item=meeting.items.get(title=REPORT), said=summary)
+    opening_and_closing.save_item_notes(item=meeting.items.get(title=REPORT), notes=summary)
 
 
 def close_phone_vote_early(page, first_phone, second_phone, meeting):

@@ -19,7 +19,7 @@ POLL_TIMEOUT_MS = 20_000
 
 @pytest.fixture
 def meeting(live_server):
-    return move_start_to_now(assembly(each=3))
+    return move_start_to_now(assembly(per_college=3))
 
 
 def test_two_secretaries_see_each_others_check_ins(enter, meeting):

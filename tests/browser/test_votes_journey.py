@@ -44,7 +44,7 @@ def meeting(live_server):
     """An open assembly with all eight members present, a statutes amendment and two board seats to fill."""
     site = make_site()
     add(site.home, GovernancePage(title="Instances", slug="instances"))
-    new_meeting = assembly(each=4, convened=False)
+    new_meeting = assembly(per_college=4, convened=False)
     agendas.add_item(meeting=new_meeting, title=STATUTES, kind=ItemKind.DECISION, regime="extraordinary")
     agendas.add_item(meeting=new_meeting, title=ELECTION, kind=ItemKind.ELECTION)
     board, college = Body.objects.get(kind=Body.Kind.BOARD), College.objects.get(name="Hôpitaux")

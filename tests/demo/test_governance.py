@@ -43,21 +43,23 @@ def count_seats_by_status(kind):
     """Count a body's seats by their status today."""
     counts = Counter()
     holders = Mandate.objects.active().filter(kind="holder").with_organisation_link()
-    belonging = dict(holders.values_list("seat", "belongs"))
+    belonging = dict(holders.values_list("seat", "is_affiliated"))
     for seat in Seat.objects.filter(body__kind=kind).prefetch_related("mandates"):
         terms = [mandate.term for mandate in seat.mandates.all()]
         assert not any(find_term_conflict(terms, term, mandates.clashes) for term in terms), seat
-        counts[get_seat_status(terms, timezone.localdate(), belongs=belonging.get(seat.pk, True)).value] += 1
+        counts[
+            get_seat_status(terms, timezone.localdate(), is_affiliated=belonging.get(seat.pk, True)).value
+        ] += 1
     return counts
 
 
 class TestSeats(DemoTestCase):
     def test_board_has_56_seats_in_6_colleges_and_two_ex_officio(self):
         seats = Seat.objects.active().filter(body__kind="board")
-        shares = Counter(seats.filter(votes=True).values_list("college__slug", flat=True))
+        shares = Counter(seats.filter(has_vote=True).values_list("college__slug", flat=True))
         assert shares == dict(College.objects.values_list("slug", "board_seats"))
         assert (len(shares), shares.total()) == (6, 56)
-        assert seats.filter(votes=False, college=None).count() == 2
+        assert seats.filter(has_vote=False, college=None).count() == 2
 
     def test_executive_board_has_20_seats_with_offices(self):
         seats = Seat.objects.active().filter(body__kind="executive")
@@ -92,25 +94,25 @@ class TestMeetings(DemoTestCase):
         assert RuleSet.objects.get(effective_on=None).body.kind == "board"
 
     def test_only_one_meeting_lacked_quorum_and_was_reconvened(self):
-        held = Meeting.objects.filter(state__in=Meeting.State.over())
+        held = Meeting.objects.filter(state__in=Meeting.State.held())
         kinds = Counter(held.values_list("body__kind", flat=True))
         assert kinds == {"assembly": 4, "board": 8, "executive": 8}
         failed = held.get(without_quorum=True)
         assert failed.second_call.starts_at - failed.starts_at >= timedelta(days=15)
-        for held_meeting in held.prefetch_related("stamps", "items"):
-            stamps = held_meeting.stamps.all()
+        for held_meeting in held.prefetch_related("quorum_records", "items"):
+            stamps = held_meeting.quorum_records.all()
             assert {stamp.reached for stamp in stamps} == {not held_meeting.without_quorum}, held_meeting
-            assert held_meeting.without_quorum or all(item.said for item in held_meeting.items.all()), (
+            assert held_meeting.without_quorum or all(item.notes for item in held_meeting.items.all()), (
                 held_meeting
             )
 
     def test_stored_quorum_results_match_recomputed_ones(self):
-        for past_meeting in Meeting.objects.filter(state__in=Meeting.State.over()).select_related(
+        for past_meeting in Meeting.objects.filter(state__in=Meeting.State.held()).select_related(
             "body", "rule_set"
         ):
-            stamp = past_meeting.stamps.last()
+            stamp = past_meeting.quorum_records.last()
             present = past_meeting.participants.filter(
-                presences__arrived_at__lte=stamp.stamped_at, presences__left_at__gt=stamp.stamped_at
+                presences__arrived_at__lte=stamp.recorded_at, presences__left_at__gt=stamp.recorded_at
             )
             assert present.voting().count() == stamp.present, past_meeting
             assert past_meeting.participants.voting().count() == stamp.entitled, past_meeting
@@ -121,7 +123,7 @@ class TestMeetings(DemoTestCase):
 
 class TestVotes(DemoTestCase):
     def test_every_decision_item_was_voted_during_its_meeting(self):
-        held = Meeting.objects.filter(state__in=Meeting.State.over(), without_quorum=False)
+        held = Meeting.objects.filter(state__in=Meeting.State.held(), without_quorum=False)
         for item in AgendaItem.objects.deciding().filter(meeting__in=held).select_related("meeting"):
             decided = item.resolutions.decided()
             assert decided.exists() and decided.count() == item.resolutions.count(), item
@@ -129,7 +131,7 @@ class TestVotes(DemoTestCase):
                 assert item.opened_at <= ballot.opened_at < ballot.closed_at <= item.meeting.closed_at, ballot
 
     def test_independent_recount_gives_same_results(self):
-        tally_sheets = [ballot.sheet for ballot in Ballot.objects.all()]
+        tally_sheets = [ballot.result_sheet for ballot in Ballot.objects.all()]
         assert len(tally_sheets) > 60
         for tally_sheet in tally_sheets:
             assert recount(tally_sheet)[1] == [], tally_sheet["question"]
@@ -137,7 +139,7 @@ class TestVotes(DemoTestCase):
     def test_there_is_one_of_each_kind_of_vote(self):
         texts = Ballot.objects.filter(resolution__kind="text")
         assert texts.filter(outcome="rejected", resolution__item__regime="extraordinary").exists()
-        assert [ballot.outcome for ballot in texts if "casting_vote" in ballot.sheet] == ["adopted"]
+        assert [ballot.outcome for ballot in texts if "casting_vote" in ballot.result_sheet] == ["adopted"]
         assert texts.filter(secret=True).count() == texts.filter(by_phone=True).count() == 1
         recusal = Interest.objects.get(withdraws=True)
         electors = Elector.objects.filter(ballot__resolution__item=recusal.item)
@@ -162,7 +164,7 @@ class TestRegister(DemoTestCase):
         output = StringIO()
         call_command("verify_register", stdout=output)
         assert output.getvalue().count("intact") == 3
-        board = RegisterEntry.objects.filter(body__kind="board").order_by("place")
+        board = RegisterEntry.objects.filter(body__kind="board").order_by("position")
         assert [str(entry) for entry in board] == [
             *("CA 2024-1", "CA 2025-1", "CA 2025-2", "CA 2025-3", "CA 2025-4", "CA 2026-1", "CA 2026-2")
         ]

@@ -73,7 +73,7 @@ def bodies(canary):
 def meeting(body, state):
     """Create a meeting with everything its state implies. Invitees may read only its agenda."""
     starts_at = factories.now() + timedelta(days=20 if state in (State.DRAFT, State.CONVENED) else 0)
-    begun, over = state in (State.OPEN, *State.over()), state in State.over()
+    begun, over = state in (State.OPEN, *State.held()), state in State.held()
     new_meeting = Meeting.objects.create(
         body=body, title=f"Séance {state.value}", rule_set=body.rule_sets.in_force().first(), state=state,
         starts_at=starts_at, ends_at=starts_at + timedelta(hours=2), place="Salle Garonne",
@@ -82,11 +82,11 @@ def meeting(body, state):
         without_quorum=state == State.CLOSED,
     )  # fmt: skip
     item = new_meeting.items.create(
-        title="Parole des associations", kind="patients", said=f"{IN_CAMERA} a parlé"
+        title="Parole des associations", kind="patients", notes=f"{IN_CAMERA} a parlé"
     )
-    paper(item, "Note", "note")
-    paper(new_meeting.items.create(title="Bilan de l’année", audience="everyone"), "Bilan", "bilan")
-    paper(
+    add_document(item, "Note", "note")
+    add_document(new_meeting.items.create(title="Bilan de l’année", audience="everyone"), "Bilan", "bilan")
+    add_document(
         new_meeting.items.create(title="Recrutement", audience="confidential"),
         "Dossiers",
         f"{IN_CAMERA} dossiers",
@@ -100,7 +100,7 @@ def meeting(body, state):
     return new_meeting
 
 
-def paper(item, title, content):
+def add_document(item, title, content):
     """Attach a PDF document to an agenda item."""
     document = item.documents.create(title=title)
     document.file.save("document.pdf", ContentFile(b"%PDF-1.4 " + content.encode()))
@@ -115,12 +115,12 @@ def roll(made, begun):
         for row in Mandate.objects.filter(seat__body=made.body, kind="holder").select_related("seat")
     )
     guest = factories.person(last_name="Invitée", email="invitee@exemple.invalid")
-    made.participants.create(person=guest, guest=True, voices=0, invited_at=factories.now())
+    made.participants.create(person=guest, is_guest=True, vote_weight=0, invited_at=factories.now())
     second.answers.create(kind="proxy", via="link")
     Proxy.objects.create(giver=second, holder=first, via="link")
     if begun:
         first.presences.create(person=first.person, arrived_at=factories.now())
-        made.stamps.create(
+        made.quorum_records.create(
             regime="ordinary", reached=True, present=1, represented=1, required=1, entitled=2,
             explanation=f"{IN_CAMERA} 2 sur 2",
         )  # fmt: skip
@@ -136,9 +136,9 @@ def votes(meeting):
     """Create the votes of an open meeting: a resolution being counted and an election with a result."""
     item = meeting.items.create(title="Budget", kind="decision", audience="everyone")
     text = item.resolutions.create(text=f"{IN_CAMERA} est adopté.")
-    first = meeting.participants.filter(guest=False).earliest("pk")
+    first = meeting.participants.filter(is_guest=False).earliest("pk")
     counting = _ballot(text, state="counting", secret=True)
-    counting.electors.create(participant=first, caster=first, urn=0)
+    counting.electors.create(participant=first, caster=first, box_index=0)
     election = item.resolutions.create(text="Un siège à pourvoir", kind="election")
     election.seats.set(meeting.body.seats.all()[:1])
     election.candidates.create(person=first.person, elected=True)
@@ -147,7 +147,7 @@ def votes(meeting):
 
 def _ballot(resolution, **fields):
     return resolution.ballots.create(
-        opened_at=factories.now(), urns=[["Ensemble", 1, 2]], options=["for", "against"], **fields
+        opened_at=factories.now(), box_data=[["Ensemble", 1, 2]], options=["for", "against"], **fields
     )
 
 
@@ -158,7 +158,7 @@ def register(meeting, canary):
         item = meeting.items.create(title="Décision", kind="decision", audience=audience)
         decided = item.resolutions.create(text=text, state="adopted")
         closed = _ballot(decided, state="closed", outcome="adopted")
-        closed.sheet = build_result_sheet(closed, [Tally(2, 0, 0, {"for": 2})], [Tally()], []) | {
+        closed.result_sheet = build_result_sheet(closed, [Tally(2, 0, 0, {"for": 2})], [Tally()], []) | {
             "outcome": "adopted"
         }
         closed.save()
@@ -186,7 +186,7 @@ def link():
     return ConvocationLink(participant, participant.person).token
 
 
-def papers(state, audience="body"):
+def get_document(state, audience="body"):
     return at(state).items.get(audience=audience).documents.get()
 
 
@@ -206,7 +206,7 @@ def held_mandate():
 ADDRESSES = {
     ("/seances/", "token"): link,
     ("/vote/recus/", "token"): lambda: ReceiptsLink(Ballot.objects.filter(state="closed").first()).token,
-    ("/seances/", "pk"): lambda: papers(State.CONVENED).pk,
+    ("/seances/", "pk"): lambda: get_document(State.CONVENED).pk,
     # Admin URLs use draft or open meetings, which can still be changed.
     ("/admin/body/", "pk"): lambda: board().pk,
     ("/admin/seat/", "pk"): lambda: held_mandate().seat_id,
@@ -225,7 +225,7 @@ ADDRESSES = {
     ("/admin/meeting/proces-verbal/", "pk"): lambda: at(State.CLOSED).pk,
     ("/admin/meeting/seconde/", "pk"): lambda: at(State.CLOSED).pk,
     ("/admin/meeting/approuver/", "pk"): lambda: at(State.DRAFTED).pk,
-    ("/admin/meeting/documents/", "pk"): lambda: papers(State.DRAFT).pk,
+    ("/admin/meeting/documents/", "pk"): lambda: get_document(State.DRAFT).pk,
     # Decisions: one being voted on, and the downloads of those already decided.
     ("/admin/resolution/", "pk"): lambda: Resolution.objects.get(kind="election").pk,
     ("/admin/resolution/suivi/", "pk"): lambda: Resolution.objects.filter(state="adopted").first().pk,
@@ -238,7 +238,7 @@ ADDRESSES = {
     ("/admin/seances/", "pk"): lambda: at(State.OPEN).pk,
     # Member area: a participant and a document of their meeting.
     ("/espace/instances/", "participant"): lambda: convened().pk,
-    ("/espace/instances/", "pk"): lambda: papers(State.CONVENED).pk,
+    ("/espace/instances/", "pk"): lambda: get_document(State.CONVENED).pk,
     ("/espace/instances/<int:participant>/proces-verbal/", "participant"): lambda: (
         first_line(State.APPROVED).pk
     ),
@@ -247,7 +247,7 @@ ADDRESSES = {
 
 def guesses():
     """Yield URLs that someone who has a link, or knows how files are named, might try."""
-    yield f"/seances/{link()}/documents/{papers(State.CONVENED, 'confidential').pk}/"
-    yield f"/seances/{link()}/documents/{papers(State.OPEN, 'confidential').pk}/"
+    yield f"/seances/{link()}/documents/{get_document(State.CONVENED, 'confidential').pk}/"
+    yield f"/seances/{link()}/documents/{get_document(State.OPEN, 'confidential').pk}/"
     yield f"/media/{at(State.CLOSED).minutes.name}"
-    yield f"/media/{papers(State.OPEN, 'confidential').file.name}"
+    yield f"/media/{get_document(State.OPEN, 'confidential').file.name}"

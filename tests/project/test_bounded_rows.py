@@ -72,7 +72,7 @@ def test_convocation_replies_are_limited_except_for_staff(site, monkeypatch):
         via="staff",
     )
     answers.record_answer(participant=participant, kind="present", via="link")
-    assert not participant.given.filter(ended_at=None), "a proxy can always be taken back"
+    assert not participant.given_proxies.filter(ended_at=None), "a proxy can always be taken back"
 
 
 def test_reply_limit_resets_when_member_links_are_revoked(site, monkeypatch):

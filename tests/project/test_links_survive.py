@@ -178,7 +178,7 @@ class LinksSurvive(TestCase):
         register(session=registration_world.session(), person=duplicates[recipients["registration_page"]])
         guest = governance_world.convened()
         no_seat = {"seat": None, "organisation": None, "college": None}
-        copy_row_for(guest, duplicates[guest.person], **no_seat, guest=True, voices=0)
+        copy_row_for(guest, duplicates[guest.person], **no_seat, is_guest=True, vote_weight=0)
         duplicate_links = {"governance_convocation": (ConvocationLink(guest, guest.person).token, None)}
         for person, duplicate in duplicates.items():
             merged(person, duplicate)

@@ -67,13 +67,13 @@ def get_members_by_college(on: date | None = None) -> list[CollegeMembers]:
 
 def build_composition_table(body: Body, on: date) -> tuple[list[str], list[list]]:
     """Return the (headings, rows) of the spreadsheet export."""
-    return _members_table(on) if body.of_members else _seats_table(body, on)
+    return _members_table(on) if body.is_assembly else _seats_table(body, on)
 
 
 def build_composition_pdf(body: Body, on: date) -> bytes:
-    parts = _build_member_sections(on) if body.of_members else _build_seat_sections(body, on)
+    parts = _build_member_sections(on) if body.is_assembly else _build_seat_sections(body, on)
     headings = (
-        ["Membre", "Titulaire", "Suppléants"] if body.of_members else ["Siège", "Titulaire", "Suppléant"]
+        ["Membre", "Titulaire", "Suppléants"] if body.is_assembly else ["Siège", "Titulaire", "Suppléant"]
     )
     return pdf.compile(
         "governance_composition",
@@ -82,7 +82,7 @@ def build_composition_pdf(body: Body, on: date) -> bytes:
             "on": f"Au {french_date(on)}",
             "headings": headings,
             # The relative width of the first column, which holds « Siège 12 » or the name of a member.
-            "first": 1.3 if body.of_members else 0.7,
+            "first": 1.3 if body.is_assembly else 0.7,
             "parts": parts,
             "empty": "Personne ne siège à cette date.",
         },
@@ -112,8 +112,8 @@ def _seats_table(body: Body, on: date) -> tuple[list[str], list[list]]:
                 seat.college,
                 seat.label,
                 seat.get_office_display(),
-                "délibérative" if seat.votes else "consultative",
-                state.standing.label,
+                "délibérative" if seat.has_vote else "consultative",
+                state.status.label,
                 holder and holder.person,
                 holder and holder.organisation,
                 holder and holder.start_on,

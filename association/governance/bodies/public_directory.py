@@ -77,7 +77,7 @@ def build_public_bodies(bodies: Iterable[Body]) -> list[PublicBody]:
     seats = Seat.objects.active().filter(body__in=bodies).select_related("college").order_by("order", "pk")
     seats_by_body = {body.pk: [] for body in bodies}
     for seat in seats.prefetch_related(Prefetch("mandates", mandates, to_attr="sitting")):
-        holders = {row.kind: _build_seat_holder(row, seat) for row in seat.sitting}
+        holders = {row.kind: _build_seat_holder(row, seat) for row in seat.active_mandates}
         public_seat = PublicSeat(seat, holders.get(Mandate.Kind.HOLDER), holders.get(Mandate.Kind.DEPUTY))
         seats_by_body[seat.body_id].append(public_seat)
     return [PublicBody(body, seats_by_body[body.pk]) for body in bodies]
@@ -93,5 +93,5 @@ def _build_seat_holder(mandate: Mandate, seat: Seat) -> SeatHolder:
         name=str(mandate.person),
         organisation=str(mandate.organisation or ""),
         profile=mandate.profile or "",
-        member=mandate.organisation.slug if seat.college_id and mandate.still_member else "",
+        member=mandate.organisation.slug if seat.college_id and mandate.is_still_member else "",
     )

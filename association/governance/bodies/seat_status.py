@@ -29,23 +29,23 @@ class SeatState:
     """The state of a seat on a day.
 
     Attributes:
-        standing: The status of the seat.
+        status: The status of the seat.
         holder: The holder's mandate on that day; `deputy` is the deputy's.
-        lost: The mandate that is no longer valid, because the person left the organisation or the
+        invalid_mandate: The mandate that is no longer valid, because the person left the organisation or the
             organisation is no longer a member of the college.
-        why: A short French explanation of the status.
+        explanation: A short French explanation of the status.
     """
 
     seat: Seat
-    standing: SeatStatus
+    status: SeatStatus
     holder: Mandate | None
     deputy: Mandate | None
-    lost: Mandate | None
-    why: str
+    invalid_mandate: Mandate | None
+    explanation: str
 
     @property
-    def watched(self) -> bool:
-        return self.standing != SeatStatus.FILLED
+    def needs_attention(self) -> bool:
+        return self.status != SeatStatus.FILLED
 
 
 @dataclass(frozen=True)
@@ -75,12 +75,16 @@ def get_seat_state(seat: Seat, on: date | None = None) -> SeatState:
     on = on or today()
     active_mandates = {row.kind: row for row in seat.history if row.holds(on)}
     holder, deputy = (active_mandates.get(kind) for kind in (Mandate.Kind.HOLDER, Mandate.Kind.DEPUTY))
-    lost = next((row for row in (holder, deputy) if row and not (row.belongs and row.still_member)), None)
-    status = get_seat_status([row.term for row in seat.history], on, belongs=lost is None)
-    explanation = (
-        _explain_invalid_mandate(lost) if status == SeatStatus.ORPHANED else _explain_status(seat, holder, on)
+    invalid_mandate = next(
+        (row for row in (holder, deputy) if row and not (row.is_affiliated and row.is_still_member)), None
     )
-    return SeatState(seat, status, holder, deputy, lost, explanation)
+    status = get_seat_status([row.term for row in seat.history], on, is_affiliated=invalid_mandate is None)
+    explanation = (
+        _explain_invalid_mandate(invalid_mandate)
+        if status == SeatStatus.ORPHANED
+        else _explain_status(seat, holder, on)
+    )
+    return SeatState(seat, status, holder, deputy, invalid_mandate, explanation)
 
 
 def group_seats_by_college(items: Iterable[SeatState | PublicSeat]) -> list[CollegeSeats]:
@@ -98,8 +102,8 @@ def group_seats_by_college(items: Iterable[SeatState | PublicSeat]) -> list[Coll
 def get_seats_needing_attention(on: date | None = None) -> list[SeatState]:
     """Return the seats that need attention in the bodies in use, most urgent first."""
     seats = Seat.objects.filter(body__in_use=True).order_by("body__order", "order", "pk")
-    states = [state for state in get_seat_states(seats, on) if state.watched]
-    return sorted(states, key=lambda state: STATUSES_NEEDING_ATTENTION.index(state.standing))
+    states = [state for state in get_seat_states(seats, on) if state.needs_attention]
+    return sorted(states, key=lambda state: STATUSES_NEEDING_ATTENTION.index(state.status))
 
 
 def get_last_day(row: Mandate | Seat) -> date | None:
@@ -108,7 +112,7 @@ def get_last_day(row: Mandate | Seat) -> date | None:
 
 
 def _explain_invalid_mandate(row: Mandate) -> str:
-    if not row.still_member:
+    if not row.is_still_member:
         return f"{row.organisation} n’est plus membre de ce collège"
     return f"{row.person} n’a plus de lien avec {row.organisation}"
 

@@ -16,13 +16,13 @@ class ItemMaterials:
     """An agenda item with the material that a reader can see.
 
     Attributes:
-        papers: Its documents, as (title, URL). One that the reader cannot open has a generic title and no
+        documents: Its documents, as (title, URL). One that the reader cannot open has a generic title and no
             URL.
-        texts: Its resolutions, each with `standing`, the candidates who have not withdrawn.
+        texts: Its resolutions, each with `active_candidates`, the candidates who have not withdrawn.
     """
 
     item: AgendaItem
-    papers: list
+    documents: list
     texts: list
 
 
@@ -35,22 +35,24 @@ def get_agenda_materials(
         audiences: The AgendaItem.Audience values that the reader has access to.
         get_document_url: Returns the URL of a document from its id.
     """
-    parts = get_agenda_parts(meeting, papers=True)
+    parts = get_agenda_parts(meeting, with_documents=True)
     candidates = Candidate.objects.filter(withdrawn=False).select_related("person", "organisation", "deputy")
     resolutions = Resolution.objects.exclude(state=Resolution.State.WITHDRAWN).order_by("order", "pk")
-    resolutions = resolutions.prefetch_related(Prefetch("candidates", candidates, to_attr="standing"))
+    resolutions = resolutions.prefetch_related(
+        Prefetch("candidates", candidates, to_attr="active_candidates")
+    )
     items = [item for _, part_items in parts for item in part_items]
     prefetch_related_objects(items, Prefetch("resolutions", resolutions, to_attr="texts"))
 
-    def of(item):
+    def get_materials(item):
         readable = item.audience in audiences
-        papers = [
+        documents = [
             (document.title, get_document_url(document.pk)) if readable else ("Un document", "")
             for document in item.documents.all()
         ]
-        return ItemMaterials(item, papers, item.texts if readable else [])
+        return ItemMaterials(item, documents, item.texts if readable else [])
 
-    return [(heading, [of(item) for item in part_items]) for heading, part_items in parts]
+    return [(heading, [get_materials(item) for item in part_items]) for heading, part_items in parts]
 
 
 def get_readable_documents(meeting: Meeting, audiences: Collection[str]) -> QuerySet[AgendaDocument]:

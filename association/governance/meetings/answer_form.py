@@ -58,7 +58,7 @@ class AnswerForm(forms.Form):
         self.participant = participant
         deputies = get_holders_and_deputies(participant.meeting, [participant])[0].deputies
         self.fields["deputy"].queryset = Person.objects.filter(pk__in=[deputy.pk for deputy in deputies])
-        self.fields["holder"].queryset = participant.meeting.participants.filter(guest=False).with_names()
+        self.fields["holder"].queryset = participant.meeting.participants.filter(is_guest=False).with_names()
 
     def clean(self):
         data = super().clean()
@@ -135,11 +135,11 @@ def get_answer_choices(
     for kind in get_allowed_answers(participant.meeting):
         choice = AnswerChoice(kind, stands=last is not None and last.kind == kind)
         if kind == Kind.DEPUTY:
-            if participant.guest or not deputies:
+            if participant.is_guest or not deputies:
                 continue
             choice.deputies = deputies
         if kind == Kind.PROXY:
-            if participant.guest or holds or not participant.votes:
+            if participant.is_guest or holds or not participant.has_vote:
                 continue
             choice.holders = group_by_college(get_possible_holders(participant))
             choice.blank = participant.meeting.rule_set.takes_blank_proxies
@@ -163,7 +163,7 @@ def group_by_college(
             (participant, *get_name_and_details(participant))
         )
     return [
-        (name if len(groups) > 1 else "", sorted(entries, key=lambda entry: not entry[0].coming))
+        (name if len(groups) > 1 else "", sorted(entries, key=lambda entry: not entry[0].is_attending))
         for name, entries in groups.items()
     ]
 

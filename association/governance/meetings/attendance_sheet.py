@@ -50,28 +50,28 @@ def _get_row_data(line: ParticipantLine) -> dict[str, str]:
     proxy = line.proxy
     return {
         "title": line.title,
-        "about": line.about,
+        "about": line.subtitle,
         "voices": _format_votes(participant),
-        "barred": participant.no_vote_because,
+        "barred": participant.no_vote_reason,
         "proxy": "" if proxy is None else proxy.holder.title if proxy.holder else "en blanc",
-        "deputy": participant.answer == Answer.Kind.DEPUTY and str(line.expected) or "",
+        "deputy": participant.answer == Answer.Kind.DEPUTY and str(line.expected_attendee) or "",
     }
 
 
 def _format_votes(participant: Participant) -> str:
-    if participant.guest:
+    if participant.is_guest:
         return "–"
-    return str(participant.voices) if participant.votes else "0"
+    return str(participant.vote_weight) if participant.has_vote else "0"
 
 
 def _get_badge_data(line: ParticipantLine) -> dict:
-    participant, person = line.participant, line.expected
+    participant, person = line.participant, line.expected_attendee
     code = make_badge_code(participant)
     return {
         "person": person.formal_name if person else "",
         "organisation": str(participant.organisation or ""),
         "college": line.group,
-        "votes": participant.votes,
+        "votes": participant.has_vote,
         "qr": qr_code_svg(code),
         "code": format_code_in_groups(code),
     }

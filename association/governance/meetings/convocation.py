@@ -16,7 +16,6 @@ from association.governance.meetings.answer_form import (
 )
 from association.governance.meetings.convocation_document import describe_proxy_rules
 from association.governance.meetings.rules.meetings import (
-    MAX_EARLY_OPENING,
     MEETING_DAY_PASSED_MESSAGE,
     MeetingAction,
 )
@@ -46,106 +45,110 @@ class Convocation:
         self.participant, self.person, self.meeting = participant, person, participant.meeting
 
     @cached_property
-    def speakers(self) -> HolderAndDeputies:
+    def representatives(self) -> HolderAndDeputies:
         return get_holders_and_deputies(self.meeting, [self.participant])[0]
 
     @property
-    def decides(self) -> bool:
+    def can_answer(self) -> bool:
         """Return whether the reader answers for the member: its holder, or a deputy if it has no holder."""
-        return self.speakers.holder in (None, self.person)
+        return self.representatives.holder in (None, self.person)
 
     @property
-    def expected(self) -> bool:
+    def is_expected_deputy(self) -> bool:
         """Return whether the reader is the deputy named in the current answer."""
-        return self.last is not None and self.last.kind == Kind.DEPUTY and self.last.deputy == self.person
+        return (
+            self.latest_answer is not None
+            and self.latest_answer.kind == Kind.DEPUTY
+            and self.latest_answer.deputy == self.person
+        )
 
     @cached_property
-    def last(self) -> Answer | None:
+    def latest_answer(self) -> Answer | None:
         """Return the latest answer that still counts, or None."""
-        return self.participant.answers.standing().select_related("deputy").order_by("pk").last()
+        return self.participant.answers.valid().select_related("deputy").order_by("pk").last()
 
     @cached_property
     def proxy(self) -> Proxy | None:
         """Return the active proxy that the member has given, or None."""
-        rows = self.participant.given.filter(ended_at=None)
+        rows = self.participant.given_proxies.filter(ended_at=None)
         return rows.select_related("holder__organisation", "holder__person", "holder__seat__body").first()
 
     @cached_property
-    def held(self) -> list[tuple[Proxy, str]]:
+    def held_proxies(self) -> list[tuple[Proxy, str]]:
         """Return the active proxies that the member holds, each with its giver's name."""
-        rows = self.participant.held.filter(ended_at=None)
+        rows = self.participant.held_proxies.filter(ended_at=None)
         rows = rows.select_related("giver__organisation", "giver__person", "giver__seat__body")
         return [(row, get_name_and_details(row.giver)[0]) for row in rows]
 
     @property
-    def may_decline(self) -> bool:
+    def can_decline(self) -> bool:
         """Return whether the reader can decline the proxies held, while they can still be reassigned."""
-        return self.ahead and (self.decides or self.expected)
+        return self.is_upcoming and (self.can_answer or self.is_expected_deputy)
 
     @property
-    def carries(self) -> bool:
+    def can_cast_proxies(self) -> bool:
         """Return whether the reader would cast the proxies held, and so can read their instructions."""
-        return self.decides or self.expected or self.sits
+        return self.can_answer or self.is_expected_deputy or self.is_attending
 
     @cached_property
-    def here(self) -> Presence | None:
+    def current_presence(self) -> Presence | None:
         """Return the presence of the person who is attending for the member now, or None."""
         return self.participant.presences.filter(left_at=None).select_related("person").first()
 
     @property
-    def sits(self) -> bool:
+    def is_attending(self) -> bool:
         """Return whether the reader is the person attending for the member now."""
-        return self.here is not None and self.here.person in (None, self.person)
+        return self.current_presence is not None and self.current_presence.person in (None, self.person)
 
     @property
-    def past(self) -> bool:
+    def is_past(self) -> bool:
         """Return whether the day of the meeting is over, whether or not it was held."""
         return is_over(self.meeting)
 
     @property
-    def ahead(self) -> bool:
+    def is_upcoming(self) -> bool:
         """Return whether the meeting is upcoming or in progress."""
-        return self.meeting.state in (State.CONVENED, State.OPEN) and not self.past
+        return self.meeting.state in (State.CONVENED, State.OPEN) and not self.is_past
 
     @property
-    def answerable(self) -> bool:
-        return self.ahead and is_action_allowed(self.meeting, MeetingAction.ANSWER)
+    def is_open_for_answers(self) -> bool:
+        return self.is_upcoming and is_action_allowed(self.meeting, MeetingAction.ANSWER)
 
     @property
-    def at_the_door(self) -> bool:
+    def is_check_in_open(self) -> bool:
         """Return whether self check-in is open. It opens three hours before the start."""
-        return self.ahead and self.meeting.starts_at - MAX_EARLY_OPENING <= timezone.now()
+        return self.is_upcoming and self.meeting.check_in_opens_at <= timezone.now()
 
     @property
     def choices(self) -> list[AnswerChoice]:
         """Return the answers that the reader can give now. Once the meeting is open, that is only a proxy."""
-        if not self.ahead or not self.decides or self.here:
+        if not self.is_upcoming or not self.can_answer or self.current_presence:
             return []
-        others = [option for option in self.speakers.deputies if option != self.person]
+        others = [option for option in self.representatives.deputies if option != self.person]
         available = get_answer_choices(
-            self.participant, deputies=others, last=self.standing, holds=bool(self.held)
+            self.participant, deputies=others, last=self.valid_answer, holds=bool(self.held_proxies)
         )
-        return [option for option in available if self.answerable or option.kind == Kind.PROXY]
+        return [option for option in available if self.is_open_for_answers or option.kind == Kind.PROXY]
 
     @property
-    def standing(self) -> Answer | None:
+    def valid_answer(self) -> Answer | None:
         """Return the latest answer, or None if its deputy or proxy holder has dropped out."""
-        return None if self.invalid_answer_message else self.last
+        return None if self.invalid_answer_message else self.latest_answer
 
     @property
     def invalid_answer_message(self) -> str:
         """Return the message that explains why the latest answer is no longer valid, or an empty string."""
-        if self.last is None:
+        if self.latest_answer is None:
             return ""
-        if self.last.kind == Kind.ABSENT and self.last.deputy:
-            deputy_name = self.last.deputy.formal_name
+        if self.latest_answer.kind == Kind.ABSENT and self.latest_answer.deputy:
+            deputy_name = self.latest_answer.deputy.formal_name
             return f"{deputy_name} ne peut pas venir à votre place. Choisissez une autre réponse."
-        if self.last.kind == Kind.PROXY and self.proxy is None:
+        if self.latest_answer.kind == Kind.PROXY and self.proxy is None:
             return "Votre pouvoir n’a plus de porteur. Donnez-le à quelqu’un d’autre, ou venez."
         return ""
 
     @property
-    def answered(self) -> str:
+    def answer_summary(self) -> str:
         """Describe the current answer (« Vous donnez pouvoir à CHU de Toulouse »), or return an empty string.
 
         A proxy given on paper is described even though it has no Answer.
@@ -157,11 +160,11 @@ class Convocation:
                 if holder
                 else "Vous donnez pouvoir en blanc."
             )
-        if self.standing is None:
+        if self.valid_answer is None:
             return ""
-        if self.last.kind == Kind.DEPUTY:
-            return f"Votre suppléant vient : {self.last.deputy.formal_name}."
-        return f"{self.last.get_kind_display()}."
+        if self.latest_answer.kind == Kind.DEPUTY:
+            return f"Votre suppléant vient : {self.latest_answer.deputy.formal_name}."
+        return f"{self.latest_answer.get_kind_display()}."
 
     @property
     def headline(self) -> tuple[str, str, str] | None:
@@ -169,24 +172,24 @@ class Convocation:
         meeting = self.meeting
         if meeting.state == State.CANCELLED:
             return "warning", "Cette séance est annulée", meeting.cancelled_because
-        if meeting.state in State.over():
+        if meeting.state in State.held():
             quorum_note = " Le quorum n’était pas atteint." if meeting.without_quorum else ""
             return "info", "Cette séance a eu lieu", f"{self._describe_past_attendance()}{quorum_note}"
-        if self.past:
+        if self.is_past:
             return "info", "", MEETING_DAY_PASSED_MESSAGE
-        if self.here:
-            since = french_time(self.here.arrived_at)
-            if self.sits:
+        if self.current_presence:
+            since = french_time(self.current_presence.arrived_at)
+            if self.is_attending:
                 return "success", "Vous êtes noté présent", f"Depuis {since}."
-            return "info", "", f"{self.here.person.formal_name} siège depuis {since}."
+            return "info", "", f"{self.current_presence.person.formal_name} siège depuis {since}."
         if meeting.state == State.OPEN:
-            proxy_note = f" {self.answered}" if self.proxy else ""
+            proxy_note = f" {self.answer_summary}" if self.proxy else ""
             return "info", "La séance est en cours", f"On ne répond plus à la convocation.{proxy_note}"
-        if not self.decides:
+        if not self.can_answer:
             return self._get_deputy_headline()
         if self.invalid_answer_message:
             return "warning", "Votre réponse est de nouveau attendue", self.invalid_answer_message
-        return ("success", "Votre réponse est notée", self.answered) if self.answered else None
+        return ("success", "Votre réponse est notée", self.answer_summary) if self.answer_summary else None
 
     def _describe_past_attendance(self) -> str:
         """Say who attended a past meeting for the member, or who held its proxy."""
@@ -203,10 +206,10 @@ class Convocation:
         return f"{presence.person.formal_name} y siégeait."
 
     def _get_deputy_headline(self) -> tuple[str, str, str]:
-        holder = self.speakers.holder.formal_name
-        if self.expected:
+        holder = self.representatives.holder.formal_name
+        if self.is_expected_deputy:
             return "success", "Vous êtes attendu à cette séance", f"{holder} compte sur vous."
-        status = "a répondu : vous n’avez pas à venir" if self.last else "n’a pas encore répondu"
+        status = "a répondu : vous n’avez pas à venir" if self.latest_answer else "n’a pas encore répondu"
         return "info", "", f"{holder} {status}. Vous êtes suppléant."
 
     @property
@@ -215,7 +218,7 @@ class Convocation:
 
         Confidential documents are never included: they are read only during the meeting.
         """
-        return {Audience.EVERYONE} if self.participant.guest else {Audience.EVERYONE, Audience.BODY}
+        return {Audience.EVERYONE} if self.participant.is_guest else {Audience.EVERYONE, Audience.BODY}
 
     def context(self) -> dict:
         meeting = self.meeting

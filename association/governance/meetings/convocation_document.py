@@ -39,13 +39,13 @@ def get_meeting_header_data(meeting: Meeting) -> dict[str, str]:
     }
 
 
-def get_agenda_parts(meeting: Meeting, *, papers: bool = False) -> list[tuple[str, list[AgendaItem]]]:
+def get_agenda_parts(meeting: Meeting, *, with_documents: bool = False) -> list[tuple[str, list[AgendaItem]]]:
     """Return the agenda items grouped by regime, as (heading, items). A single group has an empty heading.
 
     Args:
-        papers: Whether to prefetch the items' documents.
+        with_documents: Whether to prefetch the items' documents.
     """
-    items = meeting.items.prefetch_related("documents") if papers else meeting.items.all()
+    items = meeting.items.prefetch_related("documents") if with_documents else meeting.items.all()
     parts = {}
     for item in items:
         parts.setdefault(item.get_regime_display(), []).append(item)
@@ -78,12 +78,12 @@ def _get_convocation_data(meeting: Meeting) -> dict:
         "note": meeting.convocation_note,
         "agenda": [
             [heading, [_get_item_data(item) for item in rows]]
-            for heading, rows in get_agenda_parts(meeting, papers=True)
+            for heading, rows in get_agenda_parts(meeting, with_documents=True)
         ],
         "called_by": meeting.get_called_by_display(),
         "proxies": describe_proxy_rules(rules),
         "proxy_form": rules.proxy_cap > 0,
-        "of_members": meeting.body.of_members,
+        "is_assembly": meeting.body.is_assembly,
     }
 
 

@@ -25,14 +25,14 @@ class ConvocationLinkMixin(PersonalLinkMixin):
 
     link_class = ConvocationLink
     target_name = "participant"
-    invalid_link_template = "governance/convocation_gone.html"
+    invalid_link_template = "governance/convocation_invalid_link.html"
     via = Answer.Via.LINK
 
     @property
     def person(self) -> Person:
         return self.personal_link.person
 
-    def address(self, page_name: str = "convocation", *args) -> str:
+    def get_page_url(self, page_name: str = "convocation", *args) -> str:
         return reverse(f"governance_{page_name}", args=[self.kwargs["token"], *args])
 
 

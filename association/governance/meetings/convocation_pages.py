@@ -1,7 +1,7 @@
 """The base views of a convocation, shared by the personal link and Mon espace.
 
 Each is combined with an access mixin that provides `participant`, `person` (the reader), `via` (an
-Answer.Via) and `address(page_name, *args)`, which returns the URL of the page or of one of its files.
+Answer.Via) and `get_page_url(page_name, *args)`, which returns the URL of the page or of one of its files.
 """
 
 from __future__ import annotations
@@ -34,18 +34,18 @@ if TYPE_CHECKING:
 class BaseConvocationView(TemplateView):
     """The convocation page.
 
-    The POST field "act" selects a handler in `acts`, which returns an optional success message or raises
-    BusinessRuleError.
+    The POST field "act" selects a handler in `action_handlers`, which returns an optional success message or
+    raises BusinessRuleError.
     """
 
     refused = ""
 
     def post(self, request, *args, **kwargs):
-        handler = self.acts.get(request.POST.get("act", "answer"))
+        handler = self.action_handlers.get(request.POST.get("act", "answer"))
         if handler is None:
             raise Http404
         try:
-            if Convocation(self.participant, self.person).past:
+            if Convocation(self.participant, self.person).is_past:
                 raise BusinessRuleError(MEETING_DAY_PASSED_MESSAGE)
             message = handler(self, request.POST)
         except BusinessRuleError as error:
@@ -53,7 +53,7 @@ class BaseConvocationView(TemplateView):
             return self.get(request, *args, **kwargs)
         if message:
             messages.success(request, message)
-        return redirect(self.address())
+        return redirect(self.get_page_url())
 
     def get_context_data(self, **kwargs):
         convocation, meeting = Convocation(self.participant, self.person), self.participant.meeting
@@ -62,13 +62,15 @@ class BaseConvocationView(TemplateView):
             | convocation.context()
             | {
                 "refused": self.refused,
-                "may_leave": self.may_leave(convocation),
+                "can_leave": self.can_leave(convocation),
                 "tried": self.request.POST.get("kind", ""),
                 "agenda": get_agenda_materials(
-                    meeting, convocation.audiences, lambda pk: self.address("paper", pk)
+                    meeting, convocation.audiences, lambda pk: self.get_page_url("paper", pk)
                 ),
-                "papers": self.address("papers") if get_bundle_path(meeting, convocation.audiences) else "",
-                "calendar": self.address("calendar"),
+                "bundle_url": self.get_page_url("papers")
+                if get_bundle_path(meeting, convocation.audiences)
+                else "",
+                "calendar": self.get_page_url("calendar"),
             }
         )
 
@@ -80,8 +82,8 @@ class BaseConvocationView(TemplateView):
     def answer(self, data: QueryDict) -> None:
         """Record the answer. There is no success message, because the next page shows the answer."""
         convocation = Convocation(self.participant, self.person)
-        if not convocation.decides:
-            raise BusinessRuleError(f"C’est à {convocation.speakers.holder.formal_name} de répondre.")
+        if not convocation.can_answer:
+            raise BusinessRuleError(f"C’est à {convocation.representatives.holder.formal_name} de répondre.")
         AnswerForm(data, participant=self.participant).send(via=self.via, by=self.person, user=self.user)
 
     def withdraw(self, data: QueryDict) -> str:
@@ -92,11 +94,11 @@ class BaseConvocationView(TemplateView):
 
     def decline(self, data: QueryDict) -> str:
         convocation = Convocation(self.participant, self.person)
-        if not (convocation.decides or convocation.expected):
+        if not (convocation.can_answer or convocation.is_expected_deputy):
             raise BusinessRuleError(
-                f"C’est à {convocation.speakers.holder.formal_name} de refuser ce pouvoir."
+                f"C’est à {convocation.representatives.holder.formal_name} de refuser ce pouvoir."
             )
-        for proxy, giver in convocation.held:
+        for proxy, giver in convocation.held_proxies:
             if str(proxy.pk) == data.get("proxy"):
                 proxies.decline_proxy(holder=self.participant, giver=proxy.giver, user=self.user)
                 return f"Vous ne portez plus ce pouvoir. {giver} est prévenu."
@@ -105,7 +107,7 @@ class BaseConvocationView(TemplateView):
     def arrive(self, data: QueryDict) -> None:
         """Check the reader in. The code shown in the room proves that they attend, on site or remotely."""
         meeting = self.participant.meeting
-        if not Convocation(self.participant, self.person).at_the_door:
+        if not Convocation(self.participant, self.person).is_check_in_open:
             raise BusinessRuleError(
                 "On se note présent le jour de la séance, à partir de trois heures avant."
             )
@@ -124,29 +126,36 @@ class BaseConvocationView(TemplateView):
             participant=self.participant, person=self.person, remote=remote, user=self.user
         )
 
-    def may_leave(self, convocation: Convocation) -> bool:
+    def can_leave(self, convocation: Convocation) -> bool:
         """Return whether the reader is attending and is signed in to their own account.
 
         A link does not prove identity: anybody it was forwarded to could otherwise give away the vote of the
         person attending.
         """
-        return convocation.sits and self.user is not None and self.user.pk == self.person.user_id
+        return convocation.is_attending and self.user is not None and self.user.pk == self.person.user_id
 
     def leave(self, data: QueryDict) -> str:
         convocation = Convocation(self.participant, self.person)
-        if convocation.here is None:
+        if convocation.current_presence is None:
             return "Vous n’êtes pas noté présent."
-        if not self.may_leave(convocation):
-            raise BusinessRuleError(
-                f"{convocation.here.person or self.participant} siège : son départ se note à l’accueil."
-            )
-        attendance.record_departure(participant=self.participant, presence=convocation.here, user=self.user)
+        if not self.can_leave(convocation):
+            attendee = convocation.current_presence.person or self.participant
+            raise BusinessRuleError(f"{attendee} siège : son départ se note à l’accueil.")
+        attendance.record_departure(
+            participant=self.participant, presence=convocation.current_presence, user=self.user
+        )
         proxy_warning = (
-            " Les pouvoirs que vous portez ne comptent plus sans vous." if convocation.held else ""
+            " Les pouvoirs que vous portez ne comptent plus sans vous." if convocation.held_proxies else ""
         )
         return f"Votre départ est noté.{proxy_warning} Si vous revenez, notez-vous présent de nouveau."
 
-    acts = {"answer": answer, "withdraw": withdraw, "decline": decline, "arrive": arrive, "leave": leave}
+    action_handlers = {
+        "answer": answer,
+        "withdraw": withdraw,
+        "decline": decline,
+        "arrive": arrive,
+        "leave": leave,
+    }
 
 
 class BaseDocumentView(TemplateView):

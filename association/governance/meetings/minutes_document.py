@@ -28,7 +28,7 @@ from association.governance.models import (
     Participant,
     Presence,
     Proxy,
-    QuorumStamp,
+    QuorumRecord,
     Resolution,
 )
 from association.governance.votes.result_wording import (
@@ -58,7 +58,7 @@ def render_minutes_pdf(meeting: Meeting, *, draft: bool = False) -> bytes:
 def get_minutes_data(meeting: Meeting) -> dict:
     """Return the template data of the minutes, in a constant number of queries."""
     roll = AttendanceSummary(meeting)
-    stamps = meeting.stamps.all()
+    stamps = meeting.quorum_records.all()
     quorums, voted, withdrawn = (
         QuorumNarrator(stamps),
         _get_resolutions_by_item(meeting),
@@ -87,12 +87,12 @@ def get_minutes_data(meeting: Meeting) -> dict:
     }
 
 
-def _describe_stamps(stamps: Iterable[QuorumStamp]) -> list[str]:
+def _describe_stamps(stamps: Iterable[QuorumRecord]) -> list[str]:
     """Say whether the quorum was reached at the opening, and at each later count made outside an item."""
     sentences, regimes = [], set()
     for stamp in stamps:
         if stamp.item_id is None:
-            hour = _format_time(stamp.stamped_at)
+            hour = _format_time(stamp.recorded_at)
             when = f"À {hour}" if stamp.regime in regimes else f"À l’ouverture de la séance ({hour})"
             regimes.add(stamp.regime)
             sentences.append(f"{when}, {describe_quorum([stamp])} : {stamp.explanation}.")
@@ -131,10 +131,10 @@ class AttendanceSummary:
         self.named = {participant.pk: format_participant(participant) for participant in self.lines}
         self.opened, self.closed = meeting.opened_at, meeting.closed_at
         #: By giver: who held each proxy and when, and the proxies that never counted.
-        self.carried, self.aside = get_proxy_history(
+        self.proxy_holders, self.uncounted_proxies = get_proxy_history(
             {
                 participant.pk: Member(
-                    participant.pk, participant.college_id, participant.voices * participant.votes
+                    participant.pk, participant.college_id, participant.vote_weight * participant.has_vote
                 )
                 for participant in self.lines
             },
@@ -164,12 +164,12 @@ class AttendanceSummary:
         """
         counts = {}
         for participant in self.lines:
-            if not participant.votes:
+            if not participant.has_vote:
                 continue
             count = counts.setdefault(_get_college_name(participant), [0, 0, 0])
             count[0] += 1
             count[1] += self.has_attended(participant)
-            count[2] += participant.pk in self.carried and not self.has_attended(participant)
+            count[2] += participant.pk in self.proxy_holders and not self.has_attended(participant)
         if not counts:
             return []
         rows = [[name, *count] for name, count in counts.items()] if len(counts) > 1 else []
@@ -179,7 +179,7 @@ class AttendanceSummary:
         """Return the table of attendees of each college, as [college, [headings, *rows]]."""
         rows_by_college = {}
         for participant in self.lines:
-            if self.has_attended(participant) and not participant.guest:
+            if self.has_attended(participant) and not participant.is_guest:
                 rows_by_college.setdefault(_get_college_name(participant), []).append(
                     self._get_attendee_row(participant)
                 )
@@ -195,7 +195,9 @@ class AttendanceSummary:
         office = participant.seat.get_office_display().lower() if participant.seat else ""
         return [
             ", ".join(
-                filter(None, [self.named[participant.pk], office, "" if participant.votes else "sans voix"])
+                filter(
+                    None, [self.named[participant.pk], office, "" if participant.has_vote else "sans voix"]
+                )
             ),
             ", ".join(person.formal_name for person in people),
             ", ".join(_format_presence_times(row) for row in rows),
@@ -205,19 +207,19 @@ class AttendanceSummary:
         return [
             f"{invitee.person.formal_name}{f' ({invitee.organisation})' if invitee.organisation else ''}"
             for invitee in self.lines
-            if invitee.guest and self.has_attended(invitee)
+            if invitee.is_guest and self.has_attended(invitee)
         ]
 
     def proxies(self) -> list[list[str]]:
         """Return a row per proxy: [giver, who held it and when, or why it never counted]."""
         rows = []
         for participant in self.lines:
-            if holders := self.carried.get(participant.pk):
+            if holders := self.proxy_holders.get(participant.pk):
                 rows.append(
                     [self.named[participant.pk], ", puis ".join(map(self._format_proxy_holder, holders))]
                 )
-            elif participant.pk in self.aside and not self.has_attended(participant):
-                proxy, obstacle = self.aside[participant.pk]
+            elif participant.pk in self.uncounted_proxies and not self.has_attended(participant):
+                proxy, obstacle = self.uncounted_proxies[participant.pk]
                 text = f"{self.named[proxy.holder]}, non compté : {obstacle.label}"
                 rows.append([self.named[participant.pk], text])
         return rows
@@ -226,7 +228,7 @@ class AttendanceSummary:
         """Return a holder's name, with times if needed: « CHU de Toulouse jusqu’à 19 h 30 »."""
         since = "" if period.since == self.opened else f" à partir de {_format_time(period.since)}"
         until = "" if period.until == self.closed else f" jusqu’à {_format_time(period.until)}"
-        return f"{self.named[period.what]}{since}{until}"
+        return f"{self.named[period.value]}{since}{until}"
 
     def away(self, *, excused: bool) -> list[str]:
         """Return the names of the members who were neither present nor represented.
@@ -238,7 +240,9 @@ class AttendanceSummary:
         return [
             self.named[participant.pk]
             for participant in self.lines
-            if not (participant.guest or self.has_attended(participant) or participant.pk in self.carried)
+            if not (
+                participant.is_guest or self.has_attended(participant) or participant.pk in self.proxy_holders
+            )
             and not (
                 participant.seat_id and participant.person_id in attendee_ids
             )  # They attended for another seat.
@@ -262,8 +266,10 @@ class QuorumNarrator:
     Call its methods in document order, which may differ from the order of the votes.
     """
 
-    def __init__(self, stamps: Iterable[QuorumStamp]) -> None:
-        self.said = {stamp.regime: stamp.explanation for stamp in stamps if stamp.item_id is None}
+    def __init__(self, stamps: Iterable[QuorumRecord]) -> None:
+        self.last_explanations = {
+            stamp.regime: stamp.explanation for stamp in stamps if stamp.item_id is None
+        }
         self.last = {stamp.item_id: stamp for stamp in stamps}
 
     def describe_for_item(self, item: AgendaItem) -> str:
@@ -275,9 +281,9 @@ class QuorumNarrator:
 
         `reached` defaults to True because a vote cannot open without a quorum.
         """
-        if explanation in ("", self.said.get(item.regime)):
+        if explanation in ("", self.last_explanations.get(item.regime)):
             return ""
-        self.said[item.regime] = explanation
+        self.last_explanations[item.regime] = explanation
         return f"Le quorum {'est' if reached else 'n’est pas'} atteint : {explanation}."
 
 
@@ -299,7 +305,7 @@ def _get_item_data(
         "hour": _format_time(item.opened_at),
         "quorum": quorums.describe_for_item(item) if needs_decision and not has_ballot else "",
         "confidential": item.is_confidential,
-        "said": "" if item.is_confidential else item.said,
+        "said": "" if item.is_confidential else item.notes,
         "unannounced": UNANNOUNCED_VOTE_NOTE if item.pk in unannounced else "",
         "votes": [_get_resolution_data(item, resolution, quorums) for resolution in resolutions],
         "withdrawn": withdrawn.get(item.pk, []),

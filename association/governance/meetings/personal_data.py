@@ -68,8 +68,8 @@ declare_table(
     "governance.AgendaItem",
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
     **MINUTES,
-    texts=("title", "said"),
-    describe={"Séance": "meeting", "Point": "title", "Dit en séance": "said"},
+    texts=("title", "notes"),
+    describe={"Séance": "meeting", "Point": "title", "Dit en séance": "notes"},
 )
 declare_table(
     "governance.AgendaDocument",
@@ -94,7 +94,7 @@ declare_table(
 declare_no_personal_data(
     "governance",
     EmailBatch="the keys of those to write to, forgotten once it is done",
-    QuorumStamp="figures, and the member of staff who stamped",
+    QuorumRecord="figures, and the member of staff who stamped",
 )
 declare_removable(AgendaItem, "Points retirés d’un ordre du jour")
 declare_removable(AgendaDocument, "Documents de séance retirés")

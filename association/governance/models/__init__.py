@@ -4,7 +4,12 @@ The modules that `GovernancePage` uses import each model from the module that de
 """
 
 from association.governance.bodies.models.bodies import Body, Mandate, Seat
-from association.governance.bodies.models.statutes import CollegeVoices, DecisionRule, RuleSet, TypeVoices
+from association.governance.bodies.models.statutes import (
+    CollegeVoteWeight,
+    DecisionRule,
+    RuleSet,
+    TypeVoteWeight,
+)
 from association.governance.meetings.models.emails import EmailBatch
 from association.governance.meetings.models.meetings import (
     AgendaDocument,
@@ -21,16 +26,16 @@ from association.governance.meetings.models.participants import (
     Participant,
     Presence,
     Proxy,
-    QuorumStamp,
+    QuorumRecord,
 )
 from association.governance.register.models import GovernancePage, RegisterEntry
 from association.governance.votes.models import (
     Ballot,
     Candidate,
-    Count,
     Elector,
     Interest,
     Resolution,
     SecretVote,
+    TellerCount,
     VotingCode,
 )

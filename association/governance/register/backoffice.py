@@ -52,7 +52,7 @@ class EntryInspectView(RecordInspectView):
         """Verify the body's whole register, because each seal depends on the previous entries."""
         failure = services.verify_register(self.object.body)
         notices = [
-            Notice(f"Le registre n’est plus celui qui a été scellé : {failure.name}, {failure.why}.")
+            Notice(f"Le registre n’est plus celui qui a été scellé : {failure.name}, {failure.reason}.")
             if failure
             else Notice("Le registre est intact, de la première inscription à la dernière.", "info")
         ]

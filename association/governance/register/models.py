@@ -69,9 +69,9 @@ class GovernancePage(RoutablePageMixin, BasePage):
         return self.render(request, template="governance/founding_texts.html", context_overrides=context)
 
     @path("<slug:slug>/", name="body")
-    def one_body(self, request, slug):
+    def show_body(self, request, slug):
         """Show the members of a published body, by college."""
-        body = self.published(slug)
+        body = self.get_published_body_or_404(slug)
         public_bodies = public_directory.build_public_bodies([body])
         members = get_section_page(request, MembersPage)
         return self.render(
@@ -80,7 +80,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
             context_overrides={
                 "shown": public_bodies[0],
                 "body": body,
-                "colleges": public_directory.get_assembly_colleges() if body.of_members else [],
+                "colleges": public_directory.get_assembly_colleges() if body.is_assembly else [],
                 "members_url": members.get_url(request) if members else "",
                 "decisions": pair_with_results(get_public_decisions(body)[:LATEST_DECISIONS_COUNT])
                 if body.publishes_decisions
@@ -92,7 +92,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
     @path("<slug:slug>/decisions/", name="decisions")
     def decisions(self, request, slug):
         """List the decisions of a body that publishes them."""
-        body = self.published(slug, publishes_decisions=True)
+        body = self.get_published_body_or_404(slug, publishes_decisions=True)
         rows = paginate(get_public_decisions(body), request.GET.get("page"), DECISIONS_PER_PAGE)
         body_url = f"{self.get_url(request)}{body.slug}/"
         return self.render(
@@ -108,10 +108,10 @@ class GovernancePage(RoutablePageMixin, BasePage):
 
     @path("<slug:slug>/decisions/<int:pk>/", name="extract")
     def extract(self, request, slug, pk):
-        return serve_decision_extract(self.published(slug, publishes_decisions=True), pk)
+        return serve_decision_extract(self.get_published_body_or_404(slug, publishes_decisions=True), pk)
 
     @staticmethod
-    def published(slug: str, **filters) -> Body:
+    def get_published_body_or_404(slug: str, **filters) -> Body:
         body = public_directory.get_published_bodies().filter(slug=slug, **filters).first()
         if body is None:
             raise Http404
@@ -119,7 +119,7 @@ class GovernancePage(RoutablePageMixin, BasePage):
 
 
 class RegisterEntry(models.Model):
-    """Approved minutes in the register of a body, in a gapless sequence (`place`) chained by hashes.
+    """Approved minutes in the register of a body, in a gapless sequence (`position`) chained by hashes.
 
     An entry is never edited: a mistake is corrected by a later meeting.
 
@@ -129,7 +129,7 @@ class RegisterEntry(models.Model):
     """
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="register", verbose_name="instance")
-    place = models.PositiveIntegerField("rang")
+    position = models.PositiveIntegerField("rang")
     year = models.PositiveSmallIntegerField("année")
     number = models.PositiveSmallIntegerField("numéro")
     meeting = models.OneToOneField(
@@ -142,9 +142,9 @@ class RegisterEntry(models.Model):
     class Meta:
         verbose_name = "procès-verbal du registre"
         verbose_name_plural = "registre des délibérations"
-        ordering = ["body", "-place"]
+        ordering = ["body", "-position"]
         constraints = [
-            models.UniqueConstraint(fields=["body", "place"], name="register_place_once"),
+            models.UniqueConstraint(fields=["body", "position"], name="register_place_once"),
             models.UniqueConstraint(fields=["body", "year", "number"], name="register_number_once"),
         ]
 

@@ -44,11 +44,13 @@ def get_erased_candidate_names(resolutions: Iterable[Resolution]) -> list[str]:
 
     These names stay in the archive but are no longer shown to the public.
     """
-    elections = [row for row in resolutions if row.elects]
+    elections = [row for row in resolutions if row.is_election]
     erased = Candidate.objects.filter(resolution__in=elections, person__source=Person.ERASED)
     keys = {str(key) for key in erased.filter(list_name="").values_list("pk", flat=True)}
-    sheets = [ballot.sheet for row in elections for ballot in row.ballots.all() if ballot.sheet]
-    return [name for sheet in sheets for key, name in sheet["options"].items() if key in keys]
+    results = [
+        ballot.result_sheet for row in elections for ballot in row.ballots.all() if ballot.result_sheet
+    ]
+    return [name for result in results for key, name in result["options"].items() if key in keys]
 
 
 def serve_decision_extract(body: Body, pk: int) -> HttpResponse:

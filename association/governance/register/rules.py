@@ -38,12 +38,12 @@ class ChainEntry:
 
     Attributes:
         name: The label, such as « CA 2026-3 ».
-        place: The position in the register, from 1 and without gaps.
+        position: The position in the register, from 1 and without gaps.
         file: The PDF of the minutes, or None if it is missing.
     """
 
     name: str
-    place: int
+    position: int
     record: Mapping
     seal: str
     file: bytes | None
@@ -54,14 +54,14 @@ class ChainFailure:
     """The name of the first entry that fails verification, and the reason in French."""
 
     name: str
-    why: str
+    reason: str
 
 
 def find_first_chain_failure(links: Iterable[ChainEntry]) -> ChainFailure | None:
     """Verify the entries of one body, given in order, and return the first failure or None."""
     previous_seal = ""
     for expected, entry in enumerate(links, start=1):
-        if entry.place != expected:
+        if entry.position != expected:
             return ChainFailure(entry.name, f"il manque l’inscription de rang {expected}, juste avant")
         if entry.seal != compute_seal(entry.record, previous_seal):
             return ChainFailure(

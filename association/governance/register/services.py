@@ -38,7 +38,7 @@ def add_register_entry(meeting: Meeting, content: bytes, *, user: User | None = 
         content: The approved PDF.
     """
     body = Body.objects.select_for_update(of=("self",)).get(pk=meeting.body_id)
-    last = body.register.order_by("-place").first()
+    last = body.register.order_by("-position").first()
     day = meeting.day
     number = get_minutes_number(meeting)
     record = {
@@ -53,7 +53,7 @@ def add_register_entry(meeting: Meeting, content: bytes, *, user: User | None = 
     }
     entry = RegisterEntry.objects.create(
         body=body,
-        place=last.place + 1 if last else 1,
+        position=last.position + 1 if last else 1,
         year=day.year,
         number=number,
         meeting=meeting,
@@ -73,7 +73,7 @@ def get_minutes_number(meeting: Meeting) -> int:
 def get_earlier_unapproved_meetings(meeting: Meeting) -> list[Meeting]:
     """Return the earlier meetings of the same body and year whose minutes are not approved yet."""
     held = Meeting.objects.filter(body=meeting.body_id, starts_at__year=meeting.day.year)
-    held = held.filter(state__in=[Meeting.State.OPEN, *Meeting.State.over()], register_entry=None)
+    held = held.filter(state__in=[Meeting.State.OPEN, *Meeting.State.held()], register_entry=None)
     return list(held.filter(starts_at__lt=meeting.starts_at).order_by("starts_at", "pk"))
 
 
@@ -103,7 +103,7 @@ def get_meeting_decisions(meeting: Meeting) -> QuerySet[Resolution]:
 
 def verify_register(body: Body) -> ChainFailure | None:
     """Verify a body's seals, minutes files and displayed decisions, and return the first failure or None."""
-    entries = body.register.select_related("meeting", "body").order_by("place")
+    entries = body.register.select_related("meeting", "body").order_by("position")
     failure = find_first_chain_failure(_load_chain_entry(entry) for entry in entries)
     if failure:
         return failure
@@ -117,12 +117,12 @@ def verify_register(body: Body) -> ChainFailure | None:
 
 def export_register(body: Body) -> bytes:
     """Return a body's register as a ZIP file of the index and the minutes, to be stored elsewhere."""
-    content, rows = BytesIO(), body.register.select_related("meeting", "body").order_by("place")
+    content, rows = BytesIO(), body.register.select_related("meeting", "body").order_by("position")
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         index = []
         for row in rows:
             link, name = _load_chain_entry(row), f"{row.year}-{row.number:03}.pdf"
-            index.append([link.name, link.place, link.record, link.seal, name])
+            index.append([link.name, link.position, link.record, link.seal, name])
             if link.file is not None:
                 archive.writestr(name, link.file)
         archive.writestr(INDEX_FILE_NAME, json.dumps(index, ensure_ascii=False, indent=1))
@@ -140,8 +140,8 @@ def verify_copy(content: BinaryIO) -> ChainFailure | None:
             names = set(archive.namelist())
             index = json.loads(archive.read(INDEX_FILE_NAME))
             return find_first_chain_failure(
-                ChainEntry(name, place, record, sealed, archive.read(file) if file in names else None)
-                for name, place, record, sealed, file in index
+                ChainEntry(name, position, record, sealed, archive.read(file) if file in names else None)
+                for name, position, record, sealed, file in index
             )
     except (zipfile.BadZipFile, KeyError, TypeError, json.JSONDecodeError, UnicodeDecodeError) as error:
         raise ValueError("not a copy of a register") from error
@@ -153,4 +153,4 @@ def _load_chain_entry(row: RegisterEntry) -> ChainEntry:
             content = file.read()
     except (FileNotFoundError, ValueError):  # The file is missing from the storage, or the field is empty.
         content = None
-    return ChainEntry(str(row), row.place, row.record, row.seal, content)
+    return ChainEntry(str(row), row.position, row.record, row.seal, content)

@@ -22,14 +22,14 @@ class BallotOption:
 
     @property
     def name(self) -> str:
-        return self.candidates[0].stands_as
+        return self.candidates[0].ballot_label
 
     @property
     def about(self) -> str:
         """Return the post and organisation of a candidate, or the names and posts of a list."""
         first = self.candidates[0]
         if not first.list_name:
-            return ", ".join(filter(None, [first.post_name, first.on_behalf_of]))
+            return ", ".join(filter(None, [first.post_name, first.organisation_name]))
         return ", ".join(
             f"{candidate.post_name} : {candidate}" if candidate.post_name else str(candidate)
             for candidate in self.candidates

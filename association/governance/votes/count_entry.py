@@ -16,28 +16,28 @@ MAX_COUNT = 100_000
 
 
 class CountEntry:
-    """The fields for entering the count of a ballot, and the parsing of the submitted data (`sent`)."""
+    """The fields for entering the count of a ballot, and the parsing of the submitted data (`data`)."""
 
-    def __init__(self, ballot: Ballot, sent: Mapping[str, str]) -> None:
+    def __init__(self, ballot: Ballot, data: Mapping[str, str]) -> None:
         self.ballot = ballot
-        self.sent = sent
+        self.data = data
 
     @property
-    def hands(self) -> bool:
+    def is_show_of_hands(self) -> bool:
         """Return whether this is a show of hands for or against a text."""
-        return self.ballot.by_hand and not self.ballot.resolution.elects
+        return self.ballot.by_hand and not self.ballot.resolution.is_election
 
     @property
-    def urns(self) -> list[dict]:
-        """Return, for each urn, its name, the number of electors left to count and its fields."""
+    def boxes(self) -> list[dict]:
+        """Return, for each ballot box, its name, the number of electors left to count and its fields."""
         return [
-            {"name": urn.name, "left": number, "fields": self.fields(index)}
-            for index, (urn, number) in enumerate(
-                zip(self.ballot.of, counting.count_remaining_electors(self.ballot), strict=True)
+            {"name": box.name, "left": number, "fields": self.fields(index)}
+            for index, (box, number) in enumerate(
+                zip(self.ballot.boxes, counting.count_remaining_electors(self.ballot), strict=True)
             )
         ]
 
-    def said(self, ballot: Ballot) -> str:
+    def get_success_message(self, ballot: Ballot) -> str:
         """Return the message to display after this count was saved.
 
         Raises:
@@ -52,61 +52,65 @@ class CountEntry:
             )
         return "Votre compte est enregistré. Une autre personne compte et saisit à son tour, sans le voir."
 
-    def fields(self, urn_index: int) -> list[tuple[str, str, str]]:
-        """Return the (name, label, submitted value) of each field of one urn."""
-        ballot, typed = self.ballot, self.sent
-        if ballot.resolution.elects:
+    def fields(self, box_index: int) -> list[tuple[str, str, str]]:
+        """Return the (name, label, submitted value) of each field of one ballot box."""
+        ballot, typed = self.ballot, self.data
+        if ballot.resolution.is_election:
             fields = [("bulletins", "Bulletins trouvés"), ("blancs", "Blancs"), ("nuls", "Nuls")]
             fields += [
                 (option.key, capfirst(option.name)) for option in get_remaining_options(ballot.resolution)
             ]
-        elif self.hands:
+        elif self.is_show_of_hands:
             fields = [(AGAINST, "Contre"), ("blancs", "Abstentions"), (FOR, "Pour")]
         else:
             fields = [(FOR, "Pour"), (AGAINST, "Contre"), ("blancs", "Blancs"), ("nuls", "Nuls")]
         return [
-            (f"{urn_index}-{name}", label, typed.get(f"{urn_index}-{name}", "")) for name, label in fields
+            (f"{box_index}-{name}", label, typed.get(f"{box_index}-{name}", "")) for name, label in fields
         ]
 
     def tallies(self) -> list[Tally]:
-        """Parse the submitted data into one Tally per urn.
+        """Parse the submitted data into one Tally per ballot box.
 
         Raises:
             BusinessRuleError: Nothing was entered, or a figure is not a whole number.
         """
-        typed = {name.partition("-")[0] for name, figure in self.sent.items() if figure.strip()}
-        indexes = {str(index) for index in range(len(self.ballot.urns))}
-        if self.hands and not typed & indexes:
+        typed = {name.partition("-")[0] for name, figure in self.data.items() if figure.strip()}
+        indexes = {str(index) for index in range(len(self.ballot.box_data))}
+        if self.is_show_of_hands and not typed & indexes:
             raise BusinessRuleError("Rien n’est saisi. Si personne n’est contre, écrivez 0.")
         tallies = []
-        for index, (urn, left) in enumerate(
-            zip(self.ballot.of, counting.count_remaining_electors(self.ballot), strict=True)
+        for index, (box, left) in enumerate(
+            zip(self.ballot.boxes, counting.count_remaining_electors(self.ballot), strict=True)
         ):
-            if left and not self.hands and str(index) not in typed:
-                raise BusinessRuleError(f"{urn.name} : rien n’est saisi. Si personne n’a voté, écrivez 0.")
-            tallies.append(self.parse_show_of_hands(index, left) if self.hands else self.papers(index))
+            if left and not self.is_show_of_hands and str(index) not in typed:
+                raise BusinessRuleError(f"{box.name} : rien n’est saisi. Si personne n’a voté, écrivez 0.")
+            tallies.append(
+                self.parse_show_of_hands(index, left)
+                if self.is_show_of_hands
+                else self.parse_paper_ballots(index)
+            )
         return tallies
 
-    def parse_show_of_hands(self, urn_index: int, left: int) -> Tally:
-        """Parse an urn's show of hands. If « Pour » is empty, the remaining electors are in favour."""
-        against, abstained = self.number(f"{urn_index}-{AGAINST}"), self.number(f"{urn_index}-blancs")
+    def parse_show_of_hands(self, box_index: int, left: int) -> Tally:
+        """Parse a ballot box's show of hands. If « Pour » is empty, the remaining electors are in favour."""
+        against, abstained = self.number(f"{box_index}-{AGAINST}"), self.number(f"{box_index}-blancs")
         others = max(left - against - abstained, 0)
-        for_ = self.number(f"{urn_index}-{FOR}", others)
+        for_ = self.number(f"{box_index}-{FOR}", others)
         return Tally(for_ + against + abstained, abstained, 0, {FOR: for_, AGAINST: against})
 
-    def papers(self, urn_index: int) -> Tally:
+    def parse_paper_ballots(self, box_index: int) -> Tally:
         ballot = self.ballot
-        votes = {option: self.number(f"{urn_index}-{option}") for option in ballot.options}
-        blank, void = self.number(f"{urn_index}-blancs"), self.number(f"{urn_index}-nuls")
+        votes = {option: self.number(f"{box_index}-{option}") for option in ballot.options}
+        blank, void = self.number(f"{box_index}-blancs"), self.number(f"{box_index}-nuls")
         ballots_found = (
-            self.number(f"{urn_index}-bulletins")
-            if ballot.resolution.elects
+            self.number(f"{box_index}-bulletins")
+            if ballot.resolution.is_election
             else sum(votes.values()) + blank + void
         )
         return Tally(ballots_found, blank, void, votes)
 
     def number(self, name: str, default: int = 0) -> int:
-        typed = self.sent.get(name, "").strip()
+        typed = self.data.get(name, "").strip()
         if not typed:
             return default
         if not (typed.isascii() and typed.isdecimal()) or len(typed) > 6 or int(typed) > MAX_COUNT:
@@ -119,6 +123,8 @@ class CountEntry:
         differing = []
         for _, first, second in differences:
             pairs = {"blancs": (first.blank, second.blank), "nuls": (first.void, second.void)}
-            pairs |= {option: (first.of(option), second.of(option)) for option in self.ballot.options}
+            pairs |= {
+                option: (first.get_votes(option), second.get_votes(option)) for option in self.ballot.options
+            }
             differing += [labels[name] for name, (a, b) in pairs.items() if a != b]
         return ", ".join(dict.fromkeys(differing)) or "le nombre de bulletins n’est pas le même"

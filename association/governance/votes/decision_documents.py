@@ -37,11 +37,11 @@ def extract_pdf(resolution: Resolution, hidden: Collection[str] = ()) -> bytes:
             "text": resolution.text,
             "state": resolution.get_state_display(),
             "terms": describe_terms(resolution),
-            "voters": resolution.voters_display if resolution.elects else "",
+            "voters": resolution.voters_display if resolution.is_election else "",
             "ballots": [
                 redact_candidate_names(hidden, describe_ballot(ballot, names_counters=False))
                 for ballot in ballots
-                if ballot.sheet
+                if ballot.result_sheet
             ],
             "quorum": ballots[-1].quorum if ballots else "",
             "register": str(entry) if entry else "",
@@ -69,13 +69,19 @@ def render_result_sheet_pdf(sheet: dict) -> bytes:
             ],
             "steps": describe_count_steps(sheet),
             "by_code": ", ".join(sheet.get("by_code", [])),
-            "receipts": [format_code_in_groups(one) for one in sheet.get("receipts", [])],
+            "receipts": [format_code_in_groups(receipt) for receipt in sheet.get("receipts", [])],
             "corrections": sheet.get("corrections", []),
             "redone": sheet.get("redone", "").rstrip("."),
             "electorate": format_count(len(sheet["electors"]), "votant"),
             "voters": [
-                [one["member"], one["college"], one["voices"], one["cast_by"], _describe_choice(sheet, one)]
-                for one in sheet["electors"]
+                [
+                    elector["member"],
+                    elector["college"],
+                    elector["voices"],
+                    elector["cast_by"],
+                    _describe_choice(sheet, elector),
+                ]
+                for elector in sheet["electors"]
             ],
         },
     )

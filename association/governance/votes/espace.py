@@ -53,9 +53,9 @@ class CountPaperBallotsView(PersonalAreaMixin, TemplateView):
             )
             typed = CountEntry(ballot, request.POST)
             ballot = counting.enter_count(ballot=ballot, tallies=typed.tallies(), user=request.user)
-            messages.success(request, typed.said(ballot))
-        except BusinessRuleError as refusal:
-            self.refused = str(refusal)
+            messages.success(request, typed.get_success_message(ballot))
+        except BusinessRuleError as error:
+            self.refused = str(error)
             return self.get(request)
         return redirect(request.path)
 
@@ -66,7 +66,7 @@ class CountPaperBallotsView(PersonalAreaMixin, TemplateView):
             "refused": self.refused,
             "ballot": ballot,
             "counted": ballot in counted,
-            "urns": CountEntry(ballot, self.request.POST).urns if ballot else [],
+            "boxes": CountEntry(ballot, self.request.POST).boxes if ballot else [],
         }
 
 
@@ -84,7 +84,7 @@ def get_participants_represented_now(user: User) -> QuerySet[Participant]:
     by_right = Q(presences__person=None, person__user=user)
     arrived = {"presences__arrived_at__isnull": False, "presences__left_at": None}
     present = Participant.objects.filter(by_name | by_right, meeting__state="open", **arrived)
-    return present.filter(Q(guest=True) | Exists(represents) | Exists(holds)).distinct()
+    return present.filter(Q(is_guest=True) | Exists(represents) | Exists(holds)).distinct()
 
 
 def has_pending_vote(user: User) -> bool:

@@ -13,7 +13,7 @@ from association.governance.meetings.models.meetings import AgendaItem
 from association.governance.meetings.models.participants import Participant
 from association.governance.querysets import BallotQuerySet, ResolutionQuerySet
 from association.governance.votes.rules.decisions import Outcome
-from association.governance.votes.rules.tallies import Urn
+from association.governance.votes.rules.tallies import BallotBox
 from association.membership.models import College
 from association.organisations.models import Organisation
 from association.people.models import Person
@@ -83,8 +83,12 @@ class Resolution(models.Model):
         return "Tous les membres de l’instance"
 
     @property
-    def elects(self) -> bool:
+    def is_election(self) -> bool:
         return self.kind == self.Kind.ELECTION
+
+    def count_unfilled_seats(self) -> int:
+        """Return the number of seats of an election for which nobody is elected yet."""
+        return self.seats.count() - self.candidates.filter(elected=True).count()
 
     def get_backoffice_url(self) -> str:
         return reverse("resolution:inspect", args=[self.pk])
@@ -117,7 +121,7 @@ class Candidate(models.Model):
     #: The names shown to voters and assessors, copied because somebody who edits the records could swap two
     #: names during the vote.
     entered_name = models.TextField("nom à la candidature", blank=True, editable=False)
-    entered_for = models.TextField("organisation à la candidature", blank=True, editable=False)
+    entered_organisation = models.TextField("organisation à la candidature", blank=True, editable=False)
     #: When an election fills several posts (posts.py): a seat of the candidate's post, and the post's name.
     seat = models.ForeignKey(
         Seat, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="siège visé"
@@ -145,17 +149,17 @@ class Candidate(models.Model):
         return self.entered_name or str(self.person)
 
     @property
-    def on_behalf_of(self) -> str:
-        return self.entered_for or str(self.organisation or "")
+    def organisation_name(self) -> str:
+        return self.entered_organisation or str(self.organisation or "")
 
     @property
-    def renamed(self) -> str:
+    def changed_names(self) -> str:
         """Return the current person and organisation names, or "" if voters see the same ones."""
         today = str(self.person), str(self.organisation or "")
-        return "" if today == (str(self), self.on_behalf_of) else ", ".join(filter(None, today))
+        return "" if today == (str(self), self.organisation_name) else ", ".join(filter(None, today))
 
     @property
-    def stands_as(self) -> str:
+    def ballot_label(self) -> str:
         """Return the name on the ballot: that of the candidate's list, if any, else their own."""
         return f"liste « {self.list_name} »" if self.list_name else str(self)
 
@@ -186,21 +190,21 @@ class Ballot(models.Model):
     secret = models.BooleanField("scrutin secret", default=False)
     by_phone = models.BooleanField("vote depuis un téléphone", default=False)
     state = models.CharField("état", max_length=8, choices=State, default=State.OPEN)
-    #: A list of [name, votes per elector, number of electors] (see `rules.tallies.Urn`), frozen at opening.
-    urns = models.JSONField("urnes", default=list)
-    #: The keys that can be voted for: for and against, or this round's candidates. `most` is how many one
-    #: vote may name.
+    #: A list of [name, votes per elector, number of electors] (see `BallotBox`), frozen at opening.
+    box_data = models.JSONField("urnes", default=list)
+    #: The keys that can be voted for: for and against, or this round's candidates. `max_choices` is how many
+    #: one vote may name.
     options = models.JSONField("choix", default=list)
-    most = models.PositiveSmallIntegerField("choix par bulletin", default=1)
+    max_choices = models.PositiveSmallIntegerField("choix par bulletin", default=1)
     quorum = models.TextField("quorum à l’ouverture", blank=True)
     outcome = models.CharField("résultat", max_length=8, choices=Outcome, blank=True)
     #: The result sheet: all the data needed for a recount (result_sheet.py). Empty until the ballot is
     #: closed.
-    sheet = models.JSONField("feuille de résultat", default=dict)
+    result_sheet = models.JSONField("feuille de résultat", default=dict)
     #: A list of [previous result as text, reason for the recount], one per corrected count.
     corrections = models.JSONField("comptes corrigés", default=list)
     #: Why the ballot was cancelled or held again.
-    void_because = models.CharField("motif d’annulation", max_length=300, blank=True)
+    void_reason = models.CharField("motif d’annulation", max_length=300, blank=True)
     opened_by = account_field(verbose_name=None)
     opened_at = models.DateTimeField("ouvert à")
     closed_at = models.DateTimeField("clos à", null=True, blank=True)
@@ -220,7 +224,9 @@ class Ballot(models.Model):
         ]
 
     def __str__(self):
-        return f"{self.resolution}, tour {self.round}" if self.resolution.elects else str(self.resolution)
+        return (
+            f"{self.resolution}, tour {self.round}" if self.resolution.is_election else str(self.resolution)
+        )
 
     @property
     def running(self) -> bool:
@@ -233,28 +239,28 @@ class Ballot(models.Model):
     @property
     def by_name(self) -> bool:
         """Return whether this is a recorded vote, by phone or roll call: the minutes say who voted what."""
-        return self.by_phone and not self.secret and not self.resolution.elects
+        return self.by_phone and not self.secret and not self.resolution.is_election
 
     @property
-    def may_reopen(self) -> bool:
+    def can_reopen(self) -> bool:
         """Return whether voting by phone can resume, which requires that no count has been entered."""
         counted = self.corrections or self.counts.exists()
         return self.by_phone and self.state == self.State.COUNTING and not counted
 
     @property
-    def has_papers(self) -> bool:
+    def has_paper_ballots(self) -> bool:
         """Return whether a count that awaits a second person's confirmation includes paper ballots."""
-        return any(urn[0] for count in self.counts.all() for urn in count.figures)
+        return any(box[0] for count in self.counts.all() for box in count.figures)
 
     @property
-    def of(self) -> list[Urn]:
-        """Return `urns` as Urn objects."""
-        return [Urn(*urn) for urn in self.urns]
+    def boxes(self) -> list[BallotBox]:
+        """Return `box_data` as BallotBox objects."""
+        return [BallotBox(*box) for box in self.box_data]
 
     @property
-    def weight(self) -> int:
+    def total_weight(self) -> int:
         """Return the total number of votes of all the electors."""
-        return sum(urn.voices * urn.heads for urn in self.of)
+        return sum(box.vote_weight * box.elector_count for box in self.boxes)
 
     @property
     def voters_by_code(self) -> list[str]:
@@ -271,21 +277,21 @@ class Elector(models.Model):
 
     Attributes:
         choice: The vote, unless the ballot is secret. A secret ballot only records `voted`, without a time.
-        declines: At the roll call, the member declined to take part in the vote.
+        has_declined: At the roll call, the member declined to take part in the vote.
     """
 
     ballot = models.ForeignKey(Ballot, models.CASCADE, related_name="electors", verbose_name="scrutin")
     participant = models.ForeignKey(
-        Participant, models.CASCADE, related_name="votes_due", verbose_name="membre"
+        Participant, models.CASCADE, related_name="elector_entries", verbose_name="membre"
     )
     caster = models.ForeignKey(
         Participant, models.CASCADE, related_name="votes_to_cast", verbose_name="vote par"
     )
-    urn = models.PositiveSmallIntegerField()
+    box_index = models.PositiveSmallIntegerField()
     voted = models.BooleanField("a voté", default=False)
-    declines = models.BooleanField("ne prend pas part au vote", default=False)
+    has_declined = models.BooleanField("ne prend pas part au vote", default=False)
     by_code = models.BooleanField("avec un code de vote", default=False)
-    by_call = models.BooleanField("à l’appel de son nom", default=False)
+    by_roll_call = models.BooleanField("à l’appel de son nom", default=False)
     choice = models.JSONField("vote", null=True, blank=True)
 
     class Meta:
@@ -308,7 +314,7 @@ class SecretVote(models.Model):
 
     key = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     ballot = models.ForeignKey(Ballot, models.CASCADE, related_name="secret_votes", verbose_name="scrutin")
-    urn = models.PositiveSmallIntegerField()
+    box_index = models.PositiveSmallIntegerField()
     choice = models.JSONField("vote")
 
     class Meta:
@@ -320,11 +326,11 @@ class SecretVote(models.Model):
         return str(self.key)
 
 
-class Count(models.Model):
-    """The figures that one person counted, per urn. A count of paper ballots needs two identical ones."""
+class TellerCount(models.Model):
+    """The figures that one person counted, per ballot box. Paper ballots need two identical counts."""
 
     ballot = models.ForeignKey(Ballot, models.CASCADE, related_name="counts", verbose_name="scrutin")
-    #: One [ballots, blank, void, {option: ballots}] per urn, in the order of the urns.
+    #: One [ballots, blank, void, {option: ballots}] per ballot box, in the order of the ballot boxes.
     figures = models.JSONField("compte")
     entered_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="saisi par"
@@ -351,7 +357,7 @@ class VotingCode(models.Model):
     digest = models.CharField(max_length=64, unique=True)
     used = models.BooleanField("utilisé", default=False)
     #: A hash that identifies the phone that used the code. That phone may enter it again.
-    telephone = models.CharField(max_length=64, blank=True)
+    device_hash = models.CharField(max_length=64, blank=True)
     issued_by = account_field(verbose_name=None)
     issued_at = models.DateTimeField("remis à", auto_now_add=True)
 

@@ -127,11 +127,11 @@ declare_table(
     kept="Un mois après la séance",
     erasure=Erasure.DELETE,
     person=("participant__person",),
-    hidden=("digest", "telephone"),
+    hidden=("digest", "device_hash"),
     confidential=True,
 )
 declare_table(
-    "governance.Count",
+    "governance.TellerCount",
     "Dépouillements saisis par la personne",
     why=PURPOSE,
     kept="Jusqu’au résultat du vote",

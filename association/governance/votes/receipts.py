@@ -40,8 +40,8 @@ def make_vote_receipt(key: UUID) -> str:
 
 def get_ballot_receipts(ballot: Ballot) -> list[str]:
     """Return the receipts of all the secret votes cast by phone, in alphabetical order."""
-    if ballot.sheet:
-        return ballot.sheet.get("receipts", [])
+    if ballot.result_sheet:
+        return ballot.result_sheet.get("receipts", [])
     return sorted(make_vote_receipt(key) for key in ballot.secret_votes.values_list("key", flat=True))
 
 

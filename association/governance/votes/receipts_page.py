@@ -21,6 +21,6 @@ class ReceiptsPage(PersonalLinkMixin, TemplateView):
             "day": format_long_date(ballot.resolution.item.meeting.starts_at),
             "receipts": [
                 (format_code_in_groups(receipt), (ballot.pk, receipt) in own)
-                for receipt in ballot.sheet.get("receipts", [])
+                for receipt in ballot.result_sheet.get("receipts", [])
             ],
         }

@@ -16,16 +16,16 @@ def recount(sheet: dict) -> tuple[list[str], list[str]]:
     votes, blank, void, valid = Counter(), 0, 0, 0
     if not sheet["urns"]:
         return steps, ["les voix de ce scrutin secret ne sont pas publiées, ce compte ne se refait pas"]
-    for index, urn in enumerate(sheet["urns"]):
-        if urn["ballots"] > urn["electors"]:
-            errors.append(f"{urn['name']} : {urn['ballots']} bulletins pour {urn['electors']} votants")
-        if not sheet["secret"] and Counter(urn["votes"]) != count_recorded_votes(sheet, index):
-            errors.append(f"{urn['name']} : les votes des électeurs ne donnent pas ce compte")
-        for option, number in urn["votes"].items():
-            votes[option] += number * urn["voices"]
-        blank += urn["blank"] * urn["voices"]
-        void += urn["void"] * urn["voices"]
-        valid += (urn["ballots"] - urn["blank"] - urn["void"]) * urn["voices"]
+    for index, box in enumerate(sheet["urns"]):
+        if box["ballots"] > box["electors"]:
+            errors.append(f"{box['name']} : {box['ballots']} bulletins pour {box['electors']} votants")
+        if not sheet["secret"] and Counter(box["votes"]) != count_recorded_votes(sheet, index):
+            errors.append(f"{box['name']} : les votes des électeurs ne donnent pas ce compte")
+        for option, number in box["votes"].items():
+            votes[option] += number * box["voices"]
+        blank += box["blank"] * box["voices"]
+        void += box["void"] * box["voices"]
+        valid += (box["ballots"] - box["blank"] - box["void"]) * box["voices"]
     steps += [f"  {label} : {votes[option]} voix" for option, label in sheet["options"].items()]
     steps.append(f"  Blancs, abstentions et nuls : {blank + void} voix")
     if sheet["kind"] == "election":
@@ -37,16 +37,16 @@ def recount(sheet: dict) -> tuple[list[str], list[str]]:
     return steps, errors
 
 
-def count_recorded_votes(sheet: dict, urn_index: int) -> Counter[str]:
-    """Add up the recorded votes of an urn's electors and those counted by show of hands."""
-    votes = Counter(sheet["by_hand"][urn_index]["votes"])
+def count_recorded_votes(sheet: dict, box_index: int) -> Counter[str]:
+    """Add up the recorded votes of a ballot box's electors and those counted by show of hands."""
+    votes = Counter(sheet["by_hand"][box_index]["votes"])
     for elector in sheet["electors"]:
-        if elector["urn"] == urn_index:
+        if elector["urn"] == box_index:
             votes.update(elector["choice"] or [])
     return votes
 
 
-def compute_outcome(sheet: dict, votes: Counter[str], others: int, said: list[str]) -> str:
+def compute_outcome(sheet: dict, votes: Counter[str], others: int, steps: list[str]) -> str:
     """Return the outcome of a vote on a text. `others` is the number of blank and void votes."""
     rule, for_, against = sheet["rule"], votes["for"], votes["against"]
     whole = {"cast": for_ + against, "ballots": for_ + against + others, "present": sheet["present"]}
@@ -54,12 +54,12 @@ def compute_outcome(sheet: dict, votes: Counter[str], others: int, said: list[st
         rule["base"], sheet["present"]
     )  # For a majority of all members, "present" holds the votes of all members, present or not.
     share = Fraction(rule["numerator"], rule["denominator"])
-    said.append(f"  Il fallait {rule['words']} : {share} de {whole}, et il y a {for_} pour")
+    steps.append(f"  Il fallait {rule['words']} : {share} de {whole}, et il y a {for_} pour")
     if for_ and (for_ > share * whole if rule["strict"] else for_ >= share * whole):
         return "adopted"
     if for_ == against and "casting_vote" in sheet:
         settled = sheet["casting_vote"] != "nobody"
-        said.append(f"  À égalité, {'la présidence a tranché' if settled else 'sans voix prépondérante'}")
+        steps.append(f"  À égalité, {'la présidence a tranché' if settled else 'sans voix prépondérante'}")
         return "adopted" if sheet["casting_vote"] == "for" else "rejected"
     return "tied" if sheet["outcome"] == "tied" and for_ == against else "rejected"
 

@@ -13,14 +13,14 @@ from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.receipts import get_ballot_receipts
 from association.governance.votes.rules.majorities import MajorityBase
 from association.governance.votes.rules.secrecy import get_publishable_tallies
-from association.governance.votes.rules.tallies import AGAINST, FOR, Tally, Urn, sum_tallies
+from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox, Tally, sum_tallies
 
 if TYPE_CHECKING:
     from association.governance.models import Ballot, Meeting, Resolution, RuleSet
 
 
 #: The version of the sheet's format. Increase it when the content changes.
-SHEET_FORMAT_VERSION = 3
+RESULT_FORMAT_VERSION = 3
 FOR_AGAINST_LABELS = {FOR: "Pour", AGAINST: "Contre"}
 
 
@@ -29,17 +29,17 @@ def build_result_sheet(
 ) -> dict:
     """Build the JSON-serialisable result sheet of a ballot, to which the caller adds the outcome.
 
-    For a secret ballot it contains neither individual votes nor any urn that would reveal one.
+    For a secret ballot it contains neither individual votes nor any ballot box that would reveal one.
 
     Args:
-        tallies: One per urn, including the votes by phone.
-        others: One per urn, for the votes not cast by phone.
+        tallies: One per ballot box, including the votes by phone.
+        others: One per ballot box, for the votes not cast by phone.
         assessors: The names of those who counted the paper ballots.
     """
     resolution, meeting = ballot.resolution, ballot.resolution.item.meeting
-    urns = (get_publishable_tallies if ballot.secret else zip)(ballot.of, tallies)
+    boxes = (get_publishable_tallies if ballot.secret else zip)(ballot.boxes, tallies)
     return {
-        "version": SHEET_FORMAT_VERSION,
+        "version": RESULT_FORMAT_VERSION,
         "body": str(meeting.body),
         "meeting": meeting.title,
         "day": meeting.day.isoformat(),
@@ -51,11 +51,11 @@ def build_result_sheet(
         "quorum": ballot.quorum,
         "rule": _serialize_rule(meeting.rule_set, resolution),
         "options": _get_option_labels(ballot),
-        "most": ballot.most,
-        "urns": [_serialize_urn(*pair) for pair in urns],
+        "most": ballot.max_choices,
+        "urns": [_serialize_ballot_box(*pair) for pair in boxes],
         "by_hand": []
         if ballot.secret
-        else [_serialize_urn(*pair) for pair in zip(ballot.of, others, strict=True)],
+        else [_serialize_ballot_box(*pair) for pair in zip(ballot.boxes, others, strict=True)],
         "present": get_total_votes(ballot),
         "electors": _serialize_electors(ballot),
         "assessors": assessors,
@@ -70,9 +70,9 @@ def get_total_votes(ballot: Ballot) -> int:
     """Return the votes of all the electors, cast or not, or of all members if the majority requires."""
     meeting = ballot.resolution.item.meeting
     rules = meeting.rule_set.decision_rules.filter(regime=ballot.resolution.item.regime)
-    if ballot.resolution.elects or not rules.filter(majority_base=MajorityBase.MEMBERS).exists():
-        return ballot.weight
-    return meeting.participants.filter(no_vote_because="").aggregate(votes=Sum("voices"))["votes"]
+    if ballot.resolution.is_election or not rules.filter(majority_base=MajorityBase.MEMBERS).exists():
+        return ballot.total_weight
+    return meeting.participants.filter(no_vote_reason="").aggregate(votes=Sum("vote_weight"))["votes"]
 
 
 def are_figures_withheld(sheet: dict) -> bool:
@@ -80,18 +80,18 @@ def are_figures_withheld(sheet: dict) -> bool:
     return not sheet["urns"]
 
 
-def get_sheet_totals(sheet: dict) -> Tally:
-    """Return the weighted total of all the urns of a result sheet."""
-    urns = [Urn(urn["name"], urn["voices"], urn["electors"]) for urn in sheet["urns"]]
-    tallies = [Tally(urn["ballots"], urn["blank"], urn["void"], urn["votes"]) for urn in sheet["urns"]]
-    return sum_tallies(urns, tallies)[1]
+def get_weighted_totals(sheet: dict) -> Tally:
+    """Return the weighted total of all the ballot boxes of a result sheet."""
+    boxes = [BallotBox(box["name"], box["voices"], box["electors"]) for box in sheet["urns"]]
+    tallies = [Tally(box["ballots"], box["blank"], box["void"], box["votes"]) for box in sheet["urns"]]
+    return sum_tallies(boxes, tallies)[1]
 
 
-def _serialize_urn(urn: Urn, tally: Tally) -> dict:
+def _serialize_ballot_box(box: BallotBox, tally: Tally) -> dict:
     return {
-        "name": urn.name,
-        "voices": urn.voices,
-        "electors": urn.heads,
+        "name": box.name,
+        "voices": box.vote_weight,
+        "electors": box.elector_count,
         "ballots": tally.ballots,
         "blank": tally.blank,
         "void": tally.void,
@@ -102,7 +102,7 @@ def _serialize_urn(urn: Urn, tally: Tally) -> dict:
 def _serialize_rule(rule_set: RuleSet, resolution: Resolution) -> dict:
     """Return the majority rule for a text. For an election, the majority is added with the outcome."""
     data = {"version": rule_set.version}
-    if resolution.elects:
+    if resolution.is_election:
         return data | {"article": rule_set.election_article}
     rule = rule_set.decision_rules.get(regime=resolution.item.regime)
     majority = rule.majority_rule
@@ -117,7 +117,7 @@ def _serialize_rule(rule_set: RuleSet, resolution: Resolution) -> dict:
 
 
 def _get_option_labels(ballot: Ballot) -> dict[str, str]:
-    if not ballot.resolution.elects:
+    if not ballot.resolution.is_election:
         return FOR_AGAINST_LABELS
     # A list shows only its name here: its candidates are given with the seats it wins.
     return {
@@ -133,12 +133,12 @@ def _serialize_electors(ballot: Ballot) -> list[dict]:
         {
             "member": format_participant(member),
             "college": member.college.short_name if member.college else "",
-            "voices": member.voices,
+            "voices": member.vote_weight,
             "cast_by": "" if elector.caster_id == member.pk else format_participant(roll[elector.caster_id]),
             **(
                 {}
                 if ballot.secret
-                else {"urn": elector.urn, "choice": elector.choice if elector.voted else None}
+                else {"urn": elector.box_index, "choice": elector.choice if elector.voted else None}
             ),
         }
         for elector in ballot.electors.order_by("pk")
@@ -149,5 +149,7 @@ def _serialize_electors(ballot: Ballot) -> list[dict]:
 def _get_participants_by_id(meeting: Meeting) -> dict[int, Participant]:
     """Return the participants by ID, queried once per Meeting instance."""
     participants = Participant.objects.select_related("organisation", "person", "seat", "college").order_by()
-    prefetch_related_objects([meeting], Prefetch("participants", participants, to_attr="roll_read"))
-    return {participant.pk: participant for participant in meeting.roll_read}
+    prefetch_related_objects(
+        [meeting], Prefetch("participants", participants, to_attr="prefetched_participants")
+    )
+    return {participant.pk: participant for participant in meeting.prefetched_participants}

@@ -7,7 +7,7 @@ from django.utils.text import capfirst
 
 from association.governance.bodies.rules.shares import Share
 from association.governance.votes.models import Ballot, Resolution
-from association.governance.votes.result_sheet import are_figures_withheld, get_sheet_totals
+from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.rules.decisions import Outcome, explain_majority, get_majority_threshold
 from association.governance.votes.rules.majorities import MajorityRule
 from association.governance.votes.rules.tallies import AGAINST, FOR
@@ -34,12 +34,12 @@ def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:
         names_counters: Name who counted and who broke a tie. False for an extract, which is public.
     """
     method = describe_voting_method(ballot)
-    method = f"Tour {ballot.round}, {method}" if ballot.resolution.elects else capfirst(method)
+    method = f"Tour {ballot.round}, {method}" if ballot.resolution.is_election else capfirst(method)
     if ballot.state == Ballot.State.VOID:
-        return f"{method} : vote annulé ({ballot.void_because.rstrip('.')})."
-    if not ballot.sheet:
+        return f"{method} : vote annulé ({ballot.void_reason.rstrip('.')})."
+    if not ballot.result_sheet:
         return f"{method} : vote en cours."
-    method += _describe_turnout(ballot.sheet)
+    method += _describe_turnout(ballot.result_sheet)
     decides = ballot.state == Ballot.State.CLOSED and ballot.outcome in (Outcome.ADOPTED, Outcome.REJECTED)
     sentences = [
         f"{method} : {_describe_count(ballot)}."
@@ -48,17 +48,17 @@ def describe_ballot(ballot: Ballot, *, names_counters: bool = True) -> str:
     ]
     if names_counters and (paper_count := describe_paper_ballots(ballot)):
         sentences.append(paper_count)
-    if names_counters and (chair := ballot.sheet.get("chair")):
+    if names_counters and (chair := ballot.result_sheet.get("chair")):
         sentences.append(f"Voix prépondérante : {chair}.")
-    if dissenters := ballot.sheet.get("dissenters"):
+    if dissenters := ballot.result_sheet.get("dissenters"):
         sentences.append(
-            f"Compte retenu : celui de {format_list(ballot.sheet['assessors'])} ; celui de "
+            f"Compte retenu : celui de {format_list(ballot.result_sheet['assessors'])} ; celui de "
             f"{format_list(dissenters)} en différait."
             if names_counters
             else "Un autre compte différait de celui qui est retenu."
         )
     if ballot.state == Ballot.State.REDONE:
-        sentences.insert(0, f"Ce vote a été refait, et ne vaut plus : {ballot.void_because.rstrip('.')}.")
+        sentences.insert(0, f"Ce vote a été refait, et ne vaut plus : {ballot.void_reason.rstrip('.')}.")
     sentences += [
         f"Compte corrigé ({reason.rstrip('.')}) ; il donnait : {former}."
         for former, reason in ballot.corrections
@@ -71,26 +71,26 @@ def describe_paper_ballots(ballot: Ballot) -> str:
 
     This is shown to the attendees, because a staff member could enter both counts with a second account.
     """
-    if not (number := ballot.sheet.get("papers")):
+    if not (number := ballot.result_sheet.get("papers")):
         return ""
     label = "1 bulletin de papier, compté" if number == 1 else f"{number} bulletins de papier, comptés"
-    return f"{label} par {format_list(ballot.sheet['assessors'])}."
+    return f"{label} par {format_list(ballot.result_sheet['assessors'])}."
 
 
 def _describe_turnout(sheet: dict) -> str:
     """Return « , 12 votants sur 108 », or "" if everybody voted or the figures are withheld."""
-    voted, electors = (sum(urn[key] for urn in sheet["urns"]) for key in ("ballots", "electors"))
+    voted, electors = (sum(box[key] for box in sheet["urns"]) for key in ("ballots", "electors"))
     return f", {format_count(voted, 'votant')} sur {electors}" if voted < electors else ""
 
 
 def describe_recorded_votes(ballot: Ballot) -> list[str]:
     """Return lines such as « Pour (2) : Mme A, M. B. » for a finished recorded vote, else an empty list."""
-    if not (ballot.by_name and ballot.sheet):
+    if not (ballot.by_name and ballot.result_sheet):
         return []
-    labels = {(option,): label for option, label in ballot.sheet["options"].items()}
+    labels = {(option,): label for option, label in ballot.result_sheet["options"].items()}
     labels |= {(): "Abstention", None: "N’ont pas pris part au vote"}
     names_by_answer = {answer: [] for answer in labels}
-    for elector in ballot.sheet["electors"]:
+    for elector in ballot.result_sheet["electors"]:
         names_by_answer[None if elector["choice"] is None else tuple(elector["choice"])].append(
             elector["member"]
         )
@@ -106,28 +106,28 @@ def describe_ballot_result(ballot: Ballot) -> str:
 
     Example: « Rejetée : 48 voix pour, 46 contre ; il en fallait 63 (deux tiers de 94) ».
     """
-    if ballot.resolution.elects:
-        return _describe_election_result(ballot.sheet)
-    mark = ";" if are_figures_withheld(ballot.sheet) else ":"
+    if ballot.resolution.is_election:
+        return _describe_election_result(ballot.result_sheet)
+    mark = ";" if are_figures_withheld(ballot.result_sheet) else ":"
     return f"{Outcome(ballot.outcome).label} {mark} {_describe_count(ballot)}"
 
 
 def _describe_count(ballot: Ballot) -> str:
     """Describe the count of a vote on a text, and the required majority."""
-    if are_figures_withheld(ballot.sheet):
+    if are_figures_withheld(ballot.result_sheet):
         return FIGURES_WITHHELD_MESSAGE
-    votes = describe_vote_totals(ballot.sheet)
-    if casting := ballot.sheet.get("casting_vote"):
+    votes = describe_vote_totals(ballot.result_sheet)
+    if casting := ballot.result_sheet.get("casting_vote"):
         return f"{votes}, " + (
             "sans voix prépondérante" if casting == "nobody" else "par la voix de la présidence"
         )
     if ballot.outcome == Outcome.TIED:
         return votes
-    rule = _get_majority_rule(ballot.sheet)
+    rule = _get_majority_rule(ballot.result_sheet)
     needed, whole = get_majority_threshold(
-        rule, get_sheet_totals(ballot.sheet), present=ballot.sheet["present"]
+        rule, get_weighted_totals(ballot.result_sheet), present=ballot.result_sheet["present"]
     )
-    return f"{votes} ; il en fallait {needed} ({rule.part} de {whole})"
+    return f"{votes} ; il en fallait {needed} ({rule.fraction_label} de {whole})"
 
 
 def describe_last_result(resolution: Resolution) -> str:
@@ -159,17 +159,21 @@ def redact_candidate_names(names: Iterable[str], text: str) -> str:
 
 def describe_vote_totals(sheet: dict) -> str:
     """Describe the weighted votes: « 102 voix pour, 51 contre » or « 156 voix pour, à l’unanimité »."""
-    tally = get_sheet_totals(sheet)
-    if sheet["outcome"] == Outcome.ADOPTED and tally.of(FOR) == tally.ballots:
-        return f"{tally.of(FOR)} voix pour, à l’unanimité"
+    tally = get_weighted_totals(sheet)
+    if sheet["outcome"] == Outcome.ADOPTED and tally.get_votes(FOR) == tally.ballots:
+        return f"{tally.get_votes(FOR)} voix pour, à l’unanimité"
     return ", ".join(
-        [f"{tally.of(FOR)} voix pour", f"{tally.of(AGAINST)} contre", *_describe_blank_and_void(sheet)]
+        [
+            f"{tally.get_votes(FOR)} voix pour",
+            f"{tally.get_votes(AGAINST)} contre",
+            *_describe_blank_and_void(sheet),
+        ]
     )
 
 
 def _describe_blank_and_void(sheet: dict) -> list[str]:
     """Return the non-zero counts of blank and void votes, such as « 3 abstentions » and « 1 nul »."""
-    tally, blank = get_sheet_totals(sheet), "blanc" if sheet["secret"] else "abstention"
+    tally, blank = get_weighted_totals(sheet), "blanc" if sheet["secret"] else "abstention"
     return [
         format_count(number, word) for number, word in ((tally.blank, blank), (tally.void, "nul")) if number
     ]
@@ -179,7 +183,7 @@ def describe_count_steps(sheet: dict) -> list[str]:
     """Return one sentence for each step of the count."""
     if are_figures_withheld(sheet):
         return [capfirst(FIGURES_WITHHELD_MESSAGE)]
-    tally = get_sheet_totals(sheet)
+    tally = get_weighted_totals(sheet)
     if sheet["kind"] == "election":
         minimum = f"Il faut {format_count(sheet['needed'], 'voix')} pour être élu"
         reason = f", plus de la moitié des {tally.valid} suffrages exprimés" if sheet["absolute"] else ""
@@ -194,9 +198,9 @@ def _get_majority_rule(sheet: dict) -> MajorityRule:
 
 def rank_options(sheet: dict) -> list[tuple[str, int, bool]]:
     """Return (label, votes, is elected) for each option, sorted by most votes in an election."""
-    tally = get_sheet_totals(sheet)
+    tally = get_weighted_totals(sheet)
     chosen = {*sheet.get("elected", []), *(key for key, _ in sheet.get("chosen", []))}
-    rows = [(label, tally.of(key), key in chosen) for key, label in sheet["options"].items()]
+    rows = [(label, tally.get_votes(key), key in chosen) for key, label in sheet["options"].items()]
     return sorted(rows, key=lambda row: -row[1]) if sheet["kind"] == "election" else rows
 
 
@@ -223,7 +227,7 @@ def _describe_election_result(sheet: dict) -> str:
     if tied := sheet["tied"]:
         clauses.append(f"à égalité : {format_list([names[key] for key in tied])}")
     if sheet["absolute"] and not are_figures_withheld(sheet):
-        half = f"plus de la moitié de {get_sheet_totals(sheet).valid}"
+        half = f"plus de la moitié de {get_weighted_totals(sheet).valid}"
         clauses.append(f"il fallait {format_count(sheet['needed'], 'voix')} ({half})")
     if left := sheet["seats"] - (sum(map(len, sitting.values())) if sitting else len(elected)):
         clauses.append(f"{format_count(left, 'siège')} {'restent' if left > 1 else 'reste'} à pourvoir")

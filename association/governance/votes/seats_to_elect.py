@@ -23,7 +23,7 @@ def get_seats_to_elect(meeting: Meeting, *, everything: bool = False) -> list[tu
     seats = seats.order_by("body__order", "college__order", "order", "pk")
     statuses = get_seat_states(seats, on=meeting.day)
     groups = {}
-    for status in sorted(statuses, key=lambda status: not status.watched):
+    for status in sorted(statuses, key=lambda status: not status.needs_attention):
         if everything or _is_usually_elected_by(meeting.body, status.seat):
             groups.setdefault(_get_heading(status), []).append(status)
     return list(groups.items())
@@ -39,4 +39,4 @@ def _is_usually_elected_by(body: Body, seat: Seat) -> bool:
 def _get_heading(place: SeatState) -> str:
     """Return a group heading such as « CA, Hôpitaux publics : à pourvoir »."""
     label = ", ".join(str(part) for part in (place.seat.body.short_name, place.seat.college) if part)
-    return f"{label} : {'à pourvoir' if place.watched else 'pourvus'}"
+    return f"{label} : {'à pourvoir' if place.needs_attention else 'pourvus'}"

@@ -55,7 +55,7 @@ class VotingCodePage(VotingPage):
         """Return the participant that the code belongs to, provided that it is checked in."""
         if not self.code:
             return Participant.objects.none()
-        return Participant.objects.with_presence().filter(pk=self.code.participant_id, here=True)
+        return Participant.objects.with_presence().filter(pk=self.code.participant_id, is_present=True)
 
     def post(self, request, *args, **kwargs):
         if "code" not in request.POST:
@@ -65,8 +65,8 @@ class VotingCodePage(VotingPage):
             used = voting_codes.redeem_code(
                 normalize_text(request.POST["code"]), get_device_secret(request), user
             )
-        except BusinessRuleError as refusal:
-            self.refused = str(refusal)
+        except BusinessRuleError as error:
+            self.refused = str(error)
             fields = {"event": "voting_code_refused", "ip": get_request_ip(request)}
             logger.warning("voting code refused", extra={"fields": fields})
             return self.get(request, *args, **kwargs)

@@ -30,7 +30,7 @@ MAX_RESULTS_SHOWN = 3
 
 
 @dataclass
-class Due:
+class OpenBallot:
     """An open ballot in which the user has votes.
 
     Attributes:
@@ -70,8 +70,8 @@ class VotingPage(TemplateView):
         response = HttpResponseRedirect(request.path)
         try:
             self.cast(request.POST, response)
-        except BusinessRuleError as refusal:
-            self.refused = str(refusal)
+        except BusinessRuleError as error:
+            self.refused = str(error)
             return super().get(request, *args, **kwargs)
         return response
 
@@ -79,7 +79,7 @@ class VotingPage(TemplateView):
         """Cast the submitted vote, and store its receipts in a cookie on the response."""
         ballot_id = parse_pk(data.get("scrutin"))
         if ballot_id is None:
-            raise BusinessRuleError("Ce vote est clos : votre choix n’est pas enregistré.")
+            raise BusinessRuleError(voting.BALLOT_CLOSED_MESSAGE)
         choice = set(data.getlist("choix"))
         if not choice:
             raise BusinessRuleError("Choisissez d’abord, puis votez.")
@@ -94,7 +94,7 @@ class VotingPage(TemplateView):
             casters=self.casters,
             electors=elector_ids,
             choice=choice - {BLANK_CHOICE},
-            sending=data.get("envoi", ""),
+            idempotency_token=data.get("envoi", ""),
             by_code=self.by_code,
         )
         if receipts:
@@ -118,13 +118,13 @@ class VotingPage(TemplateView):
         return dict(rows.values_list("giver", "instruction"))
 
     @cached_property
-    def due(self) -> list[Due]:
+    def open_ballots(self) -> list[OpenBallot]:
         """Return the open ballots in which the user has votes, cast or not."""
         by_ballot = {}
         for elector in self.electors:
             due = by_ballot.get(elector.ballot_id)
             if due is None:
-                due = by_ballot[elector.ballot_id] = Due(
+                due = by_ballot[elector.ballot_id] = OpenBallot(
                     elector.ballot, self.get_ballot_options(elector.ballot)
                 )
             voter = (
@@ -141,7 +141,7 @@ class VotingPage(TemplateView):
     @staticmethod
     def get_ballot_options(ballot: Ballot) -> list[tuple[str, str, str]]:
         """Return the (value, label, description) of each option."""
-        if not ballot.resolution.elects:
+        if not ballot.resolution.is_election:
             return [(FOR, "Pour", ""), (AGAINST, "Contre", "")]
         return [
             (option.key, capfirst(option.name), option.about)
@@ -157,7 +157,7 @@ class VotingPage(TemplateView):
         """
         meetings = {caster.meeting_id for caster in self.casters}
         rows = Ballot.objects.filter(resolution__item__meeting__in=meetings, state=Ballot.State.CLOSED)
-        as_member = {caster.meeting_id for caster in self.casters if not caster.guest}
+        as_member = {caster.meeting_id for caster in self.casters if not caster.is_guest}
         rows = rows.filter(
             Q(resolution__item__meeting__in=as_member)
             | Q(resolution__item__audience=AgendaItem.Audience.EVERYONE)
@@ -167,7 +167,7 @@ class VotingPage(TemplateView):
     @cached_property
     def state(self) -> str:
         """Return a hash of what the page shows, which polling uses to detect a change."""
-        ballots = [(entry.ballot.pk, entry.waiting, entry.cast) for entry in self.due]
+        ballots = [(entry.ballot.pk, entry.waiting, entry.cast) for entry in self.open_ballots]
         shown = repr((bool(self.casters), ballots, self.decided))
         return salted_hmac("governance.voting_page", shown, algorithm="sha256").hexdigest()[:12]
 
@@ -182,11 +182,11 @@ class VotingPage(TemplateView):
         return super().get_context_data(**kwargs) | {
             "refused": self.refused,
             "due": [
-                (one, [format_code_in_groups(receipt) for receipt in self.own_receipts(one.ballot)])
-                for one in self.due
+                (entry, [format_code_in_groups(receipt) for receipt in self.own_receipts(entry.ballot)])
+                for entry in self.open_ballots
             ],
-            "waits": not any(one.waiting for one in self.due),
-            "results": [self.result(one) for one in decided.order_by("-closed_at")],
+            "waits": not any(entry.waiting for entry in self.open_ballots),
+            "results": [self.result(entry) for entry in decided.order_by("-closed_at")],
             "state": self.state,
             "sits": bool(self.casters),
             # This nonce identifies a form that is submitted again after its response was lost.
@@ -195,13 +195,13 @@ class VotingPage(TemplateView):
 
     def result(self, ballot: Ballot) -> dict:
         """Return the template data for a result, including which of this phone's receipts were counted."""
-        counted, own = ballot.sheet.get("receipts", []), self.own_receipts(ballot)
+        counted, own = ballot.result_sheet.get("receipts", []), self.own_receipts(ballot)
         return {
             "question": ballot.resolution,
-            "said": describe_ballot_result(ballot),
-            "papers": describe_paper_ballots(ballot),
-            "by_code": ballot.sheet.get("by_code", []),
-            "found": [format_code_in_groups(receipt) for receipt in own if receipt in counted],
-            "lacking": [format_code_in_groups(receipt) for receipt in own if receipt not in counted],
+            "description": describe_ballot_result(ballot),
+            "paper_ballots": describe_paper_ballots(ballot),
+            "by_code": ballot.result_sheet.get("by_code", []),
+            "counted_receipts": [format_code_in_groups(receipt) for receipt in own if receipt in counted],
+            "missing_receipts": [format_code_in_groups(receipt) for receipt in own if receipt not in counted],
             "token": ReceiptsLink(ballot).token if counted else "",
         }

@@ -55,12 +55,12 @@ def create_deputy(organisation, last_name="Second", **fields):
 
 
 @built_once
-def assembly(*, colleges=("Hôpitaux", "Libéraux"), each=4, in_days=30, convened=True, **fields):
-    """Create and return a general assembly meeting with `each` members per college, convened by default."""
+def assembly(*, colleges=("Hôpitaux", "Libéraux"), per_college=4, in_days=30, convened=True, **fields):
+    """Create a general assembly meeting with `per_college` members per college, convened by default."""
     body = Body.objects.filter(kind=Body.Kind.ASSEMBLY).first() or bodies()[Body.Kind.ASSEMBLY]
     for name in colleges:
         new_college = college(name)
-        for number in range(1, each + 1):
+        for number in range(1, per_college + 1):
             member(new_college, f"{name} {number}")
     meeting = create_draft_meeting(body, in_days=in_days, **fields)
     if convened:
@@ -113,7 +113,7 @@ def ensure_chair(meeting):
 def closed(meeting):
     """Record the patient associations' item, then close the meeting."""
     opening_and_closing.save_item_notes(
-        item=meeting.items.get(kind="patients"), said="Personne n’a demandé la parole."
+        item=meeting.items.get(kind="patients"), notes="Personne n’a demandé la parole."
     )
     ensure_chair(meeting)
     return opening_and_closing.close_meeting(meeting=meeting)

@@ -79,7 +79,7 @@ def get_valid_proxies(roll, present, given, rule):
 
 
 def _is_valid_proxy_set(roll, present, given, ranks, rule):
-    entitled = {member.key: member.college for member in roll if member.voices}
+    entitled = {member.key: member.college for member in roll if member.vote_weight}
     for rank in ranks:
         giver, holder = given[rank].giver, given[rank].holder
         revoked = any(later.giver == giver for later in given[rank + 1 :])
@@ -101,14 +101,16 @@ def is_quorate(roll, present, given, rule, proxy_rule):
 
     def enough(members):
         def weight(group):
-            return sum(member.voices if rule.by_voices else 1 for member in group if member.voices)
+            return sum(member.vote_weight if rule.by_weight else 1 for member in group if member.vote_weight)
 
         threshold = Fraction(rule.share.numerator, rule.share.denominator) * weight(members)
         counted_weight = weight(member for member in members if member.key in counted_keys)
         return counted_weight > threshold if rule.share.strict else counted_weight >= threshold
 
-    colleges = {member.college for member in roll if member.college and member.voices and rule.per_college}
-    has_counted_voter = any(member.key in counted_keys and member.voices for member in roll)
+    colleges = {
+        member.college for member in roll if member.college and member.vote_weight and rule.per_college
+    }
+    has_counted_voter = any(member.key in counted_keys and member.vote_weight for member in roll)
     return (
         has_counted_voter
         and enough(roll)

@@ -49,7 +49,7 @@ def test_proxy_notifies_giver_only_when_recorded_by_staff(hers, client):
     holder, other_holder = (get_participant(hers.meeting, name) for name in ("Hôpitaux 2", "Hôpitaux 3"))
     client.force_login(create_account_for(hers.person))
     client.post(f"/espace/instances/{hers.pk}/", {"act": "answer", "kind": "proxy", "holder": holder.pk})
-    assert (hers.given.count(), get_warning_subjects(hers)) == (1, [])
+    assert (hers.given_proxies.count(), get_warning_subjects(hers)) == (1, [])
     proxies.give_proxy(giver=hers, holder=other_holder, via="staff")
     assert get_warning_subjects(hers)[0].startswith("Un pouvoir est donné pour Hôpitaux 1")
 
@@ -88,7 +88,7 @@ def test_own_arrival_voting_code_and_departure_send_no_email(hers, put_out):
     before = Message.objects.count()
     attendance.record_arrival(participant=hers, user=secretary)
     voting_codes.redeem_code(voting_codes.issue_code(participant=hers), "un téléphone")
-    hers.given.all().delete()  # Undoing the arrival would restore the proxy, which is notified.
+    hers.given_proxies.all().delete()  # Undoing the arrival would restore the proxy, which is notified.
     put_out(participant=hers, user=secretary)
     assert Message.objects.count() == before
 
@@ -307,7 +307,7 @@ def test_proxy_is_not_restored_to_holder_who_reached_the_limit(hers):
     attendance.record_arrival(participant=hers)
     later = proxies.give_proxy(giver=get_participant(meeting, "Hôpitaux 3"), holder=holder, via="staff")
     attendance.undo_arrival(participant=hers)
-    assert list(holder.held.filter(ended_at=None)) == [later]
+    assert list(holder.held_proxies.filter(ended_at=None)) == [later]
 
 
 def test_printed_voting_code_is_revoked_when_attendee_is_replaced(hers):

@@ -37,7 +37,7 @@ def clock():
 
 @pytest.fixture
 def meeting(clock):
-    return opened(assembly(each=2))
+    return opened(assembly(per_college=2))
 
 
 def test_check_in_reading_and_departure_still_work_after_midnight(clock, meeting, secretary):
@@ -64,7 +64,7 @@ def test_meeting_left_open_is_reported_next_day_and_closed_at_entered_time(clock
     for name in ("Hôpitaux 1", "Libéraux 1"):
         attendance.record_arrival(participant=get_participant(meeting, name))
     ensure_chair(meeting)
-    meeting.items.filter(kind="patients").update(said="Personne.")
+    meeting.items.filter(kind="patients").update(notes="Personne.")
     clock.move_to(paris(13, 9))
     assert "Encore ouverte depuis jeudi 12 mars : levez-la" in read(secretary.get("/admin/"))
     url = console_url(meeting, "ending")

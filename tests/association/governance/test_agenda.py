@@ -41,7 +41,7 @@ def board():
     return create_draft_meeting(body, title="Conseil de mars")
 
 
-def agenda_of(meeting):
+def get_item_titles(meeting):
     return [item.title for item in meeting.items.all()]
 
 
@@ -88,7 +88,7 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
         "ends": "20:00",
         "mode": "on_site",
         "called_by": "president",
-        "requesters": 0,
+        "requester_count": 0,
     }
     page = shown(secretary.post(url, data, follow=True))
     meeting = Meeting.objects.get()
@@ -104,7 +104,7 @@ def test_new_meeting_has_default_agenda_and_detail_page_lists_what_is_missing(se
 
 
 def test_items_can_be_added_edited_moved_and_removed(secretary, board):
-    default_agenda = agenda_of(board)
+    default_agenda = get_item_titles(board)
 
     def typed(prefix, title):
         fields = {"title": title, "kind": "decision", "minutes": 20, "audience": "body"}
@@ -112,24 +112,24 @@ def test_items_can_be_added_edited_moved_and_removed(secretary, board):
 
     refused = post_agenda_action(secretary, board, "add", **typed("new", ""))
     assert "Champ requis" in shown(refused)
-    assert agenda_of(board) == default_agenda
+    assert get_item_titles(board) == default_agenda
     post_agenda_action(secretary, board, "add", **typed("new", "Budget"))
-    assert agenda_of(board) == [*default_agenda, "Budget"]
+    assert get_item_titles(board) == [*default_agenda, "Budget"]
     item = board.items.get(title="Budget")
     first = board.items.first()
     post_agenda_action(secretary, board, "add", item=first.pk, **typed(f"after-{first.pk}", "Urgence"))
-    assert agenda_of(board) == [default_agenda[0], "Urgence", *default_agenda[1:], "Budget"]
+    assert get_item_titles(board) == [default_agenda[0], "Urgence", *default_agenda[1:], "Budget"]
     post_agenda_action(secretary, board, "remove", item=board.items.get(title="Urgence").pk)
     post_agenda_action(secretary, board, "up", item=item.pk)
-    assert agenda_of(board) == [*default_agenda[:-1], "Budget", default_agenda[-1]]
+    assert get_item_titles(board) == [*default_agenda[:-1], "Budget", default_agenda[-1]]
     post_agenda_action(secretary, board, "change", item=item.pk, **typed(f"item-{item.pk}", "Budget 2027"))
     post_agenda_action(secretary, board, "down", item=item.pk)
-    assert agenda_of(board) == [*default_agenda, "Budget 2027"]
+    assert get_item_titles(board) == [*default_agenda, "Budget 2027"]
     for _ in ("once", "a second click"):
         assert "n’est plus à l’ordre du jour" in shown(
             post_agenda_action(secretary, board, "remove", item=item.pk)
         )
-    assert agenda_of(board) == default_agenda
+    assert get_item_titles(board) == default_agenda
 
 
 def test_patient_associations_item_cannot_be_confidential(board):
@@ -146,13 +146,13 @@ def test_agenda_longer_than_meeting_shows_overrun(secretary, board):
 
 
 def test_the_extraordinary_part_comes_after_the_ordinary_one(secretary):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     item = agendas.add_item(meeting=meeting, title="Statuts", kind="decision", regime="extraordinary")
-    assert agenda_of(meeting)[-1] == "Statuts"
+    assert get_item_titles(meeting)[-1] == "Statuts"
     page = shown(secretary.get(meeting_action_url(meeting, "ordre-du-jour")))
     assert page.index("Décisions ordinaires</h3>") < page.index("Décisions extraordinaires</h3>")
     agendas.change_item(item=item, regime="ordinary")
-    assert agenda_of(meeting)[-1] == "Statuts", "it comes last in its new part"
+    assert get_item_titles(meeting)[-1] == "Statuts", "it comes last in its new part"
 
 
 def test_uploaded_documents_are_named_after_files_and_can_be_restored(secretary, board):
@@ -168,20 +168,22 @@ def test_uploaded_documents_are_named_after_files_and_can_be_restored(secretary,
     )
     page = shown(post_agenda_action(secretary, board, "withdraw", paper=accounts.pk))
     assert "Comptes 2026, retiré" in page and AgendaDocument.objects.get() == report
-    assert "Comptes 2026</a>" in shown(post_agenda_action(secretary, board, "bring_back", paper=accounts.pk))
+    assert "Comptes 2026</a>" in shown(
+        post_agenda_action(secretary, board, "restore_document", paper=accounts.pk)
+    )
 
 
 def test_removed_item_is_restored_in_place_with_documents_and_resolutions(secretary, board):
     upload_documents(secretary, board, "comptes.pdf")
-    default_agenda, item = agenda_of(board), board.items.first()
+    default_agenda, item = get_item_titles(board), board.items.first()
     agendas.change_item(item=item, kind="decision", minutes=7)
     resolution = resolutions.prepare_resolution(item=item, text="Les comptes sont approuvés.")
     page = shown(post_agenda_action(secretary, board, "remove", item=item.pk))
-    assert f"{item}, avec 1 document" in page and agenda_of(board) == default_agenda[1:]
+    assert f"{item}, avec 1 document" in page and get_item_titles(board) == default_agenda[1:]
     assert not AgendaDocument.objects.exists()
     assert Resolution.objects.get().state == "withdrawn"
     post_agenda_action(secretary, board, "restore", item=item.pk)
-    assert agenda_of(board) == default_agenda
+    assert get_item_titles(board) == default_agenda
     document = AgendaDocument.objects.get()
     assert document.item == item and document.file.storage.exists(document.file.name)
     resolution.refresh_from_db()
@@ -205,7 +207,7 @@ def test_items_removed_a_month_ago_are_purged_with_their_files(board, django_cap
 
 def test_agenda_cannot_change_after_convocation(secretary, board):
     convocation.convene(meeting=board)
-    item, default_agenda = board.items.first(), agenda_of(board)
+    item, default_agenda = board.items.first(), get_item_titles(board)
     page = post_agenda_action(
         secretary,
         board,
@@ -214,7 +216,7 @@ def test_agenda_cannot_change_after_convocation(secretary, board):
     )
     assert "Cette séance est convoquée" in shown(page)
     post_agenda_action(secretary, board, "remove", item=item.pk)
-    assert agenda_of(board) == default_agenda
+    assert get_item_titles(board) == default_agenda
 
 
 def test_document_attached_after_convocation_can_be_removed(secretary, board):

@@ -30,13 +30,13 @@ from tests.racing import run_race, without_locks
 @pytest.mark.postgresql
 class TwoAtOnce(TransactionTestCase):
     def the_hour(self, members):
-        return move_start_to_now(assembly(colleges=["Hôpitaux"], each=members))
+        return move_start_to_now(assembly(colleges=["Hôpitaux"], per_college=members))
 
     def test_concurrent_proxies_cannot_exceed_holder_limit(self):
         meeting = self.the_hour(members=8)
         members = [get_participant(meeting, f"Hôpitaux {rank}") for rank in range(1, 9)]
 
-        def last_place_of(holder, first, *late):
+        def race_for_last_proxy_slot(holder, first, *late):
             proxies.give_proxy(giver=first, holder=holder, via="staff")
             actions = [
                 lambda giver=giver: proxies.give_proxy(giver=giver, holder=holder, via="staff")
@@ -45,15 +45,15 @@ class TwoAtOnce(TransactionTestCase):
             return run_race(*actions, before=[(Proxy.objects, "create")])
 
         with without_locks():
-            assert last_place_of(*members[:4]) == ["done", "done"]
-        assert members[0].held.count() == 3, "one more than the statutes allow"
+            assert race_for_last_proxy_slot(*members[:4]) == ["done", "done"]
+        assert members[0].held_proxies.count() == 3, "one more than the statutes allow"
         attendance.record_arrival(participant=members[0])
         assert get_current_quorums(reload_meeting(meeting))[0].quorum.whole.represented == 2, (
             "even then, no more than two count"
         )
 
-        assert last_place_of(*members[4:]) == ["done", "refused"]
-        assert members[4].held.count() == 2
+        assert race_for_last_proxy_slot(*members[4:]) == ["done", "refused"]
+        assert members[4].held_proxies.count() == 2
 
     def test_concurrent_check_ins_record_one_arrival(self):
         meeting = self.the_hour(members=2)
@@ -81,15 +81,15 @@ class TwoAtOnce(TransactionTestCase):
 
         with without_locks():
             assert arrives_while_giving("Hôpitaux 1", "Hôpitaux 2") == ["done", "done"]
-        assert get_participant(meeting, "Hôpitaux 1").given.filter(ended_at=None).exists(), (
+        assert get_participant(meeting, "Hôpitaux 1").given_proxies.filter(ended_at=None).exists(), (
             "present, and represented"
         )
         arrives_while_giving("Hôpitaux 3", "Hôpitaux 4")
         assert get_participant(meeting, "Hôpitaux 3").presences.exists()
-        assert not get_participant(meeting, "Hôpitaux 3").given.filter(ended_at=None).exists()
+        assert not get_participant(meeting, "Hôpitaux 3").given_proxies.filter(ended_at=None).exists()
 
     def test_concurrent_convocations_send_each_email_once(self):
-        first = assembly(colleges=["Hôpitaux"], each=3, convened=False)
+        first = assembly(colleges=["Hôpitaux"], per_college=3, convened=False)
         second = create_draft_meeting(first.body)
         for meeting, outcomes in ((first, ["IntegrityError", "done"]), (second, ["done", "refused"])):
             Message.objects.all().delete()

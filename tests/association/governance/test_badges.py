@@ -19,7 +19,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def meeting():
-    return move_start_to_now(assembly(each=2))
+    return move_start_to_now(assembly(per_college=2))
 
 
 def test_scanned_badge_checks_in_its_member(secretary, meeting):

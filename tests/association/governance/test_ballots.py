@@ -10,7 +10,7 @@ from association.governance.votes.personal_data import get_subject_interests
 from association.governance.votes.redo_result import recount
 from association.governance.votes.result_wording import describe_ballot_result
 from association.governance.votes.rules.secrecy import get_secrecy_warning
-from association.governance.votes.rules.tallies import AGAINST, FOR, Tally, Urn
+from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox, Tally
 from association.governance.votes.services import ballots, corrections, counting, interests, voting
 from cms.core.errors import BusinessRuleError
 from cms.privacy.subjects import Subject
@@ -30,7 +30,7 @@ def test_show_of_hands_is_counted_as_one_total():
         "Adoptée : 5 voix pour, 2 contre, 1 abstention ; il en fallait 4 (plus de la moitié de 7)"
     )
     assert ballot.resolution.__class__.objects.get().state == Resolution.State.ADOPTED
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
 
 
 def test_majority_of_all_members_includes_absent_members():
@@ -40,7 +40,7 @@ def test_majority_of_all_members_includes_absent_members():
     assert describe_ballot_result(ballot) == (
         "Rejetée : 4 voix pour, 0 contre ; il en fallait 5 (plus de la moitié de 8)"
     )
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
 
 
 def test_phone_voters_are_excluded_from_paper_ballot_count():
@@ -54,14 +54,14 @@ def test_phone_voters_are_excluded_from_paper_ballot_count():
     for _ in range(2):
         ballot = counting.enter_count(ballot=ballot, tallies=[hands(4, 2)], user=UserFactory())
     assert describe_ballot_result(ballot).startswith("Adoptée : 5 voix pour, 3 contre")
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
 
 
 def test_colleges_with_different_weights_are_counted_separately():
     meeting = sitting()
-    meeting.participants.filter(college__name="Libéraux").update(voices=3)
+    meeting.participants.filter(college__name="Libéraux").update(vote_weight=3)
     ballot = ballots.open_ballot(resolution=resolution(meeting))
-    assert [(urn.name, urn.voices, urn.heads) for urn in ballot.of] == [
+    assert [(box.name, box.vote_weight, box.elector_count) for box in ballot.boxes] == [
         ("Hôpitaux", 1, 4),
         ("Libéraux", 3, 4),
     ]
@@ -87,7 +87,7 @@ def test_tie_is_settled_by_the_chair():
     appoint_chair(meeting, "Libéraux 1")
     ballot = counting.cast_deciding_vote(ballot=ballot, in_favour=True)
     assert describe_ballot_result(ballot) == "Adoptée : 4 voix pour, 4 contre, par la voix de la présidence"
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
     with pytest.raises(BusinessRuleError, match="pas à égalité"):
         counting.cast_deciding_vote(ballot=ballot, in_favour=False)
 
@@ -129,7 +129,7 @@ def test_phone_voting_can_resume_until_the_count():
     ballots.close_phone_voting(ballot=ballot)
     assert ballots.reopen_phone_voting(ballot=ballot).state == "open"
     ballot = ballots.close_phone_voting(ballot=ballot)
-    counting.enter_count(ballot=ballot, tallies=[Tally() for _ in ballot.urns], user=UserFactory())
+    counting.enter_count(ballot=ballot, tallies=[Tally() for _ in ballot.box_data], user=UserFactory())
     with pytest.raises(BusinessRuleError, match="on a commencé à compter"):
         ballots.reopen_phone_voting(ballot=ballot)
 
@@ -161,7 +161,7 @@ def test_proxy_holder_casts_giver_vote_separately_from_their_own():
         votes(ballot, meeting, "Hôpitaux 3", FOR, for_=["Hôpitaux 3"])
     ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
-    assert ballot.sheet["urns"][0]["votes"] == {FOR: 1, AGAINST: 1}
+    assert ballot.result_sheet["urns"][0]["votes"] == {FOR: 1, AGAINST: 1}
 
 
 def test_member_who_left_cannot_vote():
@@ -213,7 +213,7 @@ def test_cancelled_ballot_deletes_secret_votes_and_can_be_held_again():
 def test_meeting_cannot_close_or_change_item_during_a_vote():
     meeting = sitting()
     ballots.open_ballot(resolution=resolution(meeting))
-    meeting.items.filter(kind="patients").update(said="Personne.")
+    meeting.items.filter(kind="patients").update(notes="Personne.")
     for action in (
         lambda: opening_and_closing.close_meeting(meeting=reload_meeting(meeting)),
         lambda: opening_and_closing.start_agenda_item(item=meeting.items.last()),
@@ -273,11 +273,11 @@ def test_multiple_votes_are_cast_atomically():
 def test_secret_vote_hides_figures_that_would_reveal_a_voter():
     meeting = sitting()
     for name, voices in (("Hôpitaux 1", 9), ("Hôpitaux 2", 2)):
-        Participant.objects.filter(pk=get_participant(meeting, name).pk).update(voices=voices)
+        Participant.objects.filter(pk=get_participant(meeting, name).pk).update(vote_weight=voices)
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True, by_phone=True)
-    assert "Un membre a plus de voix que tous les autres ensemble" in get_secrecy_warning(ballot.of)
+    assert "Un membre a plus de voix que tous les autres ensemble" in get_secrecy_warning(ballot.boxes)
     assert "trop peu de membres en ont 2 et 4" in get_secrecy_warning(
-        [Urn("", 4, 1), Urn("", 2, 4), Urn("", 1, 30)]
+        [BallotBox("", 4, 1), BallotBox("", 2, 4), BallotBox("", 1, 30)]
     )
     votes(ballot, meeting, "Hôpitaux 1", FOR)
     for name in ("Hôpitaux 2", "Libéraux 1", "Libéraux 2"):
@@ -287,9 +287,9 @@ def test_secret_vote_hides_figures_that_would_reveal_a_voter():
     assert describe_ballot_result(ballot) == (
         "Adoptée ; les voix ne sont pas publiées, leur total dirait ce qu’un membre a voté en secret"
     )
-    assert ballot.sheet["urns"] == []
-    assert "ce compte ne se refait pas" in recount(ballot.sheet)[1][0]
-    assert render_result_sheet_pdf(ballot.sheet).startswith(b"%PDF")
+    assert ballot.result_sheet["urns"] == []
+    assert "ce compte ne se refait pas" in recount(ballot.result_sheet)[1][0]
+    assert render_result_sheet_pdf(ballot.result_sheet).startswith(b"%PDF")
 
 
 def test_conflict_of_interest_is_in_personal_data_of_actual_attendee():

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from association.governance.meetings.services import answers, opening_and_closing, proxies
 from association.governance.meetings.services.arrival_code import get_arrival_code
-from association.governance.models import Answer, Meeting, Presence, Proxy, QuorumStamp
+from association.governance.models import Answer, Meeting, Presence, Proxy, QuorumRecord
 from cms.backoffice.detail_buttons import get_detail_buttons
 from cms.core.french import french_time
 from cms.core.primary_keys import parse_pk
@@ -86,22 +86,22 @@ def test_out_of_range_id_is_refused_like_any_unknown_id(secretary, meeting, numb
     meeting = opened(meeting)
     member, item = get_participant(meeting, "Hôpitaux 1").pk, meeting.items.first().pk
 
-    def said(name, data, **query):
+    def post_and_read(name, data, **query):
         return read(secretary.post(console_url(meeting, name), data, headers=HTMX, query_params=query))
 
     for action in ("arrive", "part", "annule"):
-        assert "n’est pas convoqué à cette séance" in said("presence", {action: number})
-    said("presence", {"arrive": f"{member}-{number}"})
-    assert "n’est pas à l’ordre du jour" in said("act", {"point": number})
-    assert "Choisissez qui porte" in said("proxy", {"porteur": number}, membre=member)
+        assert "n’est pas convoqué à cette séance" in post_and_read("presence", {action: number})
+    post_and_read("presence", {"arrive": f"{member}-{number}"})
+    assert "n’est pas à l’ordre du jour" in post_and_read("act", {"point": number})
+    assert "Choisissez qui porte" in post_and_read("proxy", {"porteur": number}, membre=member)
     for name, params in (("proxy", "membre"), ("speaking", "point")):
         assert secretary.get(console_url(meeting, name), {params: number}).status_code == 302
     for params in ({"liste": number}, {"membre": number}, {"q": number}, {"vient": number}):
         for name in ("console", "live", "search", "simulator"):
             assert secretary.get(console_url(meeting, name), params).status_code == 200
     assert secretary.get("/admin/seat/new/", {"body": number}).status_code == 200
-    said("speaking", {"lu": "", "dit": "Deux\x00 ont parlé."}, point=item)
-    assert meeting.items.get(pk=item).said == "Deux ont parlé."
+    post_and_read("speaking", {"lu": "", "dit": "Deux\x00 ont parlé."}, point=item)
+    assert meeting.items.get(pk=item).notes == "Deux ont parlé."
 
 
 def test_overlong_badge_code_matches_nobody(secretary, meeting):
@@ -138,10 +138,10 @@ def test_console_explains_quorum_reached_then_lost(secretary, meeting):
 
 def test_double_click_records_quorum_once(secretary, meeting):
     meeting = opened(meeting)
-    QuorumStamp.objects.all().delete()
+    QuorumRecord.objects.all().delete()
     for _ in range(2):
         secretary.post(console_url(meeting, "act"), {"constater": "1"}, headers=HTMX)
-    assert QuorumStamp.objects.count() == 1
+    assert QuorumRecord.objects.count() == 1
 
 
 def test_paper_proxy_is_recorded_with_reason_it_does_not_count(secretary, meeting):
@@ -207,7 +207,7 @@ def test_concurrent_note_edit_shows_other_version_before_saving(secretary, meeti
     seen = re.search(r'name="lu" value="([^"]*)"', page)[1]
     secretary.post(form_url, {"lu": seen, "dit": "Deux ont parlé."}, headers=HTMX)
     item.refresh_from_db()
-    assert item.said == "Deux ont parlé."
+    assert item.notes == "Deux ont parlé."
 
 
 def test_meeting_closes_only_after_patient_associations_item(secretary, meeting):
@@ -237,12 +237,12 @@ def test_a_meeting_held_on_paper_is_recorded_afterwards(secretary, meeting):
 
 
 def test_meeting_cannot_open_before_its_time(secretary):
-    page = read(secretary.get(console_url(assembly(each=1))))
+    page = read(secretary.get(console_url(assembly(per_college=1))))
     assert "D’ici là, le simulateur" in page and "Ouvrir la séance" not in page
 
 
 def test_opening_before_convocation_time_shows_warning(secretary):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     starts_at = timezone.now() + timedelta(minutes=42)
     Meeting.objects.update(starts_at=starts_at)
     hour = french_time(starts_at).replace("\u00a0", " ")
@@ -252,7 +252,7 @@ def test_opening_before_convocation_time_shows_warning(secretary):
 
 
 def test_waiting_page_refreshes_when_check_in_opens(secretary):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     for page, live in (("console", "live"), ("projector", "projected")):
         poll_match = re.search(
             r'hx-get="([^"]*)" hx-trigger="every', secretary.get(console_url(meeting, page)).content.decode()
@@ -351,7 +351,7 @@ def test_room_display_follows_meeting_and_shows_no_names(secretary):
 
 
 def test_room_display_shows_that_meeting_is_over(secretary):
-    meeting = opened(assembly(each=2))
+    meeting = opened(assembly(per_college=2))
     opening_and_closing.close_without_quorum(meeting=meeting)
     page = read(secretary.get(console_url(reload_meeting(meeting), "projector")))
     assert "Cette séance est levée." in page and "Code de la salle" not in page

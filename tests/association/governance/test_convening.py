@@ -65,7 +65,7 @@ def reschedule_form_data(meeting, **changes):
 
 
 def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
-    meeting = assembly(each=2, convened=False)
+    meeting = assembly(per_college=2, convened=False)
     member(College.objects.get(name="Libéraux"), "Cabinet Muet", email=False)
     member(college("Industriels", voting_right="advisory"), "Fabricant")
     guest = factories.person(last_name="Visiteur", email="visiteur@ailleurs.invalid")
@@ -93,7 +93,7 @@ def test_preview_lists_recipients_and_members_who_cannot_vote(secretary):
 
 
 def test_secretary_previews_convocation_with_custom_message(secretary):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     note = {"note": "Un buffet suit la séance."}
     page = shown(secretary.post(meeting_action_url(meeting, "convoquer"), note | {"copy": "1"}))
     assert "et à personne d’autre" in page and "Un buffet suit la séance.</textarea>" in page
@@ -110,7 +110,7 @@ def test_secretary_previews_convocation_with_custom_message(secretary):
 
 def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkeypatch):
     monkeypatch.setattr(email_batches, "MAX_INLINE_EMAILS", 3)
-    meeting = assembly(each=3, convened=False)
+    meeting = assembly(per_college=3, convened=False)
     assert "la séance est convoquée" in shown(
         secretary.post(meeting_action_url(meeting, "convoquer"), follow=True)
     )
@@ -123,14 +123,16 @@ def test_worker_sends_each_convocation_once_even_after_a_crash(secretary, monkey
             email_batches.process_email_batch.call(EmailBatch.objects.get().pk)
     assert "3 messages écrits sur 6" in shown(secretary.get(meeting_action_url(meeting, "emails")))
     long_ago = timezone.now() - timedelta(hours=1)
-    EmailBatch.objects.update(written=2, moved_at=long_ago)  # Simulates a crash before the third was counted.
+    EmailBatch.objects.update(
+        queued_count=2, last_progress_at=long_ago
+    )  # Simulates a crash before the third was counted.
     email_batches.resume_stalled_email_batches()
     assert len(sent("convocation")) == len(set(sent("convocation"))) == 6
     assert "Les 6 messages" in shown(secretary.get(meeting_action_url(meeting, "emails")))
 
 
 def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     assert "n’y a rien à faire" in shown(secretary.get(meeting_action_url(meeting, "nouveaux")))
     assert "est à jour" in shown(secretary.post(meeting_action_url(meeting, "nouveaux")))
     member(College.objects.get(name="Libéraux"), "Nouveau")
@@ -151,7 +153,7 @@ def test_only_new_member_is_emailed_when_joining_after_convocation(secretary):
 
 
 def test_venue_change_is_notified_and_keeps_answers(secretary):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
     assert "Rien ne change" in shown(
         secretary.post(meeting_action_url(meeting, "deplacer"), reschedule_form_data(meeting))
@@ -171,7 +173,7 @@ def test_venue_change_is_notified_and_keeps_answers(secretary):
 
 
 def test_date_change_respects_notice_period_and_resets_answers(secretary):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(participant=first, kind="present", via=LINK)
     answers.record_answer(
@@ -187,7 +189,7 @@ def test_date_change_respects_notice_period_and_resets_answers(secretary):
     message = Message.objects.filter(kind="governance.meeting_changed").first()
     assert "Votre réponse d’avant ne compte plus" in message.text
     assert not meeting.participants.with_answer().exclude(answer="").exists()
-    assert Proxy.objects.get().end == Proxy.End.MOVED
+    assert Proxy.objects.get().end_reason == Proxy.EndReason.MOVED
     assert Answer.objects.count() == 2, "what was answered is kept as evidence"
     assert convocation.send_meeting_reminders(meeting=meeting).written == 4
     answers.record_answer(participant=first, kind="present", via=LINK)
@@ -195,7 +197,7 @@ def test_date_change_respects_notice_period_and_resets_answers(secretary):
 
 
 def test_postponing_meeting_clears_attendance(time_machine):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     participant = get_participant(meeting, "Hôpitaux 1")
     time_machine.move_to(meeting.starts_at - timedelta(minutes=10))
     attendance.record_arrival(participant=participant)
@@ -208,7 +210,7 @@ def test_postponing_meeting_clears_attendance(time_machine):
 
 
 def test_switch_to_remote_meeting_asks_for_answers_again():
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     meeting.rule_set.remote_attendance = True
     meeting.rule_set.save()
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
@@ -219,7 +221,7 @@ def test_switch_to_remote_meeting_asks_for_answers_again():
 
 
 def test_only_non_respondents_are_reminded_once_a_day(secretary):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="present", via=LINK)
     assert "Un message s’écrit sans partir" in shown(secretary.get(meeting_action_url(meeting, "relancer")))
     for _ in ("once", "a second click"):
@@ -231,7 +233,7 @@ def test_only_non_respondents_are_reminded_once_a_day(secretary):
 
 
 def test_paper_proxy_counts_as_answer_and_stops_reminders():
-    meeting = assembly(colleges=["Hôpitaux"], each=3)
+    meeting = assembly(colleges=["Hôpitaux"], per_college=3)
     first, second = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     for _ in range(2):
         proxies.give_proxy(giver=first, holder=second, via="staff")
@@ -240,7 +242,7 @@ def test_paper_proxy_counts_as_answer_and_stops_reminders():
 
 
 def test_expected_deputy_is_also_notified():
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     participant = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(participant.organisation)
     answers.record_answer(participant=participant, kind="deputy", deputy=deputy, via=LINK)
@@ -256,16 +258,16 @@ def test_expected_deputy_is_also_notified():
 
 
 def test_guest_who_is_also_a_member_is_convened_once():
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     person = Representative.objects.get(organisation__display_name="Hôpitaux 1").person
     convocation.invite_guest(meeting=meeting, person=person)
     convocation.convene(meeting=meeting)
     assert sorted(sent("convocation")) == ["hôpitaux-1@membres.invalid", "libéraux-1@membres.invalid"]
-    assert get_participant(meeting, "Hôpitaux 1").votes
+    assert get_participant(meeting, "Hôpitaux 1").has_vote
 
 
 def test_cancellation_sends_reason_to_everybody(secretary):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     assert "Champ requis" in shown(secretary.post(meeting_action_url(meeting, "annuler"), {"reason": ""}))
     secretary.post(meeting_action_url(meeting, "annuler"), {"reason": "Grève des trains"})
     assert len(sent("cancelled")) == 2
@@ -273,7 +275,7 @@ def test_cancellation_sends_reason_to_everybody(secretary):
 
 
 def test_secretary_records_answer_given_by_phone(secretary):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     caller = get_participant(meeting, "Hôpitaux 1")
     deputy = create_deputy(caller.organisation)
     url = reverse("meeting:reponse", args=[meeting.pk, caller.pk])
@@ -289,15 +291,15 @@ def test_secretary_records_answer_given_by_phone(secretary):
     assert "Je donne pouvoir à Hôpitaux 2" in page
     assert "Secrétariat" in page
     assert Answer.objects.filter(via=Answer.Via.STAFF, answered_by__isnull=False).count() == 2
-    other = assembly(colleges=("Experts",), each=1)
+    other = assembly(colleges=("Experts",), per_college=1)
     wrong_url = reverse("meeting:reponse", args=[other.pk, caller.pk])
     assert secretary.get(wrong_url).status_code == 404
 
 
 def test_detail_page_shows_proof_of_sending_and_flags_uncertain_delivery(staff_client):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind="absent", via=LINK)
-    other = assembly(colleges=("Experts",), each=1, title="Autre séance")
+    other = assembly(colleges=("Experts",), per_college=1, title="Autre séance")
     doubtful = get_meeting_messages(meeting).get(address="libéraux-1@membres.invalid")
     Message.objects.filter(pk=doubtful.pk).update(state="uncertain")
     reader = staff_client(Role.NETWORK_ADMINISTRATOR)
@@ -330,7 +332,7 @@ def test_deputy_receives_convocation_when_there_is_no_holder():
 
 
 def test_meeting_is_not_ready_without_resolution_text_or_candidate(secretary):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     meeting.items.exclude(kind="patients").delete()
     statutes = agendas.add_item(meeting=meeting, title="Article 16", kind="decision")
     election = agendas.add_item(meeting=meeting, title="Conseil", kind="election")
@@ -346,7 +348,7 @@ def test_meeting_is_not_ready_without_resolution_text_or_candidate(secretary):
 
 
 def test_bounced_convocation_is_shown_beside_its_member(staff_client):
-    meeting = assembly(colleges=("Experts",), each=2)
+    meeting = assembly(colleges=("Experts",), per_college=2)
     drain(message_queue)
     message_queue.record_bounce(
         get_meeting_messages(meeting).get(address="experts-1@membres.invalid").pk, BounceKind.GONE

@@ -135,7 +135,7 @@ def test_declined_proxy_returns_to_giver(client, meeting):
     for _ in range(2):
         page = shown(client.post(holder, {"act": "decline", "proxy": Proxy.objects.get().pk}, follow=True))
         assert "Vous ne portez plus ce pouvoir" in page
-    assert Proxy.objects.get().end == Proxy.End.DECLINED
+    assert Proxy.objects.get().end_reason == Proxy.EndReason.DECLINED
     assert Message.objects.filter(kind="governance.proxy_refused").count() == 1
     assert "Votre pouvoir n’a plus de porteur" in shown(
         client.get(get_convocation_link(meeting, "Hôpitaux 1"))
@@ -223,23 +223,23 @@ def test_forged_or_expired_link_shows_message_and_changes_nothing(client, meetin
     mismatched_token = ConvocationLink(holder, get_participant(meeting, "Hôpitaux 2").person).token
     paths = [reverse("governance_convocation", args=[bad_link]) for bad_link in (*forged, mismatched_token)]
 
-    def gone(path):
+    def assert_invalid_link(path):
         for response in (client.get(path), client.post(path, {"kind": "absent"})):
             assert response.status_code == 404 and "Ce lien ne sert plus" in shown(response)
             assert response["Referrer-Policy"] == "strict-origin" and "no-store" in response["Cache-Control"]
 
     for path in paths:
-        gone(path)
+        assert_invalid_link(path)
     valid_path = reverse("governance_convocation", args=[token])
     representation = Representative.objects.filter(person=holder.person)
     representation.update(end_on=timezone.localdate())  # The person no longer represents the member.
-    gone(valid_path)
-    gone(reverse("governance_paper", args=[token, 1]))
+    assert_invalid_link(valid_path)
+    assert_invalid_link(reverse("governance_paper", args=[token, 1]))
     representation.update(end_on=None)
     assert client.get(valid_path).status_code == 200
     yesterday = timezone.now() - timedelta(days=1)
     Meeting.objects.update(starts_at=yesterday - timedelta(hours=3), ends_at=yesterday)
-    gone(valid_path)
+    assert_invalid_link(valid_path)
     assert not Answer.objects.exists()
 
 
@@ -329,7 +329,7 @@ def test_documents_too_large_to_merge_are_served_separately(meeting, monkeypatch
     documents = [{"title": name, "item": "", "file": ContentFile(pdf, "a.pdf")} for name in ("Un", "Deux")]
     monkeypatch.setattr(pdf_bundle, "MAX_TOTAL_BYTES", len(pdf) + 1)
     text = read(
-        pdf_bundle.build_bundle("governance_papers", get_meeting_header_data(meeting), documents)
+        pdf_bundle.build_bundle("governance_document_bundle", get_meeting_header_data(meeting), documents)
     ).words
     assert "Un , page 2" in text
     assert "Deux – à télécharger à part" in text

@@ -54,7 +54,9 @@ def test_mistyped_count_can_be_corrected_until_minutes_are_approved(secretary):
     assert "Adoptée À main levée : 6 voix pour, 2 contre" in minutes_text.replace("• ", "")
     assert "Compte corrigé (Chiffres inversés) ; il donnait : Rejetée : 3 voix pour, 5 contre" in minutes_text
     assert "Compte corrigé (Une main de trop) ; il donnait : Adoptée : 5 voix pour, 3 contre" in minutes_text
-    minutes.approve_minutes(meeting=meeting, on=timezone.localdate(reload_meeting(meeting).minutes_at))
+    minutes.approve_minutes(
+        meeting=meeting, on=timezone.localdate(reload_meeting(meeting).minutes_drafted_at)
+    )
     assert "ne change plus" in read(secretary.post(correct_url, corrected_count, headers=HTMX))
     assert "Corriger le compte" not in read(secretary.get(ballot.resolution.get_backoffice_url()))
 
@@ -71,7 +73,7 @@ def test_secret_paper_ballot_can_be_recounted_but_not_secret_phone_votes():
         ballots.cancel_ballot(ballot=ballot, because="Je préfère l’autre")
     for user in (first_teller, second_teller):
         ballot = counting.enter_count(ballot=ballot, tallies=[hands(5, 3)], user=user)
-    assert describe_ballot_result(ballot).startswith("Adoptée") and recount(ballot.sheet)[1] == []
+    assert describe_ballot_result(ballot).startswith("Adoptée") and recount(ballot.result_sheet)[1] == []
 
     by_phone = ballots.open_ballot(resolution=resolution(meeting, "Autre"), secret=True, by_phone=True)
     for name in ("Hôpitaux 1", "Hôpitaux 2"):
@@ -118,7 +120,7 @@ def test_vote_on_discussion_item_requires_explanation(secretary):
     assert "Dites pourquoi" in read(secretary.post(allow, {"motif": " "}, headers=HTMX))
     assert "Ce point se vote" in read(secretary.post(allow, {"motif": "Le bailleur attend."}, headers=HTMX))
     item = reload_meeting(meeting).current_item
-    assert item.said == "Annoncé comme « Information », ce point est mis aux voix : Le bailleur attend."
+    assert item.notes == "Annoncé comme « Information », ce point est mis aux voix : Le bailleur attend."
     assert by_hand(reload_meeting(meeting), hands(8)).outcome == "adopted"
     speaking = meeting.items.get(kind=ItemKind.PATIENTS)
     with pytest.raises(BusinessRuleError, match="associations de patients"):

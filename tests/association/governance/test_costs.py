@@ -31,7 +31,7 @@ ELECTED = date(2024, 4, 1)
 def meeting():
     """An assembly about to begin. Half the members are present, each with a proxy and a board seat."""
     make_site()
-    assembly_meeting = assembly(colleges=["Hôpitaux"], each=MEMBERS)
+    assembly_meeting = assembly(colleges=["Hôpitaux"], per_college=MEMBERS)
     board = Body.objects.get(kind="board")
     for rank in range(1, MEMBERS, 2):
         holder, giver = (

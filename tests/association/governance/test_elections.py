@@ -40,7 +40,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def meeting():
     """An assembly about to elect the seats of a college."""
-    return sitting(each=5, kind=ItemKind.DECISION)
+    return sitting(per_college=5, kind=ItemKind.DECISION)
 
 
 def election(meeting, *, seats=1):
@@ -62,11 +62,11 @@ def add_candidate(resolution, name, **fields):
     )
 
 
-def hold_round(resolution, **ballots_of):
+def hold_round(resolution, **choices_by_member):
     """Hold a secret round by phone. Keywords map a member name (with underscores) to its candidates."""
     meeting = reload_meeting(resolution.item.meeting)
     ballot = ballots.open_ballot(resolution=resolution, secret=True, by_phone=True)
-    for name, chosen in ballots_of.items():
+    for name, chosen in choices_by_member.items():
         votes(ballot, meeting, name.replace("_", " "), *[str(candidate.pk) for candidate in chosen])
     ballots.close_phone_voting(ballot=ballot)
     return counting.close_without_manual_count(ballot=ballot)
@@ -92,7 +92,7 @@ def test_college_election_gives_mandates_to_winners(meeting):
     assert "Élus" in describe_ballot_result(ballot)
     assert "Alix de Hôpitaux 1 (Hôpitaux 1) avec 3 voix" in describe_ballot_result(ballot)
     assert ballot.electors.count() == 5, "the other college does not vote"
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
     mandates = elections.proclaim(resolution=resolution)
     assert {winner.seat.label: str(winner.organisation) for winner in mandates} == {
         "Siège 2": "Hôpitaux 1",
@@ -147,7 +147,7 @@ def test_first_round_needs_absolute_majority_and_second_a_plurality(meeting):
     )
     assert second_round.round == 2
     assert describe_ballot_result(second_round).startswith("Élu : Alix de Hôpitaux 1")
-    assert recount(second_round.sheet)[1] == []
+    assert recount(second_round.result_sheet)[1] == []
 
 
 def test_settling_tie_for_last_seat_requires_a_reason(meeting):
@@ -161,7 +161,7 @@ def test_settling_tie_for_last_seat_requires_a_reason(meeting):
     counting.choose_among_tied(ballot=ballot, candidate=winner, because="bénéfice de l’âge")
     ballot.refresh_from_db()
     assert "bénéfice de l’âge" in describe_ballot_result(ballot)
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
     with pytest.raises(BusinessRuleError, match="pas à égalité"):
         counting.choose_among_tied(ballot=ballot, candidate=loser, because="tirage au sort")
     assert len(elections.proclaim(resolution=resolution)) == 1
@@ -285,7 +285,7 @@ def test_list_wins_all_seats_after_two_rounds_and_a_tie_break(meeting):
         "Élue : liste « Ensemble » avec 2 voix (Alix de Hôpitaux 1 et Alix de Hôpitaux 2), moyenne d’âge la "
         "plus élevée ; non élue : liste « Renouveau » avec 2 voix"
     )
-    assert [recount(ballot.sheet)[1] for ballot in (first_round, second_round)] == [[], []]
+    assert [recount(ballot.result_sheet)[1] for ballot in (first_round, second_round)] == [[], []]
     elections.proclaim(resolution=resolution)
     seated = {str(winner.seat.label): str(winner.organisation) for winner in Mandate.objects.active()}
     assert seated == {"Siège 1": "Hôpitaux 1", "Siège 2": "Hôpitaux 2"}, "the list says who has which seat"
@@ -320,7 +320,7 @@ def test_lists_share_the_seats_in_proportion(meeting):
     result_text = describe_ballot_result(ballot)
     assert "avec 3 voix (Alix de Hôpitaux 1 et Alix de Hôpitaux 2)" in result_text
     assert "avec 1 voix (Alix de Hôpitaux 4), tirage au sort" in result_text and "reste" not in result_text
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
 
 
 def test_list_election_refuses_individual_candidates(meeting):
@@ -356,7 +356,7 @@ def test_lists_can_be_entered_and_are_shown_to_voters(secretary, meeting):
 
 
 def test_election_form_lists_vacant_seats_first_and_hides_unelected_seats(secretary):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     page = shown(secretary.get(meeting_action_url(meeting, "election")))
     assert "Aucun point de l’ordre du jour n’est de nature « Élection »" in page
     agendas.add_item(meeting=meeting, title="Renouvellement", kind="election")

@@ -36,13 +36,13 @@ def meeting(db):
     return assembly(colleges=("Hôpitaux",))
 
 
-def page_of(meeting, name):
+def get_convocation_url(meeting, name):
     return f"{SPACE}{get_participant(meeting, name).pk}/"
 
 
 def test_a_representative_answers_from_the_home_page(client, meeting):
     client.force_login(create_account_for(get_participant(meeting, "Hôpitaux 1").person))
-    home, meeting_url = shown(client.get("/espace/")), page_of(meeting, "Hôpitaux 1")
+    home, meeting_url = shown(client.get("/espace/")), get_convocation_url(meeting, "Hôpitaux 1")
     assert "Mes instances" in home and "Dites si vous venez" in home and meeting_url in home
     list_page = shown(client.get(SPACE))
     assert (
@@ -58,10 +58,12 @@ def test_a_representative_answers_from_the_home_page(client, meeting):
 def test_giver_is_asked_to_answer_again_after_proxy_is_declined(client, meeting):
     giver, holder = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     client.force_login(create_account_for(giver.person))
-    client.post(page_of(meeting, "Hôpitaux 1"), {"kind": "proxy", "holder": holder.pk})
+    client.post(get_convocation_url(meeting, "Hôpitaux 1"), {"kind": "proxy", "holder": holder.pk})
     assert "Dites si vous venez" not in shown(client.get("/espace/"))
     client.force_login(create_account_for(holder.person))
-    client.post(page_of(meeting, "Hôpitaux 2"), {"act": "decline", "proxy": Proxy.objects.get().pk})
+    client.post(
+        get_convocation_url(meeting, "Hôpitaux 2"), {"act": "decline", "proxy": Proxy.objects.get().pk}
+    )
     client.force_login(giver.person.user)
     assert "Dites si vous venez" in shown(client.get("/espace/"))
 
@@ -71,7 +73,7 @@ def test_paper_proxy_counts_as_answer_and_cancelled_meeting_needs_none(client, m
     client.force_login(create_account_for(giver.person))
     proxies.give_proxy(giver=giver, holder=get_participant(meeting, "Hôpitaux 2"), via="staff")
     assert "Je donne pouvoir" in shown(client.get(SPACE)) and "Répondre" not in shown(client.get(SPACE))
-    assert "Vous donnez pouvoir à Hôpitaux 2" in shown(client.get(page_of(meeting, "Hôpitaux 1")))
+    assert "Vous donnez pouvoir à Hôpitaux 2" in shown(client.get(get_convocation_url(meeting, "Hôpitaux 1")))
     proxies.revoke_proxy(giver=giver)
     convocation.cancel(meeting=meeting, reason="Grève des trains")
     page = shown(client.get(SPACE))
@@ -87,7 +89,7 @@ def test_applicant_for_former_member_cannot_read_its_past_meetings(client, meeti
     stranger = factories.person(user=factories.UserFactory())
     factories.representative(stranger, hospital, start_on=factories.today())
     client.force_login(stranger.user)
-    assert client.get(page_of(meeting, "Hôpitaux 1")).status_code == 404
+    assert client.get(get_convocation_url(meeting, "Hôpitaux 1")).status_code == 404
     assert "Mes instances" not in shown(client.get("/espace/"))
 
 
@@ -95,7 +97,7 @@ def test_meeting_document_and_proxy_of_another_user_are_not_found(client, meetin
     document = AgendaDocument.objects.create(
         item=meeting.items.first(), title="Budget", file=ContentFile(b"%PDF-1.4", name="a.pdf")
     )
-    other_url = page_of(meeting, "Hôpitaux 2")
+    other_url = get_convocation_url(meeting, "Hôpitaux 2")
     proxies.give_proxy(
         giver=get_participant(meeting, "Hôpitaux 3"),
         holder=get_participant(meeting, "Hôpitaux 2"),
@@ -110,15 +112,18 @@ def test_meeting_document_and_proxy_of_another_user_are_not_found(client, meetin
             assert client.get(other_url + suffix).status_code == 404, suffix
         decline = {"act": "decline", "proxy": Proxy.objects.get().pk}
         assert client.post(other_url, decline).status_code == 404
-    client.post(page_of(meeting, "Hôpitaux 1"), decline)
+    client.post(get_convocation_url(meeting, "Hôpitaux 1"), decline)
     assert Proxy.objects.get().ended_at is None, "a proxy is refused by who holds it"
-    own_url = page_of(meeting, "Hôpitaux 1")
+    own_url = get_convocation_url(meeting, "Hôpitaux 1")
     assert client.get(f"{own_url}documents/{document.pk}/").getvalue() == b"%PDF-1.4"
     assert b"BEGIN:VEVENT" in client.get(f"{own_url}rendez-vous/").content
 
 
 def test_draft_meeting_is_hidden_and_minutes_are_visible_once_issued(client, meeting):
-    own_url, person = page_of(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 1").person
+    own_url, person = (
+        get_convocation_url(meeting, "Hôpitaux 1"),
+        get_participant(meeting, "Hôpitaux 1").person,
+    )
     client.force_login(create_account_for(person))
     guest = factories.person(email="invite@essais.invalid", user=factories.UserFactory())
     convocation.invite_guest(meeting=meeting, person=guest)
@@ -149,7 +154,7 @@ def test_draft_meeting_is_hidden_and_minutes_are_visible_once_issued(client, mee
 
 
 def test_past_meeting_accepts_no_answer(client, meeting):
-    own_url = page_of(meeting, "Hôpitaux 1")
+    own_url = get_convocation_url(meeting, "Hôpitaux 1")
     client.force_login(create_account_for(get_participant(meeting, "Hôpitaux 1").person))
     Meeting.objects.update(
         starts_at=timezone.now() - timedelta(days=2), ends_at=timezone.now() - timedelta(days=1, hours=20)

@@ -27,7 +27,7 @@ def board(db):
     return bodies()[Body.Kind.BOARD]
 
 
-def sheet(client, record):
+def read_detail_page(client, record):
     return shown(client.get(record.get_backoffice_url()))
 
 
@@ -72,10 +72,10 @@ def test_seat_given_to_member_is_held_by_its_representative(secretary, board):
     assert holder.end_on == date(2027, 4, 1), "three years, the term of the body"
     secretary.post(reverse("seat:suppleant", args=[vacant_seat.pk]), data)
     assert Mandate.objects.get(kind="deputy").person == deputy
-    text = sheet(secretary, board)
+    text = read_detail_page(secretary, board)
     assert "Alix de Clinique" in text and "Claude Second" in text
     for record in (vacant_seat, holder.person, clinic, holder):
-        assert "31 mars 2027" in sheet(secretary, record), record
+        assert "31 mars 2027" in read_detail_page(secretary, record), record
 
     other = member(college("Libéraux"), "Cabinet")
     refused = secretary.post(reverse("seat:titulaire", args=[seat(board, "Siège 13", hospitals).pk]),
@@ -97,7 +97,7 @@ def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, boar
     president = seat(board, "Présidence de la CRSA", office="president")
     first, second = factories.person(last_name="Roux"), factories.person(last_name="Blanc")
     first_mandate = mandate(president, first, end_on=date(2090, 1, 1))
-    assert "Nommer un titulaire" not in sheet(secretary, president), "somebody sits there for long"
+    assert "Nommer un titulaire" not in read_detail_page(secretary, president), "somebody sits there for long"
     page = secretary.get(action_url(secretary, first_mandate, "Remplacer"))
     assert "La fonction « Présidence » est celle du siège" in shown(page)
     form = page.context["form"]
@@ -112,7 +112,7 @@ def test_mandate_is_replaced_ended_and_corrected_through_actions(secretary, boar
     secretary.post(url, {"on": "01/06/2025", "reason": "resignation"})
     repeated = secretary.post(url, {"on": "01/06/2025", "reason": "term"}, follow=True)
     assert "n’est pas possible" in shown(repeated)
-    assert "Vacant : depuis le 1er juin 2025 (démission)" in sheet(secretary, president)
+    assert "Vacant : depuis le 1er juin 2025 (démission)" in read_detail_page(secretary, president)
 
     data = edit_data(
         secretary, reverse("mandate:corriger", args=[new_mandate.pk]), end_on="", organisation=""
@@ -188,13 +188,13 @@ def test_holder_is_notified_when_seat_loses_its_vote(secretary, board):
     assert secretary.post(url, data).status_code == 302
     assert not mailed("elle@chu.invalid")
     data = edit_data(secretary, url, start_on="03/01/2022", order=1)
-    secretary.post(url, data | {"votes": ""})
+    secretary.post(url, data | {"has_vote": ""})
     assert ["il ne vote plus" in message.text for message in mailed("elle@chu.invalid")] == [True]
 
 
 def test_seat_label_is_unique_within_a_body(secretary, board):
     removed_seat, current_seat = seat(board, "Siège 1", end_on=date(2025, 1, 1)), seat(board, "Siège 2")
-    data = {"body": board.pk, "label": "Siège 1", "votes": "on", "start_on": "01/02/2025", "order": 3}
+    data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 3}
     assert secretary.post(reverse("seat:add"), data).status_code == 302, "that seat was taken away"
     for _ in range(2):
         refused = shown(secretary.post(reverse("seat:add"), data | {"label": "Siège 2"}))
@@ -209,7 +209,7 @@ def test_seat_label_is_unique_within_a_body(secretary, board):
 
 
 def test_double_submit_creates_one_seat(secretary, board):
-    data = {"body": board.pk, "label": "Siège 1", "votes": "on", "start_on": "01/02/2025", "order": 1}
+    data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": "01/02/2025", "order": 1}
     with mock.patch.object(
         SeatForm, "clean", WagtailAdminModelForm.clean
     ):  # As in a race, validation sees no duplicate.
@@ -219,7 +219,7 @@ def test_double_submit_creates_one_seat(secretary, board):
 
 @pytest.mark.parametrize("day", ["01/01/0001", "31/12/9999"])
 def test_seat_start_date_must_be_plausible(secretary, board, day):
-    data = {"body": board.pk, "label": "Siège 1", "votes": "on", "start_on": day, "order": 1}
+    data = {"body": board.pk, "label": "Siège 1", "has_vote": "on", "start_on": day, "order": 1}
     assert "Indiquez un jour entre 1901 et 2200" in shown(secretary.post(reverse("seat:add"), data))
 
 
@@ -229,8 +229,8 @@ def test_removed_seat_leaves_seat_list_and_stays_on_detail_page(secretary, board
     secretary.post(reverse("seat:supprimer", args=[removed_seat.pk]), {"on": "01/05/2025"})
     ended_mandate.refresh_from_db()
     assert ended_mandate.end_on == date(2025, 5, 1) and ended_mandate.end_reason == "seat"
-    assert "Sièges supprimés" in sheet(secretary, board)
-    assert "supprimé depuis le 1er mai 2025" in sheet(secretary, removed_seat)
+    assert "Sièges supprimés" in read_detail_page(secretary, board)
+    assert "supprimé depuis le 1er mai 2025" in read_detail_page(secretary, removed_seat)
     assert "Siège 56" not in shown(secretary.get(reverse("seat:index")))
     assert "Siège 56" in shown(secretary.get(reverse("seat:index", query={"on": "2025-04-30"})))
 
@@ -240,13 +240,13 @@ def test_seats_needing_attention_are_linked_from_dashboard(secretary, board):
     seat(board, "Siège vide")
     page = shown(secretary.get("/admin/"))
     assert "Sièges à suivre" in page and "Siège vide – CA : vacant" in page
-    list_page = shown(secretary.get(reverse("seat:index", query={"standing": "watch"})))
+    list_page = shown(secretary.get(reverse("seat:index", query={"status": "watch"})))
     assert "Siège vide" in list_page and "Siège tenu" not in list_page
 
 
 def test_membership_manager_has_read_only_access(staff_client, board):
     seat(board)
-    page = sheet(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), board)
+    page = read_detail_page(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), board)
     assert "Nommer un titulaire" not in page
     assert "Version 1, du" in page and "/admin/ruleset/" not in page
 
@@ -261,11 +261,11 @@ def test_successor_can_be_named_before_mandate_ends(secretary, board):
             "no_term": "on", "origin": "ex_officio"}  # fmt: skip
     secretary.post(url, data)
     assert board_seat.mandates.get(start_on=ends).end_on is None
-    assert "bientôt échu" not in sheet(secretary, board)
+    assert "bientôt échu" not in read_detail_page(secretary, board)
 
 
 def test_manually_created_body_gets_slug_and_keeps_its_kind(secretary):
-    data = {"name": "Conseil scientifique", "short_name": "CS", "kind": "scientific", "part": "advises",
+    data = {"name": "Conseil scientifique", "short_name": "CS", "kind": "scientific", "role": "advises",
             "term_years": 3, "order": 4, "in_use": "on", "published": "on"}  # fmt: skip
     secretary.post(reverse("body:add"), data)
     body = Body.objects.get()

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.django_db
 
 
 def test_meetings_are_found_by_body_state_and_period(secretary):
-    coming = assembly(each=1, title="Assemblée de juin")
+    coming = assembly(per_college=1, title="Assemblée de juin")
     draft = create_draft_meeting(coming.body, in_days=60)
     past = create_draft_meeting(coming.body, title="Assemblée passée")
     Meeting.objects.filter(pk=past.pk).update(
@@ -36,19 +36,19 @@ def test_meetings_are_found_by_body_state_and_period(secretary):
     )
     url = reverse("meeting:index")
 
-    def found(**query):
+    def get_listed_ids(**query):
         return {meeting.pk for meeting in secretary.get(url, query).context["object_list"]}
 
-    assert found() == {coming.pk, draft.pk, past.pk}
-    assert found(when="ahead") == {coming.pk, draft.pk}
-    assert found(when="past") == {past.pk}
-    assert found(state="convened") == {coming.pk}
-    assert found(body=coming.body_id) == {coming.pk, draft.pk, past.pk}
-    assert found(q="juin AG") == {coming.pk}
+    assert get_listed_ids() == {coming.pk, draft.pk, past.pk}
+    assert get_listed_ids(when="ahead") == {coming.pk, draft.pk}
+    assert get_listed_ids(when="past") == {past.pk}
+    assert get_listed_ids(state="convened") == {coming.pk}
+    assert get_listed_ids(body=coming.body_id) == {coming.pk, draft.pk, past.pk}
+    assert get_listed_ids(q="juin AG") == {coming.pk}
 
 
 def test_list_shows_answer_count(secretary):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     for kind in ("absent", "present"):
         answers.record_answer(participant=get_participant(meeting, "Hôpitaux 1"), kind=kind, via="link")
     assert "1 sur 4" in shown(secretary.get(reverse("meeting:index")))
@@ -58,8 +58,8 @@ def test_list_shows_answer_count(secretary):
 
 
 def test_removed_document_is_listed_as_missing_again(secretary):
-    item = assembly(each=1, convened=False).items.filter(papers_expected=True).first()
-    item.meeting.items.exclude(pk=item.pk).update(papers_expected=False)
+    item = assembly(per_college=1, convened=False).items.filter(expects_documents=True).first()
+    item.meeting.items.exclude(pk=item.pk).update(expects_documents=False)
     document = item.documents.create(title="Rapport", file="rapport.pdf")
     assert "à joindre" not in shown(secretary.get(reverse("wagtailadmin_home")))
     agenda_documents.remove_document(document=document)
@@ -68,7 +68,7 @@ def test_removed_document_is_listed_as_missing_again(secretary):
 
 def test_dashboard_shows_urgent_tasks(secretary):
     home = reverse("wagtailadmin_home")
-    later_meeting = assembly(each=1, convened=False, in_days=60)
+    later_meeting = assembly(per_college=1, convened=False, in_days=60)
     next_meeting = create_draft_meeting(later_meeting.body, in_days=17, title="Assemblée de printemps")
     page = shown(secretary.get(home))
     assert "documents à joindre" in page and "À convoquer au plus tard" in page
@@ -93,7 +93,7 @@ def test_meeting_is_created_from_body_detail_page(secretary, staff):
 
 
 def test_each_state_offers_its_own_actions(secretary):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     assert buttons(secretary, meeting) == [
         "Convoquer",
         "Ordre du jour",

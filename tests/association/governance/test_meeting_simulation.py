@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from association.governance.meetings.rules.proxies import GivenProxy, Member
 from association.governance.meetings.services import attendance, proxies
 from association.governance.models import Ballot
-from association.governance.votes.result_sheet import get_sheet_totals
+from association.governance.votes.result_sheet import get_weighted_totals
 from association.governance.votes.rules.tallies import AGAINST, FOR
 from association.governance.votes.services import ballots, counting, roll_call, voting
 from cms.core.errors import BusinessRuleError
@@ -44,38 +44,38 @@ class MeetingSimulation:
         self.here, self.given, self.lost, self.ranks = set(), {}, {}, itertools.count()
         self.ballot, self.there = None, set()
 
-    def arrive(self, one, other):
-        attendance.record_arrival(participant=self.lines[one])
-        if one not in self.here:
-            self.here.add(one)
-            self.lost[one] = self.given.pop(one, None)
+    def arrive(self, index, other):
+        attendance.record_arrival(participant=self.lines[index])
+        if index not in self.here:
+            self.here.add(index)
+            self.lost[index] = self.given.pop(index, None)
 
-    def leave(self, one, other):
-        attendance.record_departure(participant=self.lines[one])
-        self.here.discard(one)
+    def leave(self, index, other):
+        attendance.record_departure(participant=self.lines[index])
+        self.here.discard(index)
 
-    def undo(self, one, other):
+    def undo(self, index, other):
         """Undo a mistaken arrival, which restores the member's proxy."""
-        if attendance.undo_arrival(participant=self.lines[one]):
-            self.here.discard(one)
-            if self.lost[one]:
-                self.given[one] = self.lost[one]
+        if attendance.undo_arrival(participant=self.lines[index]):
+            self.here.discard(index)
+            if self.lost[index]:
+                self.given[index] = self.lost[index]
 
-    def give(self, one, other):
-        proxies.give_proxy(giver=self.lines[one], holder=self.lines[other], via="staff")
-        if one not in self.given or self.given[one][1] != other:
-            self.given[one] = (next(self.ranks), other)
+    def give(self, index, other):
+        proxies.give_proxy(giver=self.lines[index], holder=self.lines[other], via="staff")
+        if index not in self.given or self.given[index][1] != other:
+            self.given[index] = (next(self.ranks), other)
 
-    def take_back(self, one, other):
-        proxies.revoke_proxy(giver=self.lines[one])
-        self.given.pop(one, None)
+    def take_back(self, index, other):
+        proxies.revoke_proxy(giver=self.lines[index])
+        self.given.pop(index, None)
 
-    def vote(self, one, other):
-        """Open a ballot on a new resolution, secret if `one` is odd, and check its electors."""
+    def vote(self, index, other):
+        """Open a ballot on a new resolution, secret if `index` is odd, and check its electors."""
         if self.ballot:
             return
         self.ballot = ballots.open_ballot(
-            resolution=resolution(self.meeting), secret=bool(one % 2), by_phone=True
+            resolution=resolution(self.meeting), secret=bool(index % 2), by_phone=True
         )
         roll = [Member(rank, participant.college_id) for rank, participant in enumerate(self.lines)]
         given = [
@@ -87,16 +87,16 @@ class MeetingSimulation:
         electors = set(self.ballot.electors.values_list("participant", flat=True))
         assert electors == {self.lines[rank].pk for rank in self.there}
 
-    def cast(self, one, other):
+    def cast(self, index, other):
         """Cast all of a member's votes, then vote again. Changed or refused, each vote counts once."""
         if not self.ballot:
             return
-        caster = self.lines[one]
+        caster = self.lines[index]
         elector_ids = list(self.ballot.electors.filter(caster=caster).values_list("pk", flat=True))
         voting.cast_phone_vote(
             ballot=self.ballot, casters=[caster], electors=elector_ids, choice=CHOICES[other % 3]
         )
-        assert one in self.here
+        assert index in self.here
         with contextlib.suppress(BusinessRuleError), transaction.atomic():
             second_vote = {
                 "electors": elector_ids[:1],
@@ -107,20 +107,20 @@ class MeetingSimulation:
         voted = self.ballot.electors.filter(voted=True).count()
         assert self.ballot.secret_votes.count() == (voted if self.ballot.secret else 0)
 
-    def close(self, one, other):
+    def close(self, index, other):
         if self.ballot:
             ballots.close_phone_voting(ballot=self.ballot)
 
-    def reopen(self, one, other):
+    def reopen(self, index, other):
         if self.ballot:
             ballots.reopen_phone_voting(ballot=self.ballot)
 
-    def cancel(self, one, other):
+    def cancel(self, index, other):
         if self.ballot:
             ballots.cancel_ballot(ballot=self.ballot, because="Question mal posée")
             self.ballot = None
 
-    def count(self, one, other):
+    def count(self, index, other):
         """Count the remaining electors (by roll call, or on paper with two tellers) and check the totals."""
         if not self.ballot:
             return
@@ -133,13 +133,15 @@ class MeetingSimulation:
                 roll_call.record_roll_call_answer(ballot=self.ballot, answer="pour", elector=elector.pk)
             closed_ballot = roll_call.end_roll_call(ballot=self.ballot)
         assert closed_ballot.state == Ballot.State.CLOSED
-        votes = get_sheet_totals(closed_ballot.sheet)
-        assert votes.ballots == votes.of(FOR) + votes.of(AGAINST) + votes.blank == len(self.there)
+        votes = get_weighted_totals(closed_ballot.result_sheet)
+        assert (
+            votes.ballots == votes.get_votes(FOR) + votes.get_votes(AGAINST) + votes.blank == len(self.there)
+        )
         self.ballot = None
 
 
-ACTS = ["arrive"] * 5 + ["vote"] * 3 + ["cast"] * 4 + ["give"] * 3 + ["leave", "undo", "take_back"]
-ACTS += ["close"] * 2 + ["reopen", "cancel", "count", "count"]
+ACTIONS = ["arrive"] * 5 + ["vote"] * 3 + ["cast"] * 4 + ["give"] * 3 + ["leave", "undo", "take_back"]
+ACTIONS += ["close"] * 2 + ["reopen", "cancel", "count", "count"]
 members = st.integers(0, MEMBERS - 1)
 #: Initial actions: three members arrive, and two of them receive a proxy.
 BEFORE = [("arrive", 0, 0), ("arrive", 1, 0), ("arrive", 3, 0), ("give", 2, 0), ("give", 5, 3)]
@@ -147,11 +149,11 @@ BEFORE = [("arrive", 0, 0), ("arrive", 1, 0), ("arrive", 3, 0), ("give", 2, 0), 
 
 @pytest.mark.slow
 def test_simulated_meeting_counts_each_voter_exactly_once():
-    meeting = sitting(each=MEMBERS // 2, present=[])
+    meeting = sitting(per_college=MEMBERS // 2, present=[])
     assessors = [UserFactory(), UserFactory()]
 
     @few_examples
-    @given(st.lists(st.tuples(st.sampled_from(ACTS), members, members), min_size=15, max_size=50))
+    @given(st.lists(st.tuples(st.sampled_from(ACTIONS), members, members), min_size=15, max_size=50))
     def play(actions):
         with transaction.atomic():
             simulation = MeetingSimulation(meeting, assessors)

@@ -39,8 +39,8 @@ start = st.integers(0, 20).map(lambda days: DAY + timedelta(days=days))
 span = st.tuples(start, st.none() | st.integers(21, 40).map(lambda days: DAY + timedelta(days=days)))
 
 
-def absorb(kept, absorbed):
-    return merge(model=type(kept), kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+def absorb(survivor, absorbed):
+    return merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 def undone(made, before):
@@ -105,7 +105,7 @@ def test_merge_gives_present_guest_no_vote_and_deduplicates_guests():
         convocation.invite_guest(meeting=meeting, person=person)
     Presence.objects.bulk_create(
         Presence(participant=participant, arrived_at=factories.now())
-        for participant in meeting.participants.filter(guest=True)
+        for participant in meeting.participants.filter(is_guest=True)
     )
     with pytest.raises(BusinessRuleError, match="Fusionnez après la séance"):
         absorb(get_participant(meeting, "Hôpitaux 1").person, guests[0])
@@ -132,7 +132,7 @@ def test_merged_guest_is_invited_once_and_not_at_all_if_member():
     answers.record_answer(participant=guest, kind="present", via=LINK)
     before = snapshot()
     merge_record = absorb(*duplicates)
-    assert meeting.participants.get(guest=True).answers.get().kind == "present"
+    assert meeting.participants.get(is_guest=True).answers.get().kind == "present"
     undone(merge_record, before)
 
     holder = get_participant(meeting, "Hôpitaux 1").person
@@ -143,7 +143,7 @@ def test_merged_guest_is_invited_once_and_not_at_all_if_member():
 
 def two_members_of_one_assembly():
     """Return an assembly and its eight participants. Tests treat the first two as duplicates."""
-    meeting = assembly(colleges=["Hôpitaux"], each=8)
+    meeting = assembly(colleges=["Hôpitaux"], per_college=8)
     return meeting, [get_participant(meeting, f"Hôpitaux {number}") for number in range(1, 9)]
 
 
@@ -188,7 +188,7 @@ def test_merge_ends_proxy_between_duplicates_and_keeps_both_arrivals():
     closed(meeting)
     merged(first, duplicate)
     assert Presence.objects.filter(participant=first).count() == 2
-    assert Proxy.objects.get().end == Proxy.End.REPLACED
+    assert Proxy.objects.get().end_reason == Proxy.EndReason.REPLACED
 
 
 def test_merge_turns_proxies_over_the_limit_into_blank_proxies():
@@ -208,7 +208,7 @@ def test_merge_turns_proxies_over_the_limit_into_blank_proxies():
 
 
 def test_votes_and_conflicts_of_interest_move_to_surviving_entry():
-    meeting = sitting(colleges=["Hôpitaux"], each=4)
+    meeting = sitting(colleges=["Hôpitaux"], per_college=4)
     first, duplicate, third, _ = (get_participant(meeting, f"Hôpitaux {number}") for number in range(1, 5))
     attendance.record_departure(participant=third)
     proxies.give_proxy(giver=third, holder=duplicate, via=LINK)
@@ -256,11 +256,11 @@ def test_merge_updates_every_foreign_key_to_roll_entry():
     """Rows of a table missing from merging_participants.py would be deleted with the duplicate entry."""
     assert {relation.name for relation in Participant._meta.related_objects} == {
         "answers",
-        "given",
-        "held",
+        "given_proxies",
+        "held_proxies",
         "interests",
         "presences",
-        "votes_due",
+        "elector_entries",
         "votes_to_cast",
         "voting_codes",
     }

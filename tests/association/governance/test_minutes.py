@@ -48,7 +48,7 @@ pytestmark = pytest.mark.django_db
 
 def held(**changes):
     """Return a closed assembly in which one member attended, one gave it a proxy and one was excused."""
-    meeting = assembly(each=2, **changes)
+    meeting = assembly(per_college=2, **changes)
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(
         participant=get_participant(meeting, "Hôpitaux 2"), kind="proxy", holder=first, via="link"
@@ -60,21 +60,21 @@ def held(**changes):
     return closed(meeting)
 
 
-def notes(client, meeting, **said):
+def notes(client, meeting, **notes_by_title):
     """Return the POST data of the notes form, with these texts by item title."""
     form = client.get(meeting_action_url(meeting, "notes")).context["form"]
     data = {name: form[name].value() or "" for name in form.fields}
     for item in meeting.items.all():
-        if item.title in said:
-            data[f"said_{item.pk}"] = said[item.title]
+        if item.title in notes_by_title:
+            data[f"said_{item.pk}"] = notes_by_title[item.title]
     return data
 
 
-def words_of(text):
+def extract_words(text):
     return set(re.findall(r"\w+", text))
 
 
-def paper(client, meeting):
+def read_minutes(client, meeting):
     response = client.get(meeting_action_url(meeting, "minutes"))
     assert response["Content-Type"] == "application/pdf"
     return read(response.getvalue()).words
@@ -87,9 +87,9 @@ def test_minutes_list_attendees_discussion_and_signatories(secretary):
     assert data["chair"] == "Alix de Hôpitaux 1"
     secretary.post(meeting_action_url(meeting, "notes"), data | {"secretary": "Paul Petit"})
     item.refresh_from_db()
-    assert item.said == "Quarante-deux réunions en un an."
+    assert item.notes == "Quarante-deux réunions en un an."
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = paper(secretary, meeting)
+    text = read_minutes(secretary, meeting)
     for expected in (
         "Hôpitaux 2 1 1",
         "Ensemble 4 1 1",
@@ -122,14 +122,16 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
     header_and_footer = (
         f"Page sur {network.name} {network.postal} {network.contact} {network.address} {network.legal}"
     )
-    assert words_of(paper(secretary, meeting)) <= words_of(f"{word_text} {header_and_footer}")
+    assert extract_words(read_minutes(secretary, meeting)) <= extract_words(
+        f"{word_text} {header_and_footer}"
+    )
     styles = {element.text: element.style.name for element in document.paragraphs}
     assert styles["Délibérations"] == "Heading 1" and styles["Merci."] == "Normal"
     assert any("La présidence de séance" in cell and "Date et signature" in cell for cell in cells)
 
 
 def test_console_autosaves_notes(secretary):
-    meeting = opened(assembly(each=1))
+    meeting = opened(assembly(per_college=1))
     item = opening_and_closing.start_agenda_item(item=meeting.items.get(title="Rapport moral"))
     assert "Ce qui a été dit" in shown(secretary.get(console_url(meeting)))
 
@@ -140,20 +142,20 @@ def test_console_autosaves_notes(secretary):
     assert "Enregistré" in typed("Le rapport", "")
     typed("Le rapport est lu.", "Le rapport")
     assert AuditEntry.objects.filter(action="governance.take_notes").count() == 1
-    opening_and_closing.save_item_notes(item=item, said="Autre texte.")
+    opening_and_closing.save_item_notes(item=item, notes="Autre texte.")
     page = typed("Le rapport est lu. Débat.", "Le rapport est lu.")
     assert "Quelqu’un vient d’écrire ici" in page and "Autre texte." in page
     typed("Débat.", "Le rapport est lu.", ajouter="1")
     item.refresh_from_db()
-    assert item.said == "Autre texte.\nDébat."
+    assert item.notes == "Autre texte.\nDébat."
 
 
 def test_minutes_omit_confidential_content(secretary):
     meeting = held()
     item = meeting.items.get(title="Rapport moral")
-    AgendaItem.objects.filter(pk=item.pk).update(audience="confidential", said="Un litige en cours.")
+    AgendaItem.objects.filter(pk=item.pk).update(audience="confidential", notes="Un litige en cours.")
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    text = paper(secretary, meeting)
+    text = read_minutes(secretary, meeting)
     assert "Point confidentiel" in text and "litige" not in text
 
 
@@ -163,11 +165,11 @@ def test_patient_associations_notes_cannot_be_emptied(secretary):
     emptied = notes(secretary, meeting) | {f"said_{item.pk}": ""}
     assert "notez qui a parlé" in shown(secretary.post(meeting_action_url(meeting, "notes"), emptied))
     item.refresh_from_db()
-    assert item.said == "Personne n’a demandé la parole."
+    assert item.notes == "Personne n’a demandé la parole."
 
 
 def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     first = get_participant(meeting, "Hôpitaux 1")
     answers.record_answer(
         participant=get_participant(meeting, "Hôpitaux 2"), kind="proxy", holder=first, via="link"
@@ -178,54 +180,54 @@ def test_proxy_excluded_from_quorum_is_not_counted_in_minutes(secretary):
     meeting = opened(meeting)
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.save_item_notes(
-        item=meeting.items.get(kind="patients"), said="Personne n’a demandé la parole."
+        item=meeting.items.get(kind="patients"), notes="Personne n’a demandé la parole."
     )
     opening_and_closing.close_without_quorum(meeting=meeting)
     secretary.post(meeting_action_url(meeting, "carence"))
-    text = paper(secretary, meeting)
+    text = read_minutes(secretary, meeting)
     assert "non compté : le porteur n’a pas le droit de vote" in text and "Ensemble 3 0 0" in text
 
 
 def test_secretary_previews_minutes_as_draft_until_they_are_issued(secretary):
     meeting = held()
-    assert "Projet de procès-verbal" in paper(secretary, meeting)
+    assert "Projet de procès-verbal" in read_minutes(secretary, meeting)
     assert "Les membres le lisent aussitôt" in shown(
         secretary.get(meeting_action_url(meeting, "proces-verbal"))
     )
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    assert "Projet" not in paper(secretary, meeting), "it is signed so"
+    assert "Projet" not in read_minutes(secretary, meeting), "it is signed so"
 
 
 def test_concurrent_edits_do_not_silently_overwrite_each_other(secretary):
     meeting = held()
     item = meeting.items.get(title="Rapport moral")
     data = notes(secretary, meeting, **{"Rapport moral": "Mon texte"})
-    opening_and_closing.save_item_notes(item=item, said="Le sien")
+    opening_and_closing.save_item_notes(item=item, notes="Le sien")
     page = secretary.post(meeting_action_url(meeting, "notes"), data)
     assert "pendant que vous écriviez" in shown(page)
     assert "Le sien" in shown(page) and "Mon texte" in shown(page)
     item.refresh_from_db()
-    assert item.said == "Le sien"
+    assert item.notes == "Le sien"
     seen = page.context["form"][f"seen_{item.pk}"].value()
     secretary.post(meeting_action_url(meeting, "notes"), data | {f"seen_{item.pk}": seen})
     item.refresh_from_db()
-    assert item.said == "Mon texte"
+    assert item.notes == "Mon texte"
 
 
 def test_correcting_notes_regenerates_minutes_until_approval(secretary):
     meeting = held()
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
-    assert "Rien à consigner" in paper(secretary, meeting)
+    assert "Rien à consigner" in read_minutes(secretary, meeting)
     secretary.post(
         meeting_action_url(meeting, "notes"),
         notes(secretary, meeting, **{"Budget et cotisations": "Adopté."}),
     )
-    assert "Adopté." in paper(secretary, meeting)
+    assert "Adopté." in read_minutes(secretary, meeting)
     tomorrow = timezone.localdate() + timedelta(days=1)
     refused = secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{tomorrow:%d/%m/%Y}"})
     assert "pas à l’avance" in shown(refused)
     secretary.post(meeting_action_url(meeting, "approuver"), {"on": f"{timezone.localdate():%d/%m/%Y}"})
-    assert "Procès-verbal approuvé le" in paper(secretary, meeting)
+    assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
     assert buttons(secretary, meeting) == []
     assert "n’est pas possible" in shown(secretary.get(meeting_action_url(meeting, "notes"), follow=True))
 
@@ -234,14 +236,16 @@ def test_minutes_changed_during_approval_must_be_reviewed_again(secretary):
     meeting = held()
     secretary.post(meeting_action_url(meeting, "proces-verbal"))
     version_read = secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["read_as"].value()
-    opening_and_closing.save_item_notes(item=meeting.items.get(title="Budget et cotisations"), said="Rejeté.")
+    opening_and_closing.save_item_notes(
+        item=meeting.items.get(title="Budget et cotisations"), notes="Rejeté."
+    )
     data = {"on": f"{timezone.localdate():%d/%m/%Y}", "read_as": version_read}
     assert "vient de changer" in shown(secretary.post(meeting_action_url(meeting, "approuver"), data))
     data["read_as"] = (
         secretary.get(meeting_action_url(meeting, "approuver")).context["form"]["read_as"].value()
     )
     secretary.post(meeting_action_url(meeting, "approuver"), data)
-    assert "Procès-verbal approuvé le" in paper(secretary, meeting)
+    assert "Procès-verbal approuvé le" in read_minutes(secretary, meeting)
 
 
 def test_signed_copy_replaces_generated_minutes(secretary):
@@ -258,7 +262,7 @@ def test_signed_copy_replaces_generated_minutes(secretary):
 
 
 def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secretary):
-    meeting = opened(assembly(each=4))
+    meeting = opened(assembly(per_college=4))
     appoint_chair(meeting, "Hôpitaux 1")
     opening_and_closing.close_without_quorum(meeting=meeting)
     assert buttons(secretary, meeting) == [
@@ -266,7 +270,7 @@ def test_missing_quorum_produces_record_and_suggests_earliest_second_call(secret
         "Convoquer une seconde fois",
     ]
     secretary.post(meeting_action_url(meeting, "carence"))
-    text = paper(secretary, meeting)
+    text = read_minutes(secretary, meeting)
     assert "Procès-verbal de carence" in text and "aucune décision n’a été prise" in text
     assert "Ensemble 8 1 0" in text
 
@@ -300,16 +304,16 @@ def test_second_call_is_offered_when_one_part_lacked_quorum(secretary):
 
 
 def test_printed_convocation_has_agenda_and_proxy_form_if_allowed(secretary):
-    meeting = assembly(each=1, convened=False)
+    meeting = assembly(per_college=1, convened=False)
     agendas.add_item(
         meeting=meeting, title="Siège social", kind="decision", regime="extraordinary", minutes=20
     )
-    text = read(secretary.get(meeting_action_url(meeting, "paper")).content).words
+    text = read(secretary.get(meeting_action_url(meeting, "read_minutes")).content).words
     assert "Décisions extraordinaires 1. Siège social – Décision, 20 min" in text
     assert "Je soussigné(e)" in text and "Bon pour pouvoir" in text
     meeting.rule_set.proxy_cap = 0
     meeting.rule_set.save()
-    text = read(secretary.get(meeting_action_url(meeting, "paper")).content).words
+    text = read(secretary.get(meeting_action_url(meeting, "read_minutes")).content).words
     assert "n’admettent pas de pouvoir" in text and "soussigné" not in text
 
 
@@ -330,14 +334,14 @@ def test_board_minutes_omit_irrelevant_content(secretary):
     )
     ballots.cancel_ballot(ballot=cancelled, because="Une page manque.")
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
-    minutes_text = paper(secretary, meeting)
+    minutes_text = read_minutes(secretary, meeting)
     assert "Représentés Ensemble 2 1 0" in minutes_text
     assert "Membre Présence Paul Petit, présidence" in minutes_text
     assert "Sans décision • À main levée : vote annulé (Une page manque)." in minutes_text
 
 
 def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
-    meeting = sitting(each=2)
+    meeting = sitting(per_college=2)
     by_hand(meeting, hands(for_=4), "Le siège reste à Toulouse.")
     attendance.record_departure(participant=get_participant(meeting, "Libéraux 2"))
     by_hand(meeting, hands(for_=2), "La cotisation augmente.")
@@ -346,7 +350,7 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
         item=meeting.items.create(title="Informations", kind="information", order=0)
     )
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
-    text = paper(secretary, meeting)
+    text = read_minutes(secretary, meeting)
     assert "quorum" not in text.split("Informations")[1].split("2. ")[0]
     first, second = text.split("Le siège reste à Toulouse.")[1].split("La cotisation augmente.")
     assert "quorum" not in first and "Le quorum est atteint : 3 sur 4 membres qui votent" in second
@@ -356,7 +360,7 @@ def test_vote_shows_quorum_and_voter_count_only_when_they_differ(secretary):
 
 def test_minutes_show_departure_time_of_proxy_holder(secretary):
     """One proxy is transferred, one is not, and the giver of the third arrives late."""
-    meeting = assembly(each=6)
+    meeting = assembly(per_college=6)
     leaver, remaining_holder = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     for giver, holder in (("Hôpitaux 3", leaver), ("Hôpitaux 4", leaver), ("Hôpitaux 5", remaining_holder)):
         answers.record_answer(
@@ -369,7 +373,7 @@ def test_minutes_show_departure_time_of_proxy_holder(secretary):
     proxies.transfer_proxies(meeting=meeting, to={get_participant(meeting, "Hôpitaux 4"): remaining_holder})
     attendance.record_arrival(participant=get_participant(meeting, "Hôpitaux 5"))
     secretary.post(meeting_action_url(closed(reload_meeting(meeting)), "proces-verbal"))
-    text = re.sub(r"\d+ h( \d\d)?", "19 h", paper(secretary, meeting))
+    text = re.sub(r"\d+ h( \d\d)?", "19 h", read_minutes(secretary, meeting))
     assert "Hôpitaux 3 Hôpitaux 1 jusqu’à 19 h Hôpitaux 4 Hôpitaux 1 jusqu’à 19 h, puis" in text
     assert "puis Hôpitaux 2 à partir de 19 h Hôpitaux 5 Hôpitaux 2 jusqu’à 19 h" in text
     assert "Hôpitaux 6 3 2" in text

@@ -51,12 +51,12 @@ def test_suggested_second_call_date_is_earliest_valid_date(ahead, notice_days, d
 
 
 def test_a_quarter_of_the_members_may_call_a_meeting_and_one_less_may_not():
-    def said(requesters, rules):
-        return get_convener_error("members", rules, requesters=requesters, members=57)
+    def get_error(requester_count, rules):
+        return get_convener_error("members", rules, requester_count=requester_count, members=57)
 
-    assert said(15, RuleSet()) is None
-    assert "15 sur 57" in said(14, RuleSet())
-    assert "ne laissent pas les membres" in said(57, RuleSet(callers_numerator=0))
+    assert get_error(15, RuleSet()) is None
+    assert "15 sur 57" in get_error(14, RuleSet())
+    assert "ne laissent pas les membres" in get_error(57, RuleSet(callers_numerator=0))
 
 
 @pytest.mark.django_db

@@ -87,7 +87,7 @@ def hold_round(election, choices):
         cast(ballot, elector, candidates)
     ballots.close_phone_voting(ballot=ballot)
     ballot = counting.close_without_manual_count(ballot=ballot)
-    assert recount(ballot.sheet)[1] == []
+    assert recount(ballot.result_sheet)[1] == []
     return ballot
 
 
@@ -177,7 +177,7 @@ def test_second_round_offers_only_the_open_office_and_a_tie_fills_it(meeting):
     dumas, even = (stand(election, name, "Trésorerie") for name in ("Dumas", "Even"))
     hold_round(election, [[adam, dumas], [adam, dumas], [adam, even], [blanc, even], [blanc]])
     second = hold_round(election, [[dumas], [dumas], [even], [even], []])
-    assert (second.options, second.most) == ([str(dumas.pk), str(even.pk)], 1)
+    assert (second.options, second.max_choices) == ([str(dumas.pk), str(even.pk)], 1)
     counting.choose_among_tied(ballot=second, candidate=even, because="bénéfice de l’âge")
     assert proclaim(election) == {"Secrétariat": "Adam", "Trésorerie": "Even"}
 
@@ -232,7 +232,7 @@ def test_office_that_somebody_held_can_be_opened_to_candidates_of_every_college(
     data = {
         "label": office.label,
         "office": office.office,
-        "votes": "on",
+        "has_vote": "on",
         "start_on": "03/01/2022",
         "order": 0,
     }

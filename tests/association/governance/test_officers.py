@@ -162,7 +162,7 @@ def test_meeting_opened_before_any_arrival_needs_a_chair_to_vote_and_to_close(me
     opening_and_closing.start_agenda_item(item=meeting.items.filter(kind="decision").first())
     with pytest.raises(BusinessRuleError, match="qui préside"):
         by_hand(reload_meeting(meeting), hands(2))
-    opening_and_closing.save_item_notes(item=meeting.items.get(kind="patients"), said="Personne.")
+    opening_and_closing.save_item_notes(item=meeting.items.get(kind="patients"), notes="Personne.")
     with pytest.raises(BusinessRuleError, match="qui préside"):
         opening_and_closing.close_meeting(meeting=meeting)
 

@@ -13,7 +13,7 @@ from association.governance.meetings.services.participants import (
     get_representatives_by_participant,
     sync_participants,
 )
-from association.governance.models import Answer, Body, CollegeVoices, Mandate, TypeVoices
+from association.governance.models import Answer, Body, CollegeVoteWeight, Mandate, TypeVoteWeight
 from association.membership.models import College, DuesSettings
 from association.membership.representatives.models import Representative
 from association.membership.services import memberships
@@ -70,7 +70,7 @@ def test_member_who_signed_agreement_but_not_charter_is_not_convened():
 
     memberships.sign_text(membership=incomplete_membership, text=charter, **signature)
     meeting = opened(meeting)
-    assert get_participant(meeting, "Sans la charte").votes, "it signed before the day: it votes"
+    assert get_participant(meeting, "Sans la charte").has_vote, "it signed before the day: it votes"
 
 
 def test_roll_refresh_keeps_answers_and_removes_vote_of_former_member():
@@ -82,12 +82,14 @@ def test_roll_refresh_keeps_answers_and_removes_vote_of_former_member():
     member(College.objects.get(name="Libéraux"), "Arrivé depuis")
     meeting = opened(meeting)
     suspended = get_participant(meeting, "Hôpitaux 1")
-    assert not suspended.votes and suspended.answers.get().kind == "present"
-    assert get_participant(meeting, "Hôpitaux 2").votes and get_participant(meeting, "Arrivé depuis").votes
+    assert not suspended.has_vote and suspended.answers.get().kind == "present"
+    assert (
+        get_participant(meeting, "Hôpitaux 2").has_vote and get_participant(meeting, "Arrivé depuis").has_vote
+    )
 
     memberships.reinstate(membership=membership, on=timezone.localdate())
     sync_participants(meeting)
-    assert get_participant(meeting, "Hôpitaux 1").votes
+    assert get_participant(meeting, "Hôpitaux 1").has_vote
 
 
 def test_reinstated_member_regains_vote_after_roll_refresh(secretary):
@@ -95,19 +97,19 @@ def test_reinstated_member_regains_vote_after_roll_refresh(secretary):
     membership = get_participant(meeting, "Hôpitaux 1").organisation.memberships.get()
     memberships.suspend(membership=membership, on=timezone.localdate(), reason="Ne répond plus")
     secretary.post(meeting_action_url(meeting, "nouveaux"))
-    assert not get_participant(meeting, "Hôpitaux 1").votes
+    assert not get_participant(meeting, "Hôpitaux 1").has_vote
     memberships.reinstate(membership=membership, on=timezone.localdate())
     assert "le droit de vote de certains n’est plus le même" in get_meeting_detail(secretary, meeting)
     assert "devient celui du registre : Hôpitaux 1" in shown(
         secretary.get(meeting_action_url(meeting, "nouveaux"))
     )
     secretary.post(meeting_action_url(meeting, "nouveaux"))
-    assert get_participant(meeting, "Hôpitaux 1").votes
+    assert get_participant(meeting, "Hôpitaux 1").has_vote
     assert "Le registre a changé" not in get_meeting_detail(secretary, meeting)
 
 
 def test_deputy_is_convened_when_holder_has_left(secretary):
-    meeting = assembly(each=1)
+    meeting = assembly(per_college=1)
     participant = get_participant(meeting, "Hôpitaux 1")
     create_deputy(participant.organisation)
     answers.record_answer(participant=participant, kind="present", via=Answer.Via.LINK)
@@ -135,13 +137,13 @@ def test_successor_in_seat_represents_own_organisation():
 def test_arrears_remove_vote_with_reason_if_statutes_require():
     debtor = called(due_on=date(2026, 3, 31)).membership.organisation
     meeting = create_draft_meeting(bodies()[Body.Kind.ASSEMBLY])
-    assert [participant.votes for participant in build_participants(meeting)] == [True]
+    assert [participant.has_vote for participant in build_participants(meeting)] == [True]
     DuesSettings.objects.update(arrears_suspend_vote=True, article="Article 8")
     (participant,) = build_participants(meeting)
     assert (
         participant.organisation == debtor
-        and not participant.votes
-        and "Article 8" in participant.no_vote_because
+        and not participant.has_vote
+        and "Article 8" in participant.no_vote_reason
     )
 
 
@@ -149,22 +151,22 @@ def test_advisory_college_is_convened_without_vote_unless_rules_grant_one():
     advisory_college = college("Partenaires", voting_right=College.VotingRight.ADVISORY)
     member(advisory_college, "Registre des cancers")
     meeting = create_draft_meeting(bodies()[Body.Kind.ASSEMBLY])
-    assert [participant.voices for participant in build_participants(meeting)] == [0]
-    CollegeVoices.objects.create(rule_set=meeting.rule_set, college=advisory_college, voices=2)
-    assert [participant.voices for participant in build_participants(meeting)] == [2]
+    assert [participant.vote_weight for participant in build_participants(meeting)] == [0]
+    CollegeVoteWeight.objects.create(rule_set=meeting.rule_set, college=advisory_college, vote_weight=2)
+    assert [participant.vote_weight for participant in build_participants(meeting)] == [2]
 
 
 def test_organisation_type_weight_overrides_college_weight():
     hospital = OrganisationType.objects.create(code="essai-chu", label="CHU d’essai", family="facility")
-    voting, advising = college("Hôpitaux"), college("Partenaires", voting_right="advisory")
-    for member_college, name in ((voting, "CHU 1"), (voting, "Clinique 1"), (advising, "CHU 2")):
+    voting, advisory_members = college("Hôpitaux"), college("Partenaires", voting_right="advisory")
+    for member_college, name in ((voting, "CHU 1"), (voting, "Clinique 1"), (advisory_members, "CHU 2")):
         Organisation.objects.filter(pk=member(member_college, name).pk).update(
             type=None if name.startswith("Clinique") else hospital
         )
     meeting = create_draft_meeting(bodies()[Body.Kind.ASSEMBLY])
-    TypeVoices.objects.create(rule_set=meeting.rule_set, type=hospital, voices=4)
+    TypeVoteWeight.objects.create(rule_set=meeting.rule_set, type=hospital, vote_weight=4)
     votes_by_member = {
-        str(participant.organisation): participant.voices for participant in build_participants(meeting)
+        str(participant.organisation): participant.vote_weight for participant in build_participants(meeting)
     }
     assert votes_by_member == {"CHU 1": 4, "Clinique 1": 1, "CHU 2": 0}
 
@@ -176,7 +178,7 @@ def test_board_convenes_seats_held_on_meeting_day():
     college_seat, ex_officio, advisory, expiring = (
         seat(board, "Siège 1", hospitals),
         seat(board, "Présidence de la CRSA", order=1),
-        seat(board, "Direction", votes=False, order=2),
+        seat(board, "Direction", has_vote=False, order=2),
         seat(board, "Siège 2", hospitals, order=3),
     )
     deputy, today = create_deputy(chu), timezone.localdate()
@@ -186,7 +188,9 @@ def test_board_convenes_seats_held_on_meeting_day():
     mandate(expiring, organisation=chu, start_on=today, end_on=today + timedelta(days=10))
     meeting = create_draft_meeting(board, in_days=20)
     participants = build_participants(meeting)
-    assert [(participant.seat, participant.voices, participant.college) for participant in participants] == [
+    assert [
+        (participant.seat, participant.vote_weight, participant.college) for participant in participants
+    ] == [
         (college_seat, 1, hospitals),
         (ex_officio, 1, None),
         (advisory, 0, None),

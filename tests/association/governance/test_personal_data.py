@@ -40,7 +40,7 @@ def test_erasure_vacates_seat_and_anonymises_past_mandates():
     past_mandate.refresh_from_db()
     assert (past_mandate.end_on, Mandate.objects.count()) == (today(), 1)
     assert str(past_mandate.person).startswith("Personne effacée")
-    assert not Participant.objects.filter(guest=True).exists()
+    assert not Participant.objects.filter(is_guest=True).exists()
     assert meeting.participants.get().person is None
 
 

@@ -45,15 +45,15 @@ def test_college_counts_add_up_to_the_total(room, rule, proxy_rule):
         assert getattr(result.whole, part) == sum(
             getattr(college_count, part) for college_count in result.colleges.values()
         )
-    voting = [member.voices for member in room[0] if member.voices]
-    assert result.whole.entitled == (sum(voting) if rule.by_voices else len(voting))
+    voting = [member.vote_weight for member in room[0] if member.vote_weight]
+    assert result.whole.entitled == (sum(voting) if rule.by_weight else len(voting))
 
 
 @given(oracle.shares, st.integers(0, 10_000))
 def test_fractional_threshold_is_reached_at_exact_count(share, whole):
     """The threshold is compared with the exact fraction, without rounding."""
     exact = Fraction(share.numerator, share.denominator) * whole
-    minimum = share.least(whole)
+    minimum = share.get_minimum(whole)
     assert minimum - 1 <= exact < minimum if share.strict else minimum - 1 < exact <= minimum
     assert share.reached(minimum, whole) and not share.reached(minimum - 1, whole)
 
@@ -61,7 +61,7 @@ def test_fractional_threshold_is_reached_at_exact_count(share, whole):
 def test_quorum_of_half_plus_one_is_computed_and_explained():
     """The commonest quorum of French associations."""
     half = Share(1, 2, strict=True)
-    assert [half.least(number) for number in (156, 157, 2, 1)] == [79, 79, 2, 1]
+    assert [half.get_minimum(number) for number in (156, 157, 2, 1)] == [79, 79, 2, 1]
     present = [f"H{rank}" for rank in range(78)]
     assert "78 sur 156 membres qui votent (78 présents, 0 représenté)" in read(
         meeting(156), present, rule=QuorumRule(half)
@@ -100,7 +100,7 @@ def test_explanation_figures_add_up():
 
 
 @pytest.mark.parametrize(
-    ("members", "present", "rule", "said"),
+    ("members", "present", "rule", "expected"),
     [
         (
             meeting(1),
@@ -111,7 +111,7 @@ def test_explanation_figures_add_up():
         (
             meeting(4, voices=3),
             ["H0"],
-            QuorumRule(Share(1, 2), by_voices=True),
+            QuorumRule(Share(1, 2), by_weight=True),
             "3 voix sur 12 (3 présentes, 0 représentée)"
             " · il en faut 6 (au moins la moitié de 12), il en manque 3",
         ),
@@ -141,5 +141,5 @@ def test_explanation_figures_add_up():
         (meeting(3, voices=0), ["H0"], QUARTER, "personne n’a le droit de vote"),
     ],
 )
-def test_explanation_wording_for_each_kind_of_quorum_rule(members, present, rule, said):
-    assert read(members, present, rule=rule).startswith(f"{said} · règles, version 3")
+def test_explanation_wording_for_each_kind_of_quorum_rule(members, present, rule, expected):
+    assert read(members, present, rule=rule).startswith(f"{expected} · règles, version 3")

@@ -84,7 +84,7 @@ def test_minutes_approved_late_get_the_number_reserved_for_their_meeting(secreta
     assert "gardé pour ce qui s’est tenu avant : mercredi 4 juin 2025 et jeudi 4 septembre 2025" in page
     for month in (12, 6):
         minutes.approve_minutes(meeting=meetings_by_month[month], on=today())
-    assert [str(register_entry) for register_entry in RegisterEntry.objects.order_by("place")] == [
+    assert [str(register_entry) for register_entry in RegisterEntry.objects.order_by("position")] == [
         "AG 2025-3",
         "AG 2025-1",
     ]

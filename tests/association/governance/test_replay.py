@@ -7,7 +7,7 @@ import pytest
 from association.governance.bodies.services import statutes
 from association.governance.bodies.services.replay import replay_meetings
 from association.governance.meetings.services import attendance, opening_and_closing, proxies
-from association.governance.models import Answer, CollegeVoices, Meeting, Presence, RuleSet
+from association.governance.models import Answer, CollegeVoteWeight, Meeting, Presence, RuleSet
 from association.membership.models import College
 from tests.association.governance.making import (
     assembly,
@@ -121,9 +121,9 @@ def test_replay_names_only_the_items_that_would_have_lacked_quorum():
 def test_replay_applies_other_vote_weights_and_remote_attendance_rules():
     meeting = held(assembly(), "Hôpitaux 1", "Libéraux 1")
     create_draft_rules(meeting)
-    CollegeVoices.objects.filter(college=College.objects.get(name="Libéraux")).update(voices=0)
+    CollegeVoteWeight.objects.filter(college=College.objects.get(name="Libéraux")).update(vote_weight=0)
     assert "1 sur 4 membres qui votent, il en faut 1" in verdict(meeting)[1]
-    CollegeVoices.objects.update(voices=1)
+    CollegeVoteWeight.objects.update(vote_weight=1)
     Presence.objects.filter(participant=get_participant(meeting, "Libéraux 1")).update(remote=True)
     assert verdict(meeting, remote_attendance=True)[0] == "same"
     assert verdict(meeting, remote_attendance=False)[0] == "lost"
@@ -135,7 +135,7 @@ def test_replay_reports_why_something_cannot_be_replayed():
     assert verdict(meeting, quorum=(1, 3))[0] == "lost", "the totals of the stamp are enough for a share"
     tone, text = verdict(meeting, proxy_cap=1)
     assert tone == "unknown" and "du constat (2 sur 8) restent les totaux" in text
-    meeting.stamps.all().delete()
+    meeting.quorum_records.all().delete()
     assert "Aucun constat de quorum" in verdict(meeting)[1]
 
 
@@ -151,10 +151,10 @@ def test_replay_reports_missed_notice_under_longer_notice_period():
 
 @pytest.mark.slow
 def test_replay_query_count_does_not_grow_with_members_or_meetings(django_assert_num_queries):
-    meeting = held(assembly(each=2), "Hôpitaux 1")
+    meeting = held(assembly(per_college=2), "Hôpitaux 1")
     draft_rules = create_draft_rules(meeting, quorum=(1, 3))
     with django_assert_num_queries(10):
         replay_meetings(meeting.body, draft_rules)
-    held(assembly(colleges=("Usagers", "3C"), each=6), "Usagers 1", "3C 1")
+    held(assembly(colleges=("Usagers", "3C"), per_college=6), "Usagers 1", "3C 1")
     with django_assert_num_queries(10):
         assert len(replay_meetings(meeting.body, draft_rules)) == 2

@@ -9,7 +9,7 @@ from association.governance.meetings.services import attendance, minutes, proxie
 from association.governance.votes.redo_result import recount
 from association.governance.votes.rules.tallies import AGAINST
 from association.governance.votes.services import ballots, corrections, counting, roll_call
-from association.governance.votes.services.roll_call_answers import tell_noted_answers
+from association.governance.votes.services.roll_call_answers import notify_proxy_givers
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from tests import factories
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.django_db
 
 
 def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary):
-    meeting = sitting(each=3)
+    meeting = sitting(per_college=3)
     ballot = ballots.open_ballot(resolution=resolution(meeting), by_phone=True)
     votes(ballot, meeting, "Hôpitaux 1", AGAINST)
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
@@ -56,7 +56,7 @@ def test_roll_call_combines_with_phone_votes_and_is_listed_in_minutes(secretary)
     answers(pour=elector("Hôpitaux 3"))
     assert "Adoptée : 3 voix pour, 1 contre, 1 abstention" in read(answers(fin="1"))
     assert "rien n’est noté" in read(answers(pour=elector("Hôpitaux 1")))
-    assert recount(again_(ballot).sheet)[1] == []
+    assert recount(again_(ballot).result_sheet)[1] == []
     minutes.draft_minutes(meeting=closed(reload_meeting(meeting)))
     text = read_pdf(secretary.get(meeting_action_url(meeting, "minutes")).getvalue()).words
     for expected in (
@@ -91,7 +91,7 @@ def test_phone_vote_overrides_vote_entered_at_console(secretary):
     roll_call_url = f"{console_url(meeting, 'roll_call')}?scrutin={ballot.pk}"
     electors = ballot.electors.filter(participant=get_participant(meeting, "Hôpitaux 1"))
     secretary.post(roll_call_url, {"contre": electors.get().pk})
-    assert electors.get().by_call
+    assert electors.get().by_roll_call
     votes(ballot, meeting, "Hôpitaux 1", AGAINST)
     secretary.post(roll_call_url, {"pour": electors.get().pk})
     assert electors.get().choice == [AGAINST]
@@ -143,9 +143,9 @@ def test_voter_is_emailed_when_vote_is_changed_without_their_knowledge(site, how
 
 def get_vote_notifications(participant, ballot):
     """Run the notification task (twice, as a retry would) and return the texts sent to a participant."""
-    assert DBTaskResult.objects.filter(task_path__endswith="tell_noted_answers").exists()
+    assert DBTaskResult.objects.filter(task_path__endswith="notify_proxy_givers").exists()
     for _ in range(2):
-        tell_noted_answers.call(ballot.pk)
+        notify_proxy_givers.call(ballot.pk)
     sent = mailed(participant.person.preferred_email)
     return [
         " ".join(message.text.split()) for message in sent if message.subject.startswith("Un vote est noté")

@@ -9,7 +9,7 @@ from tests.association.governance.making import assembly, get_participant, opene
 
 
 def test_suspension_at_opening_notifies_member_and_its_proxy_givers(db):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     memberships.suspend(membership=holder.organisation.memberships.get(), on=timezone.localdate(), reason="?")
@@ -22,7 +22,7 @@ def test_suspension_at_opening_notifies_member_and_its_proxy_givers(db):
 
 
 def test_giver_is_notified_when_proxy_holder_changes_college(db):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     meeting.participants.filter(pk=holder.pk).update(college=get_participant(meeting, "Libéraux 1").college)

@@ -68,7 +68,7 @@ def test_seat_status(held, stands):
 
 
 def test_seat_is_orphaned_when_holder_left_organisation():
-    assert get_seat_status([Term(1, HOLDER, FIRST)], DAYS[10], belongs=False) == SeatStatus.ORPHANED
+    assert get_seat_status([Term(1, HOLDER, FIRST)], DAYS[10], is_affiliated=False) == SeatStatus.ORPHANED
 
 
 def test_meeting_representative_is_holder_on_meeting_day(board):
@@ -106,9 +106,7 @@ def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):
     give_mandate(orphan, clinic, factories.person())
     give_mandate(without_member, suspended)
     memberships.suspend(membership=suspended.memberships.get(), on=date(2026, 2, 2), reason="Essai")
-    statuses = [
-        (status.seat.label, status.standing) for status in seat_status.get_seats_needing_attention(DAY)
-    ]
+    statuses = [(status.seat.label, status.status) for status in seat_status.get_seats_needing_attention(DAY)]
     assert statuses == [
         ("Orphelin", SeatStatus.ORPHANED),
         ("Sans membre", SeatStatus.ORPHANED),
@@ -116,7 +114,9 @@ def test_seats_needing_attention_have_reason_and_are_sorted_by_urgency(board):
         ("Vide", SeatStatus.VACANT),
         ("Bientôt", SeatStatus.EXPIRING),
     ]
-    reasons = {status.seat.label: status.why for status in seat_status.get_seats_needing_attention(DAY)}
+    reasons = {
+        status.seat.label: status.explanation for status in seat_status.get_seats_needing_attention(DAY)
+    }
     assert "n’a plus de lien avec Clinique" in reasons["Orphelin"]
     assert "Parti n’est plus membre" in reasons["Sans membre"]
     assert reasons["Bientôt"] == "jusqu’au 2 juin 2026", "people read the last day, included"
@@ -126,7 +126,7 @@ def test_bulk_seat_creation_continues_numbering(board):
     hospitals, patients = college("Hôpitaux"), college("Usagers", voting_right="advisory")
     create_seats(body=board, numbers={hospitals: 50, patients: 6}, start_on=BEGUN)
     assert board.seats.count() == 56
-    assert list(board.seats.filter(votes=False).values_list("college__name", flat=True)) == ["Usagers"] * 6
+    assert list(board.seats.filter(has_vote=False).values_list("college__name", flat=True)) == ["Usagers"] * 6
     mandates.close_seat(seat=board.seats.get(label="Siège 56"), on=date(2024, 1, 1))
     (new_seat,) = create_seats(body=board, numbers={hospitals: 1}, start_on=BEGUN)
     assert new_seat.label == "Siège 57"
@@ -159,7 +159,7 @@ def test_seat_is_orphaned_only_after_holder_affiliation_ends(board):
     give_mandate(seat(board, college=hospitals), clinic, doctor)
     assert seat_status.get_seats_needing_attention() == []
     Affiliation.objects.filter(person=doctor).update(end_on=date(2026, 1, 1))
-    assert [status.standing for status in seat_status.get_seats_needing_attention()] == [SeatStatus.ORPHANED]
+    assert [status.status for status in seat_status.get_seats_needing_attention()] == [SeatStatus.ORPHANED]
 
 
 def test_seat_whose_deputy_left_needs_attention(board):
@@ -168,5 +168,5 @@ def test_seat_whose_deputy_left_needs_attention(board):
     give_mandate(board_seat, clinic)
     deputy = give_mandate(board_seat, clinic, factories.person(last_name="Parti"), kind="deputy")
     (status,) = seat_status.get_seats_needing_attention()
-    assert (status.standing, status.lost) == (SeatStatus.ORPHANED, deputy)
-    assert status.why == "Dominique Parti n’a plus de lien avec Clinique"
+    assert (status.status, status.invalid_mandate) == (SeatStatus.ORPHANED, deputy)
+    assert status.explanation == "Dominique Parti n’a plus de lien avec Clinique"

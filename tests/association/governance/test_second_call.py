@@ -59,9 +59,9 @@ def decided_by(meeting):
 def test_decisions_made_before_quorum_was_lost_remain_valid(secretary):
     meeting = held("Hôpitaux 1", "Hôpitaux 2")
     take_up(meeting, "Rapport moral")
-    opening_and_closing.save_item_notes(item=meeting.items.get(title="Rapport moral"), said="Adopté.")
+    opening_and_closing.save_item_notes(item=meeting.items.get(title="Rapport moral"), notes="Adopté.")
     take_up(meeting, "Programme de travail")
-    opening_and_closing.save_item_notes(item=meeting.items.get(kind="patients"), said="La Ligue a parlé.")
+    opening_and_closing.save_item_notes(item=meeting.items.get(kind="patients"), notes="La Ligue a parlé.")
     with pytest.raises(BusinessRuleError, match="Le quorum est atteint"):
         opening_and_closing.close_without_quorum(meeting=meeting)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
@@ -121,11 +121,11 @@ def test_only_delay_of_carried_over_items_applies():
     meeting = opening_and_closing.close_without_quorum(meeting=opened(meeting))
     with pytest.raises(BusinessRuleError, match="au plus tôt"):
         call_again(meeting)
-    other = without_quorum_of(meeting.body)
+    other = hold_meeting_without_quorum(meeting.body)
     assert call_again(other).is_second_call
 
 
-def without_quorum_of(body):
+def hold_meeting_without_quorum(body):
     meeting = create_draft_meeting(body)
     convocation.convene(meeting=meeting)
     return opening_and_closing.close_without_quorum(meeting=opened(meeting))
@@ -186,7 +186,7 @@ def test_later_departure_does_not_change_recorded_quorum_of_item():
     item = meeting.items.get(title="Rapport moral")
     opening_and_closing.start_agenda_item(item=item)
     attendance.record_departure(participant=get_participant(meeting, "Hôpitaux 1"))
-    (stamp,) = item.stamps.all()
+    (stamp,) = item.quorum_records.all()
     assert stamp.reached and stamp.present == 2
 
     closed(meeting)

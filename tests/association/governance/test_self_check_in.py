@@ -62,7 +62,7 @@ def test_room_code_checks_member_in_and_voids_their_proxy(client, meeting):
         assert "Vous êtes noté présent" in arrives(client, path, f"{code[:3]} {code[3:]}")
     presence = Presence.objects.get()
     assert presence.person == get_participant(meeting, "Hôpitaux 1").person and not presence.remote
-    assert Proxy.objects.get().end == Proxy.End.GIVER_CAME
+    assert Proxy.objects.get().end_reason == Proxy.EndReason.GIVER_CAME
     assert warnings_to(presence.person) == ["Un pouvoir est donné"], "only the proxy that staff noted"
     assert "son départ se note à l’accueil" in shown(client.post(path, {"act": "leave"}))
     client.force_login(create_account_for(presence.person))

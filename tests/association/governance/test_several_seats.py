@@ -64,9 +64,9 @@ def test_person_on_two_seats_has_one_convocation_one_roll_entry_and_one_vote(bod
 
 
 def test_person_with_an_advisory_office_and_a_voting_seat_keeps_the_vote(body, castan):
-    mandate(seat(body, "Présidence d’honneur", office="president", votes=False), castan)
+    mandate(seat(body, "Présidence d’honneur", office="president", has_vote=False), castan)
     participants = build_participants(create_draft_meeting(body))
-    assert [participant.voices for participant in participants if participant.person == castan] == [1]
+    assert [participant.vote_weight for participant in participants if participant.person == castan] == [1]
 
 
 def test_second_seat_after_convocation_keeps_first_roll_entry_and_its_proxy(body, castan):
@@ -127,7 +127,7 @@ def test_person_who_moved_to_another_seat_attends_for_the_new_one(body, castan):
 
 
 def test_representative_of_two_members_counts_for_each_at_a_general_assembly():
-    meeting = move_start_to_now(assembly(each=2))
+    meeting = move_start_to_now(assembly(per_college=2))
     first, second = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     Representative.objects.filter(organisation=second.organisation).update(person=first.person)
     for participant in (first, second):

@@ -32,15 +32,17 @@ def plans(draw):
     return roll, answers, proxies, rule, proxy_rule
 
 
-def held(roll, arrivals, standing, rule, proxy_rule):
+def held(roll, arrivals, active_proxies, rule, proxy_rule):
     """Return the actual quorum: each arrival ends that member's proxy, then blank proxies are assigned."""
     for member_key in arrivals:
-        standing = [proxy for proxy in standing if proxy.giver != member_key]
+        active_proxies = [proxy for proxy in active_proxies if proxy.giver != member_key]
     assigned = choose_blank_proxy_holders(
-        {member.key: member for member in roll}, arrivals, standing, proxy_rule
+        {member.key: member for member in roll}, arrivals, active_proxies, proxy_rule
     )
-    standing = [GivenProxy(proxy.giver, assigned.get(proxy.giver, proxy.holder)) for proxy in standing]
-    return compute_quorum(roll, arrivals, standing, rule=rule, proxies=proxy_rule)
+    active_proxies = [
+        GivenProxy(proxy.giver, assigned.get(proxy.giver, proxy.holder)) for proxy in active_proxies
+    ]
+    return compute_quorum(roll, arrivals, active_proxies, rule=rule, proxies=proxy_rule)
 
 
 @given(plans(), st.randoms(use_true_random=False))
@@ -69,7 +71,7 @@ def test_suggested_calls_reach_quorum_without_duplicates_or_attendees(plan):
     roll, answers, proxies, rule, proxy_rule = plan
     to_call = forecast_quorum(roll, answers, proxies, rule=rule, proxies=proxy_rule).to_call
     attending = [key for key, kind in answers.items() if kind in ATTENDING_ANSWERS]
-    if any(member.voices for member in roll):
+    if any(member.vote_weight for member in roll):
         assert held(roll, attending + to_call, proxies, rule, proxy_rule).reached
     assert len(set(to_call)) == len(to_call) and not set(to_call) & set(attending)
 
@@ -82,9 +84,11 @@ def test_suggested_call_list_is_minimal(plan):
     across colleges are skipped when the quorum is per college or counts votes.
     """
     roll, answers, proxies, rule, proxy_rule = plan
-    roll = [replace(member, voices=VOICES[member.college] if member.voices else 0) for member in roll]
+    roll = [
+        replace(member, vote_weight=VOICES[member.college] if member.vote_weight else 0) for member in roll
+    ]
     answers = {key: kind for key, kind in answers.items() if kind in ATTENDING_ANSWERS}
-    if not proxy_rule.same_college and (rule.per_college or rule.by_voices):
+    if not proxy_rule.same_college and (rule.per_college or rule.by_weight):
         return
     to_call = forecast_quorum(roll, answers, proxies, rule=rule, proxies=proxy_rule).to_call
     unanswered = [member.key for member in roll if member.key not in answers]

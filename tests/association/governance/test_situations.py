@@ -13,12 +13,12 @@ from association.governance.votes.rules.elections import absolute_majority
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule
 from association.governance.votes.rules.seat_allocation import ElectionMethod, allocate_seats
 from association.governance.votes.rules.secrecy import get_publishable_tallies
-from association.governance.votes.rules.tallies import AGAINST, FOR, Tally, Urn, sum_tallies
+from association.governance.votes.rules.tallies import AGAINST, FOR, BallotBox, Tally, sum_tallies
 
-SHARES = [Share(*one) for one in [(1, 2), (1, 2, True), (1, 3), (2, 3), (1, 4), (3, 4), (1, 10), (1, 1)]]
-QUORUMS = {str(QuorumRule(one, by_voices=voices)): one for one in SHARES for voices in (False, True)}
+SHARES = [Share(*share) for share in [(1, 2), (1, 2, True), (1, 3), (2, 3), (1, 4), (3, 4), (1, 10), (1, 1)]]
+QUORUMS = {str(QuorumRule(share, by_weight=voices)): share for share in SHARES for voices in (False, True)}
 MAJORITIES = {
-    str(rule): rule for one in SHARES for base in MajorityBase for rule in [MajorityRule(one, base)]
+    str(rule): rule for share in SHARES for base in MajorityBase for rule in [MajorityRule(share, base)]
 }
 OUTCOMES = {"adoptée": Outcome.ADOPTED, "rejetée": Outcome.REJECTED, "à départager": Outcome.TIED}
 METHODS = {
@@ -74,7 +74,7 @@ def test_quorum_matches_worked_example(case):
     share_text, _, option = case["Il faut"].partition(", ")
     rule = QuorumRule(
         QUORUMS.get(share_text.removesuffix(" des voix"), Share(0, 1)),
-        by_voices=share_text.endswith(" des voix"),
+        by_weight=share_text.endswith(" des voix"),
         per_college=option == "et dans chaque collège",
         in_person=option == "sans les pouvoirs",
     )
@@ -116,10 +116,14 @@ def test_election_result_matches_worked_example(case):
 @pytest.mark.parametrize("case", table("Le scrutin secret où l’on n’a pas le même nombre de voix"))
 def test_published_weighted_secret_vote_matches_worked_example(case):
     for_, against = weights(case["Pour"]), weights(case["Contre"])
-    urns = [Urn("", voices, for_.get(voices, 0) + against.get(voices, 0)) for voices in {**for_, **against}]
-    cast = [{FOR: for_.get(urn.voices, 0), AGAINST: against.get(urn.voices, 0)} for urn in urns]
+    boxes = [
+        BallotBox("", voices, for_.get(voices, 0) + against.get(voices, 0)) for voices in {**for_, **against}
+    ]
+    cast = [{FOR: for_.get(box.vote_weight, 0), AGAINST: against.get(box.vote_weight, 0)} for box in boxes]
     published = get_publishable_tallies(
-        urns, [Tally(urn.heads, 0, 0, votes) for urn, votes in zip(urns, cast, strict=True)]
+        boxes, [Tally(box.elector_count, 0, 0, votes) for box, votes in zip(boxes, cast, strict=True)]
     )
     votes = sum_tallies(*zip(*published, strict=True))[1] if published else None
-    assert (f"{votes.of(FOR)} pour, {votes.of(AGAINST)} contre" if votes else "rien") == case["Publié"]
+    assert (f"{votes.get_votes(FOR)} pour, {votes.get_votes(AGAINST)} contre" if votes else "rien") == case[
+        "Publié"
+    ]

@@ -33,14 +33,14 @@ def get_rule_sentences(rules=None, decisions=None, voices=(), **about):
          "jour."),
         ("callers", {}, "La séance est convoquée par la présidence, par le conseil d’administration ou par "
          "un quart des membres."),
-        ("callers", {"board_calls": False, "callers_numerator": 0}, "La séance est convoquée par la "
+        ("callers", {"board_can_convene": False, "callers_numerator": 0}, "La séance est convoquée par la "
          "présidence."),
         ("proxies", {"proxy_cap": 0}, "Le vote par pouvoir n’est pas admis : on vote soi-même."),
         ("proxies", {}, "Un absent peut donner pouvoir à un autre membre de son collège. Chacun porte "
          "2 pouvoirs au plus, en plus de sa propre voix."),
         ("secret", {}, "On élit des personnes au scrutin secret. Le reste se vote à main levée, ou au "
          "scrutin secret dès qu’un membre le demande."),
-        ("secret", {"secret_for_people": False, "secret_on_request_of": 0}, "On vote à main levée."),
+        ("secret", {"has_secret_elections": False, "secret_ballot_min_requests": 0}, "On vote à main levée."),
         ("remote", {"remote_attendance": True}, "On peut prendre part à la séance à distance, et "
          "compter dans le quorum ; le vote électronique se fait sur place seulement."),
         ("casting", {"casting_vote": False}, "Quand les voix se partagent également, la décision n’est pas "
@@ -53,7 +53,7 @@ def test_rule_is_rendered_as_a_sentence(key, rules, sentence):
 
 def test_quorum_and_majority_sentences_are_rendered_for_each_regime():
     ordinary = DecisionRule(regime="ordinary", quorum_per_college=True, majority_base="ballots")
-    half = {"quorum_numerator": 50, "quorum_denominator": 100, "quorum_of": "voices"}
+    half = {"quorum_numerator": 50, "quorum_denominator": 100, "quorum_base": "voices"}
     second_call = {"second_numerator": 1, "second_denominator": 10}
     two_thirds = {"majority_numerator": 2, "majority_denominator": 3, "majority_strict": False}
     dissolution = DecisionRule(regime="dissolution", **half, **second_call, **two_thirds)
@@ -85,9 +85,9 @@ def test_vote_weight_sentence_names_colleges_only_when_weights_differ():
         "Hôpitaux : chaque membre a 2 voix. Libéraux · 3C : chaque membre a une voix. "
         "Amis : chaque membre est entendu sans voter (voix consultative)."
     )
-    assert get_rule_sentences(voices=voices[1:2], of_members=False)["voices"] == "Chaque siège a une voix."
+    assert get_rule_sentences(voices=voices[1:2], is_assembly=False)["voices"] == "Chaque siège a une voix."
     types = [VoteWeight(1, "CHU", 4), VoteWeight(2, "Clinique", 2)]
-    assert get_rule_sentences(voices=voices[1:2], types=types)["voices"] == (
+    assert get_rule_sentences(voices=voices[1:2], type_weights=types)["voices"] == (
         "Chaque membre a une voix. Mais, par type d’organisation, CHU : chaque membre a 4 voix. "
         "Clinique : chaque membre a 2 voix."
     )
@@ -127,13 +127,13 @@ def build_rule_changes(rule_set, **values):
         }
         for rule in rule_set.decision_rules.all()
     }
-    voices = {row.college_id: row.voices for row in rule_set.college_voices.all()}
-    types = {row.type: row.voices for row in rule_set.type_voices.all()}
+    voices = {row.college_id: row.vote_weight for row in rule_set.college_weights.all()}
+    types = {row.type: row.vote_weight for row in rule_set.type_weights.all()}
     return {
         "rule_set": rule_set,
         "values": values,
         "decisions": decisions,
-        "voices": voices,
+        "college_weights": voices,
         "types": types,
     }
 
@@ -181,7 +181,7 @@ def test_draft_version_is_validated_and_can_be_discarded(assembly):
         statutes.change_rules(**build_rule_changes(draft, callers_numerator=5))
     fingerprint = statutes.get_rule_set_fingerprint(draft)
     statutes.change_rules(
-        **build_rule_changes(draft, board_calls=False, president_calls=False, callers_numerator=0)
+        **build_rule_changes(draft, board_can_convene=False, president_can_convene=False, callers_numerator=0)
     )
     with pytest.raises(statutes.RuleSetChangedError):
         statutes.change_rules(**build_rule_changes(draft, notice_days=3), seen_as=fingerprint)
@@ -195,7 +195,7 @@ def test_draft_version_is_validated_and_can_be_discarded(assembly):
 
 def test_default_agenda_must_keep_patient_associations_item(assembly):
     def items(*kinds):
-        return [{"title": kind, "kind": kind, "minutes": 5, "papers_expected": False, "regime": "ordinary"}
+        return [{"title": kind, "kind": kind, "minutes": 5, "expects_documents": False, "regime": "ordinary"}
                 for kind in kinds]  # fmt: skip
 
     with pytest.raises(BusinessRuleError, match="Les associations de patients ont la parole"):

@@ -26,7 +26,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def held():
-    return election(sitting(each=5, kind=ItemKind.DECISION))
+    return election(sitting(per_college=5, kind=ItemKind.DECISION))
 
 
 def test_ballots_and_results_keep_the_names_of_the_candidacy(held, staff_client):
@@ -53,7 +53,7 @@ def test_candidate_cannot_be_merged_before_election(held):
 
 @pytest.mark.parametrize("name", ["Hôpitaux 1", "Clinique rivale"])
 def test_giver_is_notified_when_proxy_holder_is_renamed(name):
-    meeting = assembly(each=2)
+    meeting = assembly(per_college=2)
     holder, giver = get_participant(meeting, "Hôpitaux 1"), get_participant(meeting, "Hôpitaux 2")
     answers.record_answer(participant=giver, kind="proxy", holder=holder, via="link")
     Organisation.objects.filter(pk=holder.organisation_id).update(display_name=name)

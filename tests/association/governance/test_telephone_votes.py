@@ -40,7 +40,9 @@ def test_open_vote_is_shown_to_voter_and_editable_until_close():
     ballots.close_phone_voting(ballot=ballot)
     assert "n’est pas enregistré" in read(phone.post(PAGE, form))
     assert phone.post(PAGE, form | {"choix": "against"}).status_code == 302, "what is kept, sent again"
-    assert counting.close_without_manual_count(ballot=ballot).sheet["urns"][0]["votes"] == {"against": 1}
+    assert counting.close_without_manual_count(ballot=ballot).result_sheet["urns"][0]["votes"] == {
+        "against": 1
+    }
 
 
 def test_secret_vote_has_verifiable_receipt_and_counts_once():
@@ -59,7 +61,7 @@ def test_secret_vote_has_verifiable_receipt_and_counts_once():
         make_vote_receipt(key) for key in SecretVote.objects.values_list("key", flat=True)
     )
     ballot = counting.close_without_manual_count(ballot=ballot)
-    assert ballot.sheet["receipts"] == stored_receipts, "in alphabetical order, whoever voted first"
+    assert ballot.result_sheet["receipts"] == stored_receipts, "in alphabetical order, whoever voted first"
     assert first_phone.post(PAGE, form).status_code == 302, "counted meanwhile"
     page = first_phone.get(PAGE)
     assert f"Votre vote est compté : reçu {receipt}" in read(page)
@@ -101,7 +103,10 @@ def test_use_of_voting_code_is_visible_to_its_owner_before_result(secretary):
     assert "Ont voté avec un code : Hôpitaux 2, Hôpitaux 3" in read(
         secretary.get(console_url(meeting, "projector"))
     )
-    assert counting.close_without_manual_count(ballot=ballot).sheet["by_code"] == ["Hôpitaux 2", "Hôpitaux 3"]
+    assert counting.close_without_manual_count(ballot=ballot).result_sheet["by_code"] == [
+        "Hôpitaux 2",
+        "Hôpitaux 3",
+    ]
 
 
 def test_wrong_code_is_logged_without_its_value(client, site, caplog):

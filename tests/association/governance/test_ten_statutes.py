@@ -56,7 +56,7 @@ TEXTS = [
         part("callers", 1, 2, plus_one=True)
         | part("ordinary-quorum", 0)
         | part("ordinary-majority", 1, 2, plus_one=True)
-        | {"ordinary-majority_base": "present", "board_calls": None, "secret_on_request_of": 0},
+        | {"ordinary-majority_base": "present", "board_can_convene": None, "secret_ballot_min_requests": 0},
         {"callers": (156, 79), "ordinary majority": (91, 46)},
         ["par la présidence ou par la moitié plus un des membres", "Aucun quorum n’est exigé"],
     ),
@@ -115,7 +115,7 @@ TEXTS = [
         "Groupement de coopération sanitaire",
         "code de la santé publique, assemblée générale du groupement",
         ASSEMBLY,
-        part("callers", 1, 3) | part("ordinary-quorum", 1, 2) | {"ordinary-quorum_of": "voices"},
+        part("callers", 1, 3) | part("ordinary-quorum", 1, 2) | {"ordinary-quorum_base": "voices"},
         {"callers": (25, 9), "ordinary quorum": (100, 50)},
         ["Il faut la moitié des voix, présentes ou représentées"],
         ["un nombre de voix propre à chaque membre"],
@@ -181,15 +181,15 @@ TEXTS = [
 ]
 
 
-def needed(found, rule, whole):
+def needed(loaded_statutes, rule, whole):
     """Return the number that a rule (« callers », « ordinary quorum »…) requires out of a total."""
     if rule == "callers":
-        return found.rules.callers.least(whole)
+        return loaded_statutes.rules.callers.get_minimum(whole)
     regime, kind = rule.split()
-    decision = found.decision(regime)
+    decision = loaded_statutes.decision(regime)
     if kind == "majority":
         return decision.majority_rule.needed(whole)
-    return decision.quorum_rule(second_call=kind == "second").share.least(whole)
+    return decision.quorum_rule(second_call=kind == "second").share.get_minimum(whole)
 
 
 @pytest.mark.django_db

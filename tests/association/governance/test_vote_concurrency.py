@@ -36,7 +36,7 @@ def by_phone(meeting, **options):
 class ConcurrentVotingTests(TransactionTestCase):
     @pytest.mark.slow
     def test_concurrent_votes_of_one_member_count_once(self):
-        meeting = sitting(colleges=["Hôpitaux"], each=5)
+        meeting = sitting(colleges=["Hôpitaux"], per_college=5)
 
         def twice(ballot, name, patience):
             actions = [partial(votes, ballot, meeting, name, choice) for choice in (FOR, AGAINST)]
@@ -60,7 +60,7 @@ class ConcurrentVotingTests(TransactionTestCase):
 
     @pytest.mark.slow
     def test_vote_concurrent_with_closing_is_counted_or_refused(self):
-        meeting = sitting(colleges=["Hôpitaux"], each=3)
+        meeting = sitting(colleges=["Hôpitaux"], per_college=3)
 
         def closes(ballot):
             time.sleep(ROUNDS / 1000)
@@ -97,7 +97,7 @@ class ConcurrentVotingTests(TransactionTestCase):
         """Do nothing. This is the barrier that marks the moment when the result has been computed."""
 
     def test_concurrent_matching_counts_close_ballot_once(self):
-        meeting = sitting(colleges=["Hôpitaux"], each=3)
+        meeting = sitting(colleges=["Hôpitaux"], per_college=3)
         assessors = [factories.UserFactory(), factories.UserFactory()]
 
         def both(ballot, patience):
@@ -120,7 +120,7 @@ class ConcurrentVotingTests(TransactionTestCase):
         assert both(ballot, SHORT) == ("closed", 1)
 
     def test_concurrent_openings_create_one_ballot(self):
-        meeting = sitting(colleges=["Hôpitaux"], each=3)
+        meeting = sitting(colleges=["Hôpitaux"], per_college=3)
 
         def twice(motion, patience):
             action = partial(ballots.open_ballot, resolution=motion, by_phone=True)
@@ -133,7 +133,7 @@ class ConcurrentVotingTests(TransactionTestCase):
         assert motion.ballots.get().electors.count() == 3
 
     def test_concurrent_approvals_get_consecutive_register_entries(self):
-        body = sitting(colleges=["Hôpitaux"], each=3).body
+        body = sitting(colleges=["Hôpitaux"], per_college=3).body
 
         def two_approved(patience):
             drafted = [move_start_to_now(create_draft_meeting(body)) for _ in range(2)]
@@ -157,4 +157,4 @@ class ConcurrentVotingTests(TransactionTestCase):
 
 def counted(ballot):
     """Return the number of ballots counted in the result."""
-    return sum(urn["ballots"] for urn in ballot.sheet["urns"])
+    return sum(box["ballots"] for box in ballot.result_sheet["urns"])

@@ -41,9 +41,9 @@ class History(RuleBasedStateMachine):
     def last(self):
         return self.text.ballots.order_by("pk").last()
 
-    def tries(self, act, **data):
+    def tries(self, action, **data):
         with suppress(BusinessRuleError):
-            act(**data)
+            action(**data)
 
     @rule(name=members)
     def comes_or_leaves(self, name):
@@ -74,13 +74,13 @@ class History(RuleBasedStateMachine):
             )
 
     @rule(
-        act=st.sampled_from(
+        action=st.sampled_from(
             [ballots.close_phone_voting, ballots.reopen_phone_voting, counting.close_without_manual_count]
         )
     )
-    def closes_or_reopens(self, act):
+    def closes_or_reopens(self, action):
         if ballot := self.last():
-            self.tries(act, ballot=ballot)
+            self.tries(action, ballot=ballot)
 
     @rule(against=st.integers(0, 5), abstained=st.integers(0, 2))
     def is_counted(self, against, abstained):
@@ -113,10 +113,10 @@ class History(RuleBasedStateMachine):
 
     @invariant()
     def each_member_counts_once(self):
-        for ballot in self.text.ballots.exclude(sheet={}):
-            assert recount(ballot.sheet)[1] == []
+        for ballot in self.text.ballots.exclude(result_sheet={}):
+            assert recount(ballot.result_sheet)[1] == []
             counted, elector_count = (
-                sum(urn["ballots"] for urn in ballot.sheet["urns"]),
+                sum(box["ballots"] for box in ballot.result_sheet["urns"]),
                 ballot.electors.count(),
             )
             assert counted == elector_count if ballot.by_hand else 0 < counted <= elector_count
@@ -125,7 +125,7 @@ class History(RuleBasedStateMachine):
 
     @invariant()
     def the_last_result_holds(self):
-        outcomes = [ballot.outcome for ballot in self.text.ballots.standing() if ballot.sheet]
+        outcomes = [ballot.outcome for ballot in self.text.ballots.valid() if ballot.result_sheet]
         assert len(outcomes) <= 1, "two results for one text"
         expected = "prepared" if outcomes in ([], ["tied"]) else outcomes[0]
         self.text.refresh_from_db()
@@ -135,6 +135,6 @@ class History(RuleBasedStateMachine):
 @pytest.mark.hypothesis
 @pytest.mark.django_db
 def test_any_sequence_counts_each_member_once_and_keeps_last_result():
-    History.meeting = sitting(colleges=["Hôpitaux"], each=5)
+    History.meeting = sitting(colleges=["Hôpitaux"], per_college=5)
     History.assessors = [UserFactory(), UserFactory()]
     run_state_machine_as_test(History, settings=settings(few_examples, stateful_step_count=25))

@@ -23,8 +23,8 @@ from association.governance.votes.rules.secrecy import (
 from association.governance.votes.rules.tallies import (
     AGAINST,
     FOR,
+    BallotBox,
     Tally,
-    Urn,
     get_tally_error,
     sum_tallies,
     tally_choices,
@@ -33,14 +33,14 @@ from tests.association.governance import oracle, vote_oracle
 
 
 def counted(cast):
-    """Return the totals (ballots, weighted votes) of (weight, choice) pairs, with one urn per weight."""
+    """Return the totals (ballots, weighted votes) of (weight, choice) pairs, with one box per weight."""
     weights = sorted({voices for voices, _ in cast})
-    urns = [Urn("", weight, sum(voices == weight for voices, _ in cast)) for weight in weights]
+    boxes = [BallotBox("", weight, sum(voices == weight for voices, _ in cast)) for weight in weights]
     tallies = [
         tally_choices(choice for voices, choice in cast if voices == weight and choice is not None)
         for weight in weights
     ]
-    return sum_tallies(urns, tallies)
+    return sum_tallies(boxes, tallies)
 
 
 @given(vote_oracle.majorities, vote_oracle.ballots)
@@ -143,7 +143,7 @@ def test_each_vote_is_cast_once_by_attendee_who_did_not_withdraw(room, rule, dat
     assert all(number == 1 for number in voters.values())
     assert not withdrawn & {*voters, *(vote.caster for vote in votes)}
     assert all(vote.caster in present for vote in votes)
-    entitled = {voter.key for voter in roll if voter.votes and voter.key not in withdrawn}
+    entitled = {voter.key for voter in roll if voter.has_vote and voter.key not in withdrawn}
     represented = {
         proxy.giver
         for proxy in oracle.get_valid_proxies(
@@ -160,13 +160,15 @@ SMALL = [
 ]
 
 
-@given(st.sampled_from([found for found in SMALL if can_publish_per_ballot_box([found])]))
-def test_published_result_reveals_no_individual_vote(found):
+@given(
+    st.sampled_from([counted_tally for counted_tally in SMALL if can_publish_per_ballot_box([counted_tally])])
+)
+def test_published_result_reveals_no_individual_vote(counted_tally):
     """Even for a voter who knows their own ballot, every other voter has several possible choices."""
-    possibilities = list(vote_oracle.worlds(found))
+    possibilities = list(vote_oracle.worlds(counted_tally))
     for own_choice in {choices[0] for choices in possibilities}:
         others = [choices[1:] for choices in possibilities if choices[0] == own_choice]
-        assert all(len({world[index] for world in others}) > 1 for index in range(found.ballots - 1))
+        assert all(len({world[index] for world in others}) > 1 for index in range(counted_tally.ballots - 1))
 
 
 def test_unanimous_and_single_vote_tallies_appear_only_in_total():
@@ -182,44 +184,45 @@ def test_unanimous_and_single_vote_tallies_appear_only_in_total():
         )
 
 
-def weighed_urns(found):
+def weighed_urns(counted_tally):
     """Return (urns, tallies) for a list of (weight, (for, against, blank))."""
-    return [Urn(str(weight), weight, sum(counts)) for weight, counts in found], [
-        Tally(sum(counts), counts[2], 0, {FOR: counts[0], AGAINST: counts[1]}) for _, counts in found
+    return [BallotBox(str(weight), weight, sum(counts)) for weight, counts in counted_tally], [
+        Tally(sum(counts), counts[2], 0, {FOR: counts[0], AGAINST: counts[1]}) for _, counts in counted_tally
     ]
 
 
-def shown_of(found):
+def get_published_figures(counted_tally):
     """Return the published figures, as (urn name, votes, blank ballots) tuples."""
     return [
-        (urn.name, tally.votes, tally.blank) for urn, tally in get_publishable_tallies(*weighed_urns(found))
+        (box.name, tally.votes, tally.blank)
+        for box, tally in get_publishable_tallies(*weighed_urns(counted_tally))
     ]
 
 
 @given(vote_oracle.weighted)
-def test_vote_weights_reveal_no_individual_vote(found):
+def test_vote_weights_reveal_no_individual_vote(counted_tally):
     """The exception is a weight whose voters, or all but one, made the same choice: nothing can hide it."""
-    near_unanimous = {weight for weight, counts in found if max(counts) >= sum(counts) - 1}
-    assert vote_oracle.known_weights(found, shown_of) <= near_unanimous
-    if min(sum(counts) for _, counts in found) < MIN_VOTERS_FOR_SECRECY:
-        assert shown_of(found) == [], "whatever was voted"
+    near_unanimous = {weight for weight, counts in counted_tally if max(counts) >= sum(counts) - 1}
+    assert vote_oracle.known_weights(counted_tally, get_published_figures) <= near_unanimous
+    if min(sum(counts) for _, counts in counted_tally) < MIN_VOTERS_FOR_SECRECY:
+        assert get_published_figures(counted_tally) == [], "whatever was voted"
 
 
 @given(oracle.rooms(), oracle.proxy_rules, st.booleans())
 def test_an_urn_holds_votes_of_one_weight_and_hides_small_colleges(room, rule, secret):
     votes = get_electorate(*room, proxies=rule)
     names = {"Hôpitaux": "Hôpitaux", "Libéraux": "Libéraux", None: "De droit"}
-    urns, urn_indexes = group_into_ballot_boxes(votes, names, secret=secret)
-    assert sum(urn.heads for urn in urns) == len(urn_indexes) == len(votes)
-    assert len({urn.name for urn in urns}) == len(urns), "whoever counts cannot tell them apart"
-    for index, vote in zip(urn_indexes, votes, strict=True):
-        assert urns[index].voices == vote.member.voices
-    if secret and len({urn.voices for urn in urns}) < len(urns):
-        assert all(urn.heads >= MIN_VOTERS_FOR_SECRECY for urn in urns)
+    boxes, box_indexes = group_into_ballot_boxes(votes, names, secret=secret)
+    assert sum(box.elector_count for box in boxes) == len(box_indexes) == len(votes)
+    assert len({box.name for box in boxes}) == len(boxes), "whoever counts cannot tell them apart"
+    for index, vote in zip(box_indexes, votes, strict=True):
+        assert boxes[index].vote_weight == vote.member.vote_weight
+    if secret and len({box.vote_weight for box in boxes}) < len(boxes):
+        assert all(box.elector_count >= MIN_VOTERS_FOR_SECRECY for box in boxes)
 
 
 @pytest.mark.parametrize(
-    ("found", "most", "said"),
+    ("counted_tally", "max_choices", "expected"),
     [
         (Tally(5, 0, 0, {FOR: 3, AGAINST: 2}), 1, None),
         (Tally(7, 0, 0, {FOR: 4, AGAINST: 3}), 1, "7 votes pour 6 votants"),
@@ -230,6 +233,6 @@ def test_an_urn_holds_votes_of_one_weight_and_hides_small_colleges(room, rule, s
         (Tally(5, 0, 0, {"1": 5, "2": 5}), 3, None),
     ],
 )
-def test_impossible_tally_requires_recount(found, most, said):
-    error = get_tally_error(found, remaining_electors=6, max_choices=most)
-    assert error is None if said is None else said in error
+def test_impossible_tally_requires_recount(counted_tally, max_choices, expected):
+    error = get_tally_error(counted_tally, remaining_electors=6, max_choices=max_choices)
+    assert error is None if expected is None else expected in error

@@ -144,7 +144,9 @@ def test_check_in_code_enables_voting_on_one_phone(secretary):
     assert "Entrer" in read(other_phone.post("/vote/", data, follow=True)), "without a code, nothing to vote"
     attendance.record_departure(participant=member)
     attendance.record_arrival(participant=member)
-    assert "Entrer" in read(phone.get("/vote/")), "who left votes no more, even if somebody else sits now"
+    assert "Entrer" in read(phone.get("/vote/")), (
+        "assessor_kind left votes no more, even if somebody else sits now"
+    )
 
 
 def test_only_present_representatives_can_vote():
@@ -181,7 +183,7 @@ def test_conflict_of_interest_declared_in_mon_espace_is_settled_at_console(secre
 def test_paper_ballots_need_two_matching_counts(secretary, staff):
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
-    assert [urn.heads for urn in ballot.of] == [8], "colleges of four would tell too much"
+    assert [box.elector_count for box in ballot.boxes] == [8], "colleges of four would tell too much"
     other_secretary, count_url = Client(), f"{console_url(meeting, 'count')}?scrutin={ballot.pk}"
     other_secretary.force_login(staff(Role.GOVERNANCE_SECRETARY))
     for _ in ("once", "again: one person is not two"):
@@ -192,7 +194,7 @@ def test_paper_ballots_need_two_matching_counts(secretary, staff):
     result_text = read(other_secretary.post(count_url, {"0-for": "5", "0-against": "3"}, headers=HTMX))
     assert "Adoptée : 5 voix pour, 3 contre" in result_text
     ballot.refresh_from_db()
-    assert len(ballot.sheet["assessors"]) == 2 and recount(ballot.sheet)[1] == []
+    assert len(ballot.result_sheet["assessors"]) == 2 and recount(ballot.result_sheet)[1] == []
 
 
 def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secretary, staff):
@@ -216,8 +218,10 @@ def test_counted_paper_ballots_block_early_end_and_differing_count_is_noted(secr
     dissenting.post(count_url, {"0-for": "6"}, headers=HTMX)
     assert "Rejetée : 3 voix pour, 5 contre" in read(agreeing.post(count_url, paper_count, headers=HTMX))
     ballot.refresh_from_db()
-    assert len(ballot.sheet["assessors"]) == 2, "who found something else counted none of these papers"
-    (dissenter,) = ballot.sheet["dissenters"]
+    assert len(ballot.result_sheet["assessors"]) == 2, (
+        "assessor_kind found something else counted none of these papers"
+    )
+    (dissenter,) = ballot.result_sheet["dissenters"]
     assert "équipe du réseau, compte n°" in dissenter
     assert f"celui de {dissenter} en différait" in describe_ballot(ballot)
     assert "Un autre compte différait" in describe_ballot(ballot, names_counters=False)
@@ -272,16 +276,16 @@ def test_arrival_of_former_assessor_cannot_be_undone():
         attendance.undo_arrival(participant=latecomer)
 
 
-@pytest.mark.parametrize("who", ["unknown", "guest", "without a vote"])
-def test_only_identified_voting_member_can_enter_second_count(secretary, who):
+@pytest.mark.parametrize("assessor_kind", ["unknown", "guest", "without a vote"])
+def test_only_identified_voting_member_can_enter_second_count(secretary, assessor_kind):
     meeting = sitting()
     ballot = ballots.open_ballot(resolution=resolution(meeting), secret=True)
     assessor, phone = get_participant(meeting, "Libéraux 1"), signed_in(meeting, "Libéraux 1")
-    if who == "guest":
-        assessor = meeting.participants.create(person=assessor.person, guest=True, voices=0)
-    elif who == "without a vote":
+    if assessor_kind == "guest":
+        assessor = meeting.participants.create(person=assessor.person, is_guest=True, vote_weight=0)
+    elif assessor_kind == "without a vote":
         assessor.presences.update(person=assessor.person)
-        meeting.participants.filter(pk=assessor.pk).update(voices=0)
+        meeting.participants.filter(pk=assessor.pk).update(vote_weight=0)
     else:
         assessor.presences.update(person=assessor.person)
         Person.objects.filter(pk=assessor.person_id).update(to_confirm="identity")

@@ -11,7 +11,7 @@ from association.governance.votes.rules.tallies import AGAINST, FOR
 
 CHOICES = [(FOR,), (AGAINST,), ()]
 shares = st.builds(
-    lambda one, other, strict: Share(min(one, other), max(one, other), strict),
+    lambda first, other, strict: Share(min(first, other), max(first, other), strict),
     st.integers(1, 4),
     st.integers(1, 4),
     st.booleans(),
@@ -36,12 +36,12 @@ def is_adopted(rule, cast):
     return obtained > required if rule.share.strict else obtained >= required
 
 
-def worlds(found):
+def worlds(tally):
     """Yield every way the ballots of a small urn could have been cast, given its published Tally."""
-    for choices in product([*CHOICES, "void"], repeat=found.ballots):
+    for choices in product([*CHOICES, "void"], repeat=tally.ballots):
         votes = {option: choices.count((option,)) for option in (FOR, AGAINST)}
-        if (choices.count(()), choices.count("void")) == (found.blank, found.void) and all(
-            number == found.of(option) for option, number in votes.items()
+        if (choices.count(()), choices.count("void")) == (tally.blank, tally.void) and all(
+            number == tally.get_votes(option) for option, number in votes.items()
         ):
             yield choices
 
@@ -53,22 +53,22 @@ weighted = st.lists(
     st.tuples(st.integers(1, 4), st.tuples(*[st.integers(0, 5)] * WAYS).filter(any)),
     min_size=2,
     max_size=2,
-    unique_by=lambda one: one[0],
+    unique_by=lambda first: first[0],
 )
 
 
-def known_weights(found, observed):
+def known_weights(tally, observed):
     """Return the weights whose voters' choice can be deduced by a voter who knows their own ballot.
 
     Every distribution of ballots for which `observed` returns the same published figures is tried.
     """
-    weights = [weight for weight, _ in found]
-    actual = [counts for _, counts in found]
+    weights = [weight for weight, _ in tally]
+    actual = [counts for _, counts in tally]
 
     def of(number):
         return [(a, b, number - a - b) for a in range(number + 1) for b in range(number + 1 - a)]
 
-    published = observed(found)
+    published = observed(tally)
     possible = [
         world
         for world in product(*(of(sum(counts)) for counts in actual))

@@ -15,10 +15,12 @@ from tests.shared_data import built_once
 
 
 @built_once
-def sitting(*, colleges=("Hôpitaux", "Libéraux"), each=4, present=None, kind=ItemKind.DECISION, **fields):
+def sitting(
+    *, colleges=("Hôpitaux", "Libéraux"), per_college=4, present=None, kind=ItemKind.DECISION, **fields
+):
     """Create an assembly in session on its first item of a kind. By default every member is present."""
-    meeting = assembly(colleges=colleges, each=each, **fields)
-    names = [f"{name} {number}" for name in colleges for number in range(1, each + 1)]
+    meeting = assembly(colleges=colleges, per_college=per_college, **fields)
+    names = [f"{name} {number}" for name in colleges for number in range(1, per_college + 1)]
     mark_present(meeting, *(names if present is None else present))
     meeting = opened(meeting)
     opening_and_closing.start_agenda_item(item=meeting.items.filter(kind=kind).first())
@@ -43,7 +45,7 @@ def votes(ballot, meeting, name, *choice, for_=None):
 
 
 def hands(for_=0, against=0, abstained=0):
-    """Build the show-of-hands count of one urn."""
+    """Build the show-of-hands count of one ballot box."""
     return Tally(for_ + against + abstained, abstained, 0, {FOR: for_, AGAINST: against})
 
 

@@ -56,7 +56,7 @@ def test_impostor_cannot_be_guest(impostor, form):
 
 
 def test_impostor_cannot_sit_or_be_candidate_unless_member_vouches(impostor):
-    meeting = making.assembly(each=1, convened=False)
+    meeting = making.assembly(per_college=1, convened=False)
     seat = making.seat(Body.objects.get(kind="board"))
     item = agendas.add_item(meeting=meeting, title="Conseil", kind="election")
     election = resolutions.prepare_election(item=item, seats=[seat])

@@ -47,7 +47,7 @@ class BodyForm(WagtailAdminModelForm):
         super().__init__(*args, **kwargs)
         self.fields["slug"].required = False
         self.fields["slug"].help_text = "Vide : tirée du nom."
-        if self.instance.pk and (self.instance.of_members or self.instance.seats.exists()):
+        if self.instance.pk and (self.instance.is_assembly or self.instance.seats.exists()):
             self.fields["kind"].disabled = True
             self.fields["kind"].help_text = "Ne change plus : qui y siège en dépend."
 
@@ -118,7 +118,7 @@ class CreateSeatsView(TransitionView):
 
     @classmethod
     def possible(cls, body):
-        return not body.of_members and body.in_use
+        return not body.is_assembly and body.in_use
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"colleges": get_suggested_seat_counts(self.object)}
@@ -141,7 +141,7 @@ PANELS = [
     MultiFieldPanel(
         [
             FieldRowPanel([NamePanel("name"), FieldPanel("short_name")]),
-            FieldRowPanel([FieldPanel("kind"), FieldPanel("part")]),
+            FieldRowPanel([FieldPanel("kind"), FieldPanel("role")]),
             FieldRowPanel([FieldPanel("term_years"), FieldPanel("order")]),
             FieldPanel("in_use"),
         ],
@@ -161,7 +161,7 @@ PANELS = [
 
 def format_seat_count(body: Body) -> str:
     """Summarise the seats of a body: « 53 sièges pourvus sur 56 »."""
-    if body.of_members:
+    if body.is_assembly:
         return "Tous les membres"
     if not body.seat_count:
         return "Aucun siège"
@@ -181,7 +181,7 @@ class BodyIndexView(RecordIndexView):
 class BodyInspectView(RecordInspectView):
     @cached_property
     def places(self) -> list[SeatState]:
-        return [] if self.object.of_members else get_body_seat_states(self.object)
+        return [] if self.object.is_assembly else get_body_seat_states(self.object)
 
     def get_summary(self):
         body = self.object
@@ -192,7 +192,7 @@ class BodyInspectView(RecordInspectView):
         body, notices = self.object, []
         if not body.in_use:
             notices.append(Notice("Cette instance n’est plus en vigueur.", tone="info"))
-        elif not (body.of_members or self.places):
+        elif not (body.is_assembly or self.places):
             notices.append(Notice("Cette instance n’a pas encore de sièges : créez-les.", tone="info"))
         return notices
 
@@ -204,7 +204,7 @@ class BodyInspectView(RecordInspectView):
             )
         ]
         actions += super().get_action_buttons()
-        if not body.of_members and user.has_perm("governance.add_seat"):
+        if not body.is_assembly and user.has_perm("governance.add_seat"):
             url = reverse("seat:add", query={"body": body.pk})
             actions.append(build_action_link("Ajouter un siège", url, "plus"))
         return actions
@@ -212,7 +212,7 @@ class BodyInspectView(RecordInspectView):
     def get_sections(self):
         body, user = self.object, self.request.user
         sections = []
-        if body.of_members:
+        if body.is_assembly:
             sections.append(build_colleges_section())
         elif self.places:
             sections.append(SeatChart(self.places, acting=user.has_perm("governance.change_seat")))
@@ -258,7 +258,7 @@ def build_action_link(label: str, url: str, icon: str) -> dict[str, str | bool]:
 
 
 def format_term_length(body: Body) -> str:
-    years = 0 if body.of_members else body.term_years
+    years = 0 if body.is_assembly else body.term_years
     return format_count(years, "an") if years else ""
 
 
@@ -294,7 +294,7 @@ class BodyViewSet(RecordViewSet):
     list_display = [
         "name",
         Column("get_kind_display", label="Nature", sort_key="kind", classname="bo-wide"),
-        Column("get_part_display", label="Rôle", sort_key="part", classname="bo-wide"),
+        Column("get_part_display", label="Rôle", sort_key="role", classname="bo-wide"),
         Column("seats", label="Sièges", accessor=format_seat_count),
         BooleanColumn("published", label="Sur le site", classname="bo-wide"),
     ]

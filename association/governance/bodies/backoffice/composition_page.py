@@ -84,7 +84,7 @@ class CompositionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templat
         if not context["valid"]:
             return context
         on = self.form.on
-        if self.body.of_members:
+        if self.body.is_assembly:
             shown = {"gatherings": composition.get_members_by_college(on), "chart": None}
         else:
             chart = SeatChart(

@@ -43,9 +43,9 @@ class MandateInspectView(RecordInspectView):
             return [Notice(f"Ce mandat commence le {french_date(row.start_on)}.", tone="info")]
         if not row.holds():
             return [Notice(f"Ce mandat est terminé depuis le {french_date(row.end_on)}.", tone="info")]
-        if not row.belongs:
+        if not row.is_affiliated:
             return [Notice(f"{row.person} n’a plus de lien avec {row.organisation}.")]
-        if not row.still_member:
+        if not row.is_still_member:
             return [Notice(f"{row.organisation} n’est plus membre du collège de ce siège.")]
         return []
 

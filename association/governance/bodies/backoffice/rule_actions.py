@@ -8,7 +8,7 @@ from association.governance.bodies.backoffice.rule_sections import build_past_me
 from association.governance.bodies.rules.statutes import Statutes, VersionStatus
 from association.governance.bodies.rules.wording import build_chapters, compare_statutes
 from association.governance.bodies.services import statutes as services
-from association.governance.meetings.services.participants import get_votes_by_college
+from association.governance.meetings.services.participants import get_weights_by_college
 from association.governance.models import RuleSet
 from association.membership.models import College
 from cms.backoffice.transitions import ActionView, TransitionView
@@ -45,7 +45,7 @@ class CreateNextDraftView(TransitionView):
 
     @classmethod
     def possible(cls, rule_set):
-        return rule_set.standing in (VersionStatus.IN_FORCE, VersionStatus.COMING) and not rule_set.has_draft
+        return rule_set.status in (VersionStatus.IN_FORCE, VersionStatus.COMING) and not rule_set.has_draft
 
     def perform(self, data):
         return services.draft_rules(body=self.object.body, user=self.request.user)
@@ -82,7 +82,7 @@ class EditDraftView(DraftActionView):
     slug, label, icon = "modifier", "Modifier les règles", "edit"
     main = True
     form_class = forms.DraftForm
-    template_name = "backoffice/governance/write.html"
+    template_name = "backoffice/governance/edit_rules.html"
     done_message = "les règles sont enregistrées. Elles ne s’appliquent qu’une fois adoptées."
     outcome = [
         "Rien ne s’applique tant que cette version n’est pas adoptée.",
@@ -94,7 +94,7 @@ class EditDraftView(DraftActionView):
         return list(College.objects.all())
 
     def get_form_kwargs(self):
-        voices = get_votes_by_college(self.object, self.colleges)
+        voices = get_weights_by_college(self.object, self.colleges)
         types = services.get_type_vote_weights(self.object)
         extra = {"instance": self.object, "colleges": self.colleges, "voices": voices, "types": types}
         return super().get_form_kwargs() | extra

@@ -31,14 +31,14 @@ FRACTION_FIELDS = {
 #: Each group of the form is a list of (fields of a rule, its article field), in the order of the statutes.
 CONVOCATION_RULES = [
     (["notice_days"], "notice_article"),
-    (["president_calls", "board_calls", "callers_numerator"], "callers_article"),
+    (["president_can_convene", "board_can_convene", "callers_numerator"], "callers_article"),
     (["speaking_slot"], "speaking_article"),
 ]
 DECISION_RULES = [
     (
         [
             "quorum_numerator",
-            "quorum_of",
+            "quorum_base",
             "quorum_in_person",
             "quorum_per_college",
             "second_numerator",
@@ -53,9 +53,9 @@ VOTING_RULES = [
     (["voices"], "weights_article"),
     (["types"], ""),
     (["casting_vote"], "casting_article"),
-    (["secret_for_people", "secret_on_request_of"], "secret_article"),
+    (["has_secret_elections", "secret_ballot_min_requests"], "secret_article"),
     (["election_method", "first_round_absolute", "college_elects_officers"], "election_article"),
-    (["withdrawn_count"], "withdrawal_article"),
+    (["withdrawn_count_in_quorum"], "withdrawal_article"),
     (["remote_attendance", "remote_voting"], "remote_article"),
 ]
 
@@ -98,7 +98,7 @@ class RuleRow:
     note: str = ""
 
     @property
-    def typed(self) -> bool:
+    def has_value(self) -> bool:
         return any(cell.field.value() for cell in self.cells)
 
 
@@ -172,8 +172,8 @@ class DraftForm(forms.ModelForm):
         super().__init__(*args, instance=copy(instance), **kwargs)
         limit_numbers_and_help_texts(self)
         self.colleges = [college for college in colleges if college.in_use]
-        self.by_right = instance.body.kind in Body.Kind.with_patient_slot()
-        if self.by_right:
+        self.is_patient_slot_mandatory = instance.body.kind in Body.Kind.with_patient_slot()
+        if self.is_patient_slot_mandatory:
             del self.fields["speaking_slot"]
         for college in self.colleges:
             self.fields[f"voices_{college.pk}"] = forms.IntegerField(
@@ -195,11 +195,11 @@ class DraftForm(forms.ModelForm):
         ]
 
     @property
-    def ruled(self) -> list[DecisionForm]:
+    def enabled_decision_forms(self) -> list[DecisionForm]:
         return [form for form in self.decisions if form.has_own_rules]
 
     def is_valid(self):
-        return all([super().is_valid(), *(form.is_valid() for form in self.ruled)])
+        return all([super().is_valid(), *(form.is_valid() for form in self.enabled_decision_forms)])
 
     def clean(self):
         data = super().clean()
@@ -209,14 +209,16 @@ class DraftForm(forms.ModelForm):
 
     def statutes(self) -> Statutes:
         """Build the Statutes value from the submitted data, without saving anything."""
-        rows = [form.instance for form in self.ruled]
-        return build_statutes(self.instance, rows, self.voices(), self.colleges, self.get_votes_by_type())
+        rows = [form.instance for form in self.enabled_decision_forms]
+        return build_statutes(
+            self.instance, rows, self.college_weights(), self.colleges, self.weights_by_type()
+        )
 
-    def voices(self) -> dict[int, int]:
+    def college_weights(self) -> dict[int, int]:
         """Return the number of votes, by college id."""
         return {college.pk: self.cleaned_data[f"voices_{college.pk}"] for college in self.colleges}
 
-    def get_votes_by_type(self) -> dict[OrganisationType, int]:
+    def weights_by_type(self) -> dict[OrganisationType, int]:
         submitted = {kind: self.cleaned_data[f"voices_type_{kind.pk}"] for kind in self.types}
         return {kind: number for kind, number in submitted.items() if number}
 
@@ -225,9 +227,9 @@ class DraftForm(forms.ModelForm):
         data = self.cleaned_data
         return {
             "values": {item.name: data[item.name] for item in RuleSet._meta.fields if item.name in data},
-            "decisions": {item.regime: item.values() for item in self.ruled},
-            "voices": self.voices(),
-            "types": self.get_votes_by_type(),
+            "decisions": {item.regime: item.values() for item in self.enabled_decision_forms},
+            "college_weights": self.college_weights(),
+            "types": self.weights_by_type(),
             "seen_as": data["read_as"],
         }
 
@@ -250,13 +252,13 @@ class DraftForm(forms.ModelForm):
         return [row for row in rows if row.cells or row.article]
 
     def _note(self, names: list[str]) -> str:
-        if names == ["speaking_slot"] and self.by_right:
+        if names == ["speaking_slot"] and self.is_patient_slot_mandatory:
             return (
                 "Les associations de patients ont la parole à chaque séance de cette instance : "
                 "cela ne se change pas."
             )
         if names == ["voices"]:
-            voter = "membre" if self.instance.body.of_members else "siège"
+            voter = "membre" if self.instance.body.is_assembly else "siège"
             return f"Voix de chaque {voter}, par collège. 0 : voix consultative."
         if names == ["types"]:
             return "Des voix par type d’organisation, dans les collèges qui votent"

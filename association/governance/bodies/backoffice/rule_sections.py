@@ -41,7 +41,7 @@ class PastMeetingsSection:
     summary: str
     changed: list
     same: list
-    template_name = "backoffice/governance/past.html"
+    template_name = "backoffice/governance/past_meetings.html"
 
 
 def build_past_meetings_section(body: Body, statutes: Statutes) -> PastMeetingsSection:

@@ -27,7 +27,7 @@ from cms.core.french import format_count, french_date
 
 
 def format_version_status(rule_set: RuleSet) -> str:
-    return VersionStatus(rule_set.standing).label
+    return VersionStatus(rule_set.status).label
 
 
 def format_effective_period(rule_set: RuleSet) -> str:
@@ -37,12 +37,12 @@ def format_effective_period(rule_set: RuleSet) -> str:
     start = french_date(rule_set.effective_on)
     if rule_set.until:
         return f"du {start} au {french_date(rule_set.until)}"
-    return f"{'à partir du' if rule_set.standing == VersionStatus.COMING else 'depuis le'} {start}"
+    return f"{'à partir du' if rule_set.status == VersionStatus.COMING else 'depuis le'} {start}"
 
 
 class RuleSetFilterSet(WagtailFilterSet):
     body = RelatedRecordsFilter(label="Instance", queryset=lambda request: Body.objects.all())
-    standing = django_filters.MultipleChoiceFilter(label="État", choices=VersionStatus, widget=CHECKBOXES)
+    status = django_filters.MultipleChoiceFilter(label="État", choices=VersionStatus, widget=CHECKBOXES)
 
     class Meta:
         model = RuleSet
@@ -61,14 +61,14 @@ class RuleSetInspectView(RecordInspectView):
         rule_set, notices = self.object, []
         if not rule_set.adopted:
             notices.append(Notice("Rien ne s’applique tant que cette version n’est pas adoptée.", "info"))
-        elif rule_set.adopted_by == PROPOSED_RULES_NOTE and rule_set.standing == VersionStatus.IN_FORCE:
+        elif rule_set.adopted_by == PROPOSED_RULES_NOTE and rule_set.status == VersionStatus.IN_FORCE:
             notices.append(
                 Notice(
                     "Ces règles ont été proposées à la création du site. Comparez-les à vos statuts, puis "
                     "préparez la version suivante avec les vôtres."
                 )
             )
-        if rule_set.standing in (VersionStatus.DRAFT, VersionStatus.IN_FORCE) and self.missing_article_count:
+        if rule_set.status in (VersionStatus.DRAFT, VersionStatus.IN_FORCE) and self.missing_article_count:
             rules = format_count(self.missing_article_count, "règle")
             notices.append(Notice(f"Article à citer, ou à vérifier dans vos statuts, pour {rules}.", "info"))
         return notices
@@ -147,10 +147,10 @@ class RuleSetViewSet(RecordViewSet):
     list_display = [
         "__str__",
         StatusTagColumn(
-            "standing",
+            "status",
             label="État",
             accessor=format_version_status,
-            primary=lambda rule_set: rule_set.standing == VersionStatus.IN_FORCE,
+            primary=lambda rule_set: rule_set.status == VersionStatus.IN_FORCE,
         ),
         AbsoluteDateColumn("effective_on", label="En vigueur le", sort_key="effective_on"),
         Column("adopted_by", label="Adoptée par", classname="bo-wide"),

@@ -51,16 +51,14 @@ class SeatChart:
     @property
     def totals(self) -> list[tuple[SeatStatus, int, str]]:
         """The (status, number of seats, French label) of the whole body, without the zero counts."""
-        counts = [
-            (status, sum(place.standing == status for place in self.places)) for status in STATUS_LABELS
-        ]
+        counts = [(status, sum(place.status == status for place in self.places)) for status in STATUS_LABELS]
         return [(status, number, STATUS_LABELS[status][number > 1]) for status, number in counts if number]
 
     def _build_tile(self, state: seat_status.SeatState) -> SeatTile:
         if not self.acting:
             return SeatTile(state)
-        if state.standing == SeatStatus.ORPHANED:
-            return SeatTile(state, reverse("mandate:remplacer", args=[state.lost.pk]), "Remplacer")
-        if state.standing in STATUSES_TO_FILL:
+        if state.status == SeatStatus.ORPHANED:
+            return SeatTile(state, reverse("mandate:remplacer", args=[state.invalid_mandate.pk]), "Remplacer")
+        if state.status in STATUSES_TO_FILL:
             return SeatTile(state, reverse("seat:titulaire", args=[state.seat.pk]), "Nommer un titulaire")
         return SeatTile(state)

@@ -57,9 +57,9 @@ def get_colleges(request: HttpRequest) -> QuerySet[College]:
 
 
 class SeatFilterSet(AsOfDateFilterSet):
-    standing = django_filters.ChoiceFilter(
+    status = django_filters.ChoiceFilter(
         label="État",
-        method="filter_standing",
+        method="filter_status",
         empty_label="Tous",
         choices=[(NEEDS_ATTENTION_CHOICE, "À suivre"), *SeatStatus.choices],
     )
@@ -70,11 +70,11 @@ class SeatFilterSet(AsOfDateFilterSet):
         model = Seat
         fields = []
 
-    def filter_standing(self, queryset, name, value):
+    def filter_status(self, queryset, name, value):
         """Filter by status in Python, because the status depends on all the past mandates."""
         statuses = seat_status.STATUSES_NEEDING_ATTENTION if value == NEEDS_ATTENTION_CHOICE else [value]
         states = seat_status.get_seat_states(queryset.prefetch_related(None), self.day)
-        matching = queryset.filter(pk__in=[state.seat.pk for state in states if state.standing in statuses])
+        matching = queryset.filter(pk__in=[state.seat.pk for state in states if state.status in statuses])
         return matching.filter(body__in_use=True) if value == NEEDS_ATTENTION_CHOICE else matching
 
 
@@ -106,7 +106,7 @@ def build_seats_panel(user: User) -> dashboard.DashboardPanel:
     return dashboard.DashboardPanel(
         "Sièges à suivre",
         len(states),
-        reverse("seat:index", query={"standing": NEEDS_ATTENTION_CHOICE}),
+        reverse("seat:index", query={"status": NEEDS_ATTENTION_CHOICE}),
         [
             (f"{state.seat} : {_describe_status(state)}", state.seat.get_backoffice_url())
             for state in states[:MAX_SEATS_IN_PANEL]
@@ -116,7 +116,7 @@ def build_seats_panel(user: User) -> dashboard.DashboardPanel:
 
 def _describe_status(state: seat_status.SeatState) -> str:
     """Return the status label, such as « vacant », or the explanation for an orphaned seat."""
-    return state.why if state.standing == SeatStatus.ORPHANED else state.standing.label.lower()
+    return state.explanation if state.status == SeatStatus.ORPHANED else state.status.label.lower()
 
 
 #: These fields become read-only once the seat has had a mandate.
@@ -126,7 +126,7 @@ PANELS = [
         [
             FieldRowPanel([FieldPanel("body"), FieldPanel("college")]),
             FieldPanel("label"),
-            FieldRowPanel([FieldPanel("office"), FieldPanel("votes")]),
+            FieldRowPanel([FieldPanel("office"), FieldPanel("has_vote")]),
             FieldPanel("for_general_practitioner"),
             FieldRowPanel([FieldPanel("start_on"), FieldPanel("order")]),
         ],
@@ -153,7 +153,9 @@ class SeatForm(WagtailAdminModelForm):
         if self.instance.pk:
             self.first = self.instance.mandates.order_by("start_on").first()
         if self.first:
-            self.fields["votes"].help_text = "Si cela change, qui a un mandat sur ce siège reçoit un e-mail."
+            self.fields[
+                "has_vote"
+            ].help_text = "Si cela change, qui a un mandat sur ce siège reçoit un e-mail."
             for name in LOCKED_FIELDS:
                 self.fields[name].disabled = True
                 self.fields[name].help_text = "Ne change plus : quelqu’un a déjà occupé ce siège."
@@ -221,7 +223,7 @@ class SeatCreateView(DuplicateLabelMixin, RecordCreateView):
 class SeatEditView(DuplicateLabelMixin, RecordEditView):
     def save_instance(self):
         seat = super().save_instance()
-        if "votes" in self.form.changed_data:
+        if "has_vote" in self.form.changed_data:
             notify_voting_right_changed(seat)
         if "office" in self.form.changed_data:
             notify_office_changed(seat)
@@ -238,7 +240,7 @@ class SeatIndexView(RecordIndexView):
 class SeatInspectView(RecordInspectView):
     def get_summary(self):
         seat = self.object
-        voice = "voix délibérative" if seat.votes else "voix consultative"
+        voice = "voix délibérative" if seat.has_vote else "voix consultative"
         parts = [str(seat.body), seat.college and str(seat.college), seat.get_office_display(), voice]
         parts.append(seat.for_general_practitioner and "réservé à un médecin généraliste")
         return " · ".join(filter(None, parts))
@@ -250,7 +252,7 @@ class SeatInspectView(RecordInspectView):
         if not seat.holds():
             return [Notice(f"Ce siège est supprimé depuis le {french_date(seat.end_on)}.", tone="info")]
         state = seat_status.get_seat_state(seat)
-        return [Notice(f"{state.standing.label} : {state.why}.")] if state.watched else []
+        return [Notice(f"{state.status.label} : {state.explanation}.")] if state.needs_attention else []
 
     def get_sections(self):
         current = [row for row in self.object.history if row.end_on is None or row.end_on > today()]
@@ -271,7 +273,7 @@ class SeatInspectView(RecordInspectView):
             )
         return [
             *sections,
-            self.facts("Le siège", ["body", "college", "office", "votes", "start_on", "end_on"]),
+            self.facts("Le siège", ["body", "college", "office", "has_vote", "start_on", "end_on"]),
         ]
 
 
@@ -298,15 +300,15 @@ def make_mandate_accessor(kind: str, name: str) -> Callable[[Seat], Model | str]
 
 
 def format_seat_status(seat: Seat) -> str:
-    return seat_status.get_seat_state(seat, seat.day).standing.label
+    return seat_status.get_seat_state(seat, seat.day).status.label
 
 
 def explain_seat_status(seat: Seat) -> str:
-    return seat_status.get_seat_state(seat, seat.day).why
+    return seat_status.get_seat_state(seat, seat.day).explanation
 
 
 def is_filled(seat: Seat) -> bool:
-    return seat_status.get_seat_state(seat, seat.day).standing == SeatStatus.FILLED
+    return seat_status.get_seat_state(seat, seat.day).status == SeatStatus.FILLED
 
 
 class SeatViewSet(RecordViewSet):
@@ -330,7 +332,7 @@ class SeatViewSet(RecordViewSet):
         "label",
         Column("body", label="Instance", accessor="body.short_name", sort_key="body__order"),
         Column("college", label="Collège", sort_key="college__order", classname="bo-wide"),
-        StatusTagColumn("standing", label="État", accessor=format_seat_status, primary=is_filled),
+        StatusTagColumn("status", label="État", accessor=format_seat_status, primary=is_filled),
         Column("holder", label="Titulaire", accessor=make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
         Column("why", label="Précision", accessor=explain_seat_status, classname="bo-wide"),
     ]
@@ -339,7 +341,7 @@ class SeatViewSet(RecordViewSet):
         ("Collège", "college"),
         ("Siège", "label"),
         ("Fonction", "get_office_display"),
-        ("Voix délibérative", "votes"),
+        ("Voix délibérative", "has_vote"),
         ("État", format_seat_status),
         ("Titulaire", make_mandate_accessor(Mandate.Kind.HOLDER, "person")),
         ("Titulaire au titre de", make_mandate_accessor(Mandate.Kind.HOLDER, "organisation")),

@@ -33,7 +33,7 @@ class UsualItemForm(forms.ModelForm):
         self.fields["title"].required = False
         self.fields["minutes"].label = "Minutes"
         self.fields["minutes"].validators.append(MaxValueValidator(MAX_ITEM_MINUTES))
-        self.fields["regime"].help_text = self.fields["papers_expected"].help_text = ""
+        self.fields["regime"].help_text = self.fields["expects_documents"].help_text = ""
         self.fields["regime"].choices = regimes
         if len(regimes) < 2:
             self.fields["regime"].widget = forms.HiddenInput()
@@ -142,7 +142,7 @@ def rearrange_rows(data: QueryDict) -> list[dict]:
     row_count = min(parse_pk(data.get(f"{PREFIX}-TOTAL_FORMS")) or 0, MAX_ROWS)
     lines = [
         {name: data.get(f"{PREFIX}-{position}-{name}", "") for name in FIELDS}
-        | {"papers_expected": f"{PREFIX}-{position}-papers_expected" in data}
+        | {"expects_documents": f"{PREFIX}-{position}-expects_documents" in data}
         for position in range(row_count)
     ]
     action, _, position = data["ranger"].partition("-")

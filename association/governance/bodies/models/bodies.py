@@ -33,7 +33,7 @@ class Body(models.Model):
             """
             return frozenset({cls.ASSEMBLY, cls.BOARD, cls.EXECUTIVE_BOARD})
 
-    class Part(models.TextChoices):
+    class Role(models.TextChoices):
         """The role of a body: it decides, executes or advises."""
 
         DECIDES = "decides", "Décide"
@@ -44,7 +44,7 @@ class Body(models.Model):
     short_name = models.CharField("nom court", max_length=40, unique=True, help_text="« CA ».")
     slug = models.SlugField("adresse", max_length=60, unique=True)
     kind = models.CharField("nature", max_length=12, choices=Kind)
-    part = models.CharField("rôle", max_length=10, choices=Part, default=Part.DECIDES)
+    role = models.CharField("rôle", max_length=10, choices=Role, default=Role.DECIDES)
     mission = models.TextField("mission", blank=True, help_text="Ce que fait l’instance, pour le public.")
     term_years = models.PositiveSmallIntegerField(
         "durée d’un mandat, en années", default=3, help_text="Propose la fin des mandats, sans l’imposer."
@@ -72,7 +72,7 @@ class Body(models.Model):
         return self.name
 
     @property
-    def of_members(self) -> bool:
+    def is_assembly(self) -> bool:
         """Return whether this is an assembly, which has no seats: every member organisation attends."""
         return self.kind == self.Kind.ASSEMBLY
 
@@ -101,7 +101,9 @@ class Seat(Dated):
     )
     label = models.CharField("intitulé", max_length=120, help_text="« Siège 3 », « Présidence de la CRSA ».")
     office = models.CharField("fonction", max_length=15, choices=Office, blank=True)
-    votes = models.BooleanField("voix délibérative", default=True, help_text="Décoché : voix consultative.")
+    has_vote = models.BooleanField(
+        "voix délibérative", default=True, help_text="Décoché : voix consultative."
+    )
     for_general_practitioner = models.BooleanField(
         "réservé à un médecin généraliste",
         default=False,
@@ -110,7 +112,7 @@ class Seat(Dated):
     order = models.PositiveSmallIntegerField("ordre", default=0)
 
     #: Prefetched by `with_people()`.
-    sitting: list[Mandate]
+    active_mandates: list[Mandate]
 
     objects = SeatQuerySet.as_manager()
 

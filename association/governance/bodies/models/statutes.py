@@ -47,8 +47,8 @@ class RuleSet(models.Model):
     notice_days = models.PositiveSmallIntegerField("délai de convocation, en jours", default=15)
     notice_article = make_article_field(" du délai de convocation")
 
-    board_calls = models.BooleanField("le conseil d’administration peut convoquer", default=True)
-    president_calls = models.BooleanField("la présidence peut convoquer", default=True)
+    board_can_convene = models.BooleanField("le conseil d’administration peut convoquer", default=True)
+    president_can_convene = models.BooleanField("la présidence peut convoquer", default=True)
     callers_numerator = models.PositiveSmallIntegerField(
         "part des membres qui peut convoquer", default=1, help_text="0 : aucune."
     )
@@ -70,8 +70,8 @@ class RuleSet(models.Model):
     casting_vote = models.BooleanField("voix prépondérante de la présidence", default=True)
     casting_article = make_article_field(" de la voix prépondérante")
 
-    secret_for_people = models.BooleanField("scrutin secret pour élire des personnes", default=True)
-    secret_on_request_of = models.PositiveSmallIntegerField(
+    has_secret_elections = models.BooleanField("scrutin secret pour élire des personnes", default=True)
+    secret_ballot_min_requests = models.PositiveSmallIntegerField(
         "membres qui peuvent demander le scrutin secret", default=1, help_text="0 : personne."
     )
     secret_article = make_article_field(" du scrutin secret")
@@ -89,7 +89,7 @@ class RuleSet(models.Model):
     )
     election_article = make_article_field(" des élections")
 
-    withdrawn_count = models.BooleanField(
+    withdrawn_count_in_quorum = models.BooleanField(
         "qui se retire d’un point compte dans son quorum",
         default=True,
         help_text="Pour un intérêt déclaré. Il ne vote pas dans tous les cas.",
@@ -167,9 +167,9 @@ class DecisionRule(models.Model):
         EXTRAORDINARY = "extraordinary", "Décisions extraordinaires"
         DISSOLUTION = "dissolution", "Dissolution"
 
-    class Of(models.TextChoices):
-        HEADS = "heads", "des membres qui votent"
-        VOICES = "voices", "des voix"
+    class QuorumBase(models.TextChoices):
+        MEMBERS = "heads", "des membres qui votent"
+        VOTES = "voices", "des voix"
 
     rule_set = models.ForeignKey(
         RuleSet, models.CASCADE, related_name="decision_rules", verbose_name="version des règles"
@@ -179,7 +179,9 @@ class DecisionRule(models.Model):
     quorum_numerator = models.PositiveSmallIntegerField("quorum", default=1, help_text="0 : aucun.")
     quorum_denominator = models.PositiveSmallIntegerField("sur", default=4, validators=[MinValueValidator(1)])
     quorum_strict = make_strict_field()
-    quorum_of = models.CharField("quorum calculé sur la part", max_length=8, choices=Of, default=Of.HEADS)
+    quorum_base = models.CharField(
+        "quorum calculé sur la part", max_length=8, choices=QuorumBase, default=QuorumBase.MEMBERS
+    )
     quorum_in_person = models.BooleanField("quorum compté sans les pouvoirs", default=False)
     quorum_per_college = models.BooleanField(
         "quorum atteint dans chaque collège", default=False, help_text="En plus du quorum d’ensemble."
@@ -236,7 +238,7 @@ class DecisionRule(models.Model):
         second = Share(self.second_numerator, self.second_denominator, self.second_strict)
         return QuorumRule(
             second if second_call else first,
-            by_voices=self.quorum_of == self.Of.VOICES,
+            by_weight=self.quorum_base == self.QuorumBase.VOTES,
             per_college=self.quorum_per_college and not second_call,
             second_call=second_call,
             in_person=self.quorum_in_person,
@@ -249,14 +251,14 @@ class DecisionRule(models.Model):
         return MajorityRule(share, self.majority_base)
 
 
-class CollegeVoices(models.Model):
+class CollegeVoteWeight(models.Model):
     """The number of votes of each member of a college in a rule set. Zero means advisory only."""
 
     rule_set = models.ForeignKey(
-        RuleSet, models.CASCADE, related_name="college_voices", verbose_name="version des règles"
+        RuleSet, models.CASCADE, related_name="college_weights", verbose_name="version des règles"
     )
     college = models.ForeignKey(College, models.PROTECT, related_name="+", verbose_name="collège")
-    voices = models.PositiveSmallIntegerField(
+    vote_weight = models.PositiveSmallIntegerField(
         "voix par membre", default=1, help_text="0 : voix consultative."
     )
 
@@ -265,40 +267,40 @@ class CollegeVoices(models.Model):
         verbose_name_plural = "voix des collèges"
         ordering = ["rule_set", "college__order", "id"]
         constraints = [
-            models.UniqueConstraint(fields=["rule_set", "college"], name="college_voices_once_per_rule_set")
+            models.UniqueConstraint(fields=["rule_set", "college"], name="college_weight_once_per_rule_set")
         ]
 
     def __str__(self):
-        return f"{self.college} : {self.voices}"
+        return f"{self.college} : {self.vote_weight}"
 
 
-class TypeVoicesManager(models.Manager):
+class TypeVoteWeightManager(models.Manager):
     """A manager that also selects the organisation type, whose name appears in the text of the rules."""
 
     def get_queryset(self):
         return super().get_queryset().select_related("type")
 
 
-class TypeVoices(models.Model):
+class TypeVoteWeight(models.Model):
     """The number of votes of each member of an organisation type. It overrides that of a voting college."""
 
     rule_set = models.ForeignKey(
-        RuleSet, models.CASCADE, related_name="type_voices", verbose_name="version des règles"
+        RuleSet, models.CASCADE, related_name="type_weights", verbose_name="version des règles"
     )
     type = models.ForeignKey(
         OrganisationType, models.PROTECT, related_name="+", verbose_name="type d’organisation"
     )
-    voices = models.PositiveSmallIntegerField("voix par membre")
+    vote_weight = models.PositiveSmallIntegerField("voix par membre")
 
-    objects = TypeVoicesManager()
+    objects = TypeVoteWeightManager()
 
     class Meta:
         verbose_name = "voix d’un type d’organisation"
         verbose_name_plural = "voix des types d’organisation"
         ordering = ["rule_set", "type__order", "id"]
         constraints = [
-            models.UniqueConstraint(fields=["rule_set", "type"], name="type_voices_once_per_rule_set")
+            models.UniqueConstraint(fields=["rule_set", "type"], name="type_weight_once_per_rule_set")
         ]
 
     def __str__(self):
-        return f"{self.type} : {self.voices}"
+        return f"{self.type} : {self.vote_weight}"

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from association.governance.bodies.rules.statutes import Statutes, get_vote_weight
 from association.governance.meetings.rules.proxies import GivenProxy, Member
-from association.governance.meetings.rules.quorum import Count, Quorum, QuorumRule, compute_quorum
+from association.governance.meetings.rules.quorum import Quorum, QuorumCount, QuorumRule, compute_quorum
 from cms.core.french import format_count
 
 
@@ -20,50 +20,54 @@ class AttendanceSnapshot:
 
     Attributes:
         present: For each member present, by key, whether they attend remotely.
-        entrusted: The givers of the blank proxies that had been assigned to a holder under the original
+        auto_assigned: The givers of the blank proxies that had been assigned to a holder under the original
             rules.
-        advising: The members who have no vote, whatever their college.
+        advisory_members: The members who have no vote, whatever their college.
     """
 
     members: Sequence[Member]
     present: Mapping[int, bool]
     given: Sequence[GivenProxy]
-    entrusted: frozenset[int] = frozenset()
-    advising: frozenset[int] = frozenset()
+    auto_assigned: frozenset[int] = frozenset()
+    advisory_members: frozenset[int] = frozenset()
     #: The organisation type by member key, for the members whose votes can depend on their type.
     types: Mapping[int, int | None] = field(default_factory=dict)
 
 
 def recount_quorum(snapshot: AttendanceSnapshot, statutes: Statutes, rule: QuorumRule) -> Quorum:
     """Return the quorum of a snapshot under the vote, proxy and attendance rules of other statutes."""
-    rules, voices, get_votes_by_type = statutes.rules, statutes.voices_by_college, statutes.voices_by_type
+    rules, college_weights, weights_by_type = (
+        statutes.rules,
+        statutes.weights_by_college,
+        statutes.weights_by_type,
+    )
     members = [
         member
-        if member.key in snapshot.advising
+        if member.key in snapshot.advisory_members
         else replace(
             member,
-            voices=get_vote_weight(
-                voices.get(member.college, member.voices),
-                get_votes_by_type.get(snapshot.types.get(member.key)),
+            vote_weight=get_vote_weight(
+                college_weights.get(member.college, member.vote_weight),
+                weights_by_type.get(snapshot.types.get(member.key)),
             ),
         )
         for member in snapshot.members
     ]
     present = [key for key, remote in snapshot.present.items() if rules.remote_attendance or not remote]
-    refused = () if rules.takes_blank_proxies else snapshot.entrusted
+    refused = () if rules.takes_blank_proxies else snapshot.auto_assigned
     given = [GivenProxy(proxy.giver, None) if proxy.giver in refused else proxy for proxy in snapshot.given]
     return compute_quorum(members, present, given, rule=rule, proxies=rules.proxy_rule)
 
 
-def rescale_quorum(whole: Count, colleges: Mapping[Hashable, Count], rule: QuorumRule) -> Quorum:
+def rescale_quorum(whole: QuorumCount, colleges: Mapping[Hashable, QuorumCount], rule: QuorumRule) -> Quorum:
     """Return the quorum under another rule, from recorded totals only: just the required share can differ."""
     return Quorum(
-        replace(whole, required=max(rule.share.least(whole.entitled), 1)),
+        replace(whole, required=max(rule.share.get_minimum(whole.entitled), 1)),
         {
-            name: replace(count, required=rule.share.least(count.entitled) if rule.per_college else 0)
+            name: replace(count, required=rule.share.get_minimum(count.entitled) if rule.per_college else 0)
             for name, count in colleges.items()
         },
-        rule.by_voices,
+        rule.by_weight,
     )
 
 
@@ -126,7 +130,7 @@ def _describe_threshold(rule: QuorumRule) -> str:
 
 def _format_counts(result: Quorum, rule: QuorumRule, names: Mapping[Hashable, str]) -> str:
     count = result.whole
-    unit = "voix" if result.by_voices else "membres qui votent"
+    unit = "voix" if result.by_weight else "membres qui votent"
     text = f"{count.counted} sur {count.entitled} {unit}"
     if rule.share:
         text += f", il en faut {count.required}"

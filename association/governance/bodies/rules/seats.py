@@ -31,7 +31,7 @@ class SeatStatus(TextChoices):
     FILLED = "filled", "Pourvu"
 
 
-def get_seat_status(terms: Iterable[Term], on: date, *, belongs: bool = True) -> SeatStatus:
+def get_seat_status(terms: Iterable[Term], on: date, *, is_affiliated: bool = True) -> SeatStatus:
     """Return the status of a seat on a day.
 
     A mandate that ends soon is not expiring if its successor is already recorded. A seat whose holder left
@@ -39,7 +39,7 @@ def get_seat_status(terms: Iterable[Term], on: date, *, belongs: bool = True) ->
 
     Args:
         terms: All the terms of the seat's holders and deputies.
-        belongs: Whether the people on the seat still belong to the organisation that they represent.
+        is_affiliated: Whether the people on the seat still belong to the organisation that they represent.
     """
     holders = [term for term in terms if term.role == HOLDER]
     current = next((term for term in holders if term.covers(on)), None)
@@ -47,7 +47,7 @@ def get_seat_status(terms: Iterable[Term], on: date, *, belongs: bool = True) ->
         past = [term for term in holders if term.start_on <= on]
         last = max(past, key=lambda term: term.end_on or date.max, default=None)
         return SeatStatus.VACANT if last is None or last.cut_short else SeatStatus.EXPIRED
-    if not belongs:
+    if not is_affiliated:
         return SeatStatus.ORPHANED
     if current.end_on is None or current.end_on > on + EXPIRING_WITHIN:
         return SeatStatus.FILLED

@@ -27,18 +27,18 @@ class Share:
         """Return whether the share is greater than zero."""
         return self.numerator > 0
 
-    def least(self, whole: int) -> int:
+    def get_minimum(self, whole: int) -> int:
         """Return the smallest integer that reaches this share of a total."""
         if self.strict:
             return whole * self.numerator // self.denominator + 1
         return -(-whole * self.numerator // self.denominator)
 
     def reached(self, part: int, whole: int) -> bool:
-        """Return whether `part` reaches this share of `whole`."""
-        return part >= self.least(whole)
+        """Return whether `fraction_label` reaches this share of `whole`."""
+        return part >= self.get_minimum(whole)
 
     @property
-    def part(self) -> str:
+    def fraction_label(self) -> str:
         """Return the fraction in French, ignoring `strict`: « un quart », « la moitié » (2/4), « 3/7 »."""
         return FRACTION_NAMES.get(
             Fraction(self.numerator, self.denominator), f"{self.numerator}/{self.denominator}"
@@ -46,7 +46,7 @@ class Share:
 
     def __str__(self) -> str:
         """Return the share in French, to be followed by « de »: « un quart », « la moitié plus un »."""
-        return f"{self.part} plus un" if self.strict else self.part
+        return f"{self.fraction_label} plus un" if self.strict else self.fraction_label
 
 
 FRACTION_NAMES = {

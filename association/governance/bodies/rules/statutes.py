@@ -26,10 +26,10 @@ class VoteWeight:
     """The number of votes per member of a college or an organisation type. Zero means advisory only.
 
     Attributes:
-        of: The primary key of the college or organisation type.
+        group_id: The primary key of the college or organisation type.
     """
 
-    of: Hashable
+    group_id: Hashable
     name: str
     number: int
 
@@ -41,32 +41,32 @@ class Statutes:
     Attributes:
         rules: The RuleSet, saved or not.
         decisions: Its DecisionRule instances, saved or not.
-        voices: The vote weight of each college.
-        of_members: Whether the body is an assembly of all the member organisations, rather than made of
+        college_weights: The vote weight of each college.
+        is_assembly: Whether the body is an assembly of all the member organisations, rather than made of
             seats.
-        hears_patients: Whether patients' associations have a speaking slot by right, whatever the rule set
-            says (circular 2007/357).
+        has_mandatory_patient_slot: Whether patients' associations have a speaking slot by right, whatever the
+            rule set says (circular 2007/357).
     """
 
     rules: RuleSet
     decisions: Sequence[DecisionRule]
-    voices: Sequence[VoteWeight] = ()
+    college_weights: Sequence[VoteWeight] = ()
     #: The vote weights of the organisation types that override those of the colleges.
-    types: Sequence[VoteWeight] = ()
-    of_members: bool = True
-    hears_patients: bool = True
+    type_weights: Sequence[VoteWeight] = ()
+    is_assembly: bool = True
+    has_mandatory_patient_slot: bool = True
 
     def decision(self, regime: str) -> DecisionRule | None:
         """Return the rule for a regime (kind of decision), or None if this version has none."""
         return next((rule for rule in self.decisions if rule.regime == regime), None)
 
     @property
-    def voices_by_college(self) -> dict[Hashable, int]:
-        return {entry.of: entry.number for entry in self.voices}
+    def weights_by_college(self) -> dict[Hashable, int]:
+        return {entry.group_id: entry.number for entry in self.college_weights}
 
     @property
-    def voices_by_type(self) -> dict[Hashable, int]:
-        return {entry.of: entry.number for entry in self.types}
+    def weights_by_type(self) -> dict[Hashable, int]:
+        return {entry.group_id: entry.number for entry in self.type_weights}
 
 
 def get_vote_weight(college_votes: int, type_votes: int | None) -> int:
@@ -82,8 +82,8 @@ def get_adoption_error(statutes: Statutes) -> str | None:
     rules = statutes.rules
     if statutes.decision("ordinary") is None:
         return "Dites le quorum et la majorité des décisions ordinaires."
-    if not (rules.board_calls or rules.president_calls or rules.callers):
+    if not (rules.board_can_convene or rules.president_can_convene or rules.callers):
         return "Personne ne pourrait convoquer de séance : dites qui le peut."
-    if statutes.voices and not any(entry.number for entry in statutes.voices):
+    if statutes.college_weights and not any(entry.number for entry in statutes.college_weights):
         return "Aucun collège n’aurait de voix."
     return None

@@ -38,22 +38,22 @@ class Clause:
     """One rule as a French sentence, with its article.
 
     Attributes:
-        about: A key of SUBJECTS.
-        part: The regime (kind of decision) that the rule applies to, if any.
+        topic: A key of SUBJECTS.
+        regime: The regime (kind of decision) that the rule applies to, if any.
     """
 
-    about: str
+    topic: str
     text: str
     article: str = ""
-    part: str = ""
+    regime: str = ""
 
     @property
     def key(self) -> str:
-        return f"{self.part}_{self.about}" if self.part else self.about
+        return f"{self.regime}_{self.topic}" if self.regime else self.topic
 
     @property
     def subject(self) -> str:
-        return SUBJECTS[self.about]
+        return SUBJECTS[self.topic]
 
 
 def get_clause_labels() -> dict[str, str]:
@@ -157,7 +157,9 @@ def _describe_notice(rules: RuleSet) -> Clause:
 
 
 def _describe_callers(rules: RuleSet) -> Clause:
-    callers = ["la présidence"] * rules.president_calls + ["le conseil d’administration"] * rules.board_calls
+    callers = ["la présidence"] * rules.president_can_convene + [
+        "le conseil d’administration"
+    ] * rules.board_can_convene
     if rules.callers:
         callers.append(f"{rules.callers} des membres")
     text = (
@@ -169,7 +171,7 @@ def _describe_callers(rules: RuleSet) -> Clause:
 
 
 def _describe_patient_slot(statutes: Statutes) -> Clause:
-    if statutes.hears_patients:
+    if statutes.has_mandatory_patient_slot:
         text = (
             "Chaque séance réserve un temps de parole aux associations de patients : "
             "la convocation ne part pas sans lui."
@@ -219,8 +221,8 @@ def _describe_second_call(rule: DecisionRule) -> str:
 
 def _describe_quorum_base(rule: QuorumRule) -> str:
     if rule.in_person:
-        return f"{'des voix' if rule.by_voices else 'des membres qui votent'}, sans compter les pouvoirs"
-    if rule.by_voices:
+        return f"{'des voix' if rule.by_weight else 'des membres qui votent'}, sans compter les pouvoirs"
+    if rule.by_weight:
         return "des voix, présentes ou représentées"
     return "des membres qui votent, présents ou représentés"
 
@@ -248,22 +250,22 @@ def _describe_proxies(rules: RuleSet) -> tuple[Clause, ...]:
 
 def _describe_vote_weights(statutes: Statutes) -> Clause:
     """Describe the vote weights. Colleges are named only if their weights differ."""
-    voter_noun = "membre" if statutes.of_members else "siège"
-    numbers = {entry.number for entry in statutes.voices} or {1}
+    voter_noun = "membre" if statutes.is_assembly else "siège"
+    numbers = {entry.number for entry in statutes.college_weights} or {1}
     text = (
         f"Chaque {voter_noun} {_format_vote_count(*numbers)}."
         if len(numbers) == 1
-        else _format_weight_groups(statutes.voices, voter_noun)
+        else _format_weight_groups(statutes.college_weights, voter_noun)
     )
-    if statutes.types:
-        text += f" Mais, par type d’organisation, {_format_weight_groups(statutes.types, voter_noun)}"
+    if statutes.type_weights:
+        text += f" Mais, par type d’organisation, {_format_weight_groups(statutes.type_weights, voter_noun)}"
     return Clause("voices", text, statutes.rules.weights_article)
 
 
-def _format_weight_groups(voices: Sequence[VoteWeight], voter_noun: str) -> str:
+def _format_weight_groups(weights: Sequence[VoteWeight], voter_noun: str) -> str:
     """Group names by weight: « Hôpitaux · CHU : chaque membre a 2 voix. Libéraux : … »"""
     names: dict[int, list[str]] = {}
-    for entry in voices:
+    for entry in weights:
         names.setdefault(entry.number, []).append(entry.name)
     return " ".join(
         f"{' · '.join(names[number])} : chaque {voter_noun} {_format_vote_count(number)}."
@@ -287,12 +289,12 @@ def _describe_casting_vote(rules: RuleSet) -> Clause:
 
 
 def _describe_secret_ballot(rules: RuleSet) -> Clause:
-    min_requests, method = rules.secret_on_request_of, "à main levée"
+    min_requests, method = rules.secret_ballot_min_requests, "à main levée"
     if min_requests == 1:
         method += ", ou au scrutin secret dès qu’un membre le demande"
     elif min_requests:
         method += f", ou au scrutin secret dès que {min_requests} membres le demandent"
-    if rules.secret_for_people:
+    if rules.has_secret_elections:
         text = f"On élit des personnes au scrutin secret. Le reste se vote {method}."
     else:
         text = f"On vote {method}."
@@ -317,7 +319,7 @@ def _describe_election(rules: RuleSet) -> Clause:
 
 
 def _describe_withdrawal(rules: RuleSet) -> Clause:
-    counts = "compte toujours" if rules.withdrawn_count else "ne compte plus"
+    counts = "compte toujours" if rules.withdrawn_count_in_quorum else "ne compte plus"
     text = f"Qui a un intérêt dans un point se retire et ne vote pas ; il {counts} dans son quorum."
     return Clause("withdrawal", text, rules.withdrawal_article)
 

@@ -75,7 +75,7 @@ PROPOSALS = {
         ],
     ),
     Kind.EXECUTIVE_BOARD: Proposal(
-        {"name": "Bureau", "short_name": "Bureau", "slug": "bureau", "part": Body.Part.EXECUTES},
+        {"name": "Bureau", "short_name": "Bureau", "slug": "bureau", "role": Body.Role.EXECUTES},
         OTHER_RULES,
         {Regime.ORDINARY: HALF},
         [
@@ -144,7 +144,7 @@ def _create_body(kind: Body.Kind, proposal: Proposal, order: int, on: date) -> B
             title=title,
             kind=item_kind,
             minutes=minutes,
-            papers_expected=expects_documents,
+            expects_documents=expects_documents,
         )
         for position, (title, item_kind, minutes, expects_documents) in enumerate(proposal.agenda, start=1)
     )

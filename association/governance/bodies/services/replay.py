@@ -21,7 +21,7 @@ from association.governance.bodies.rules.replay import (
 )
 from association.governance.bodies.services.statutes import load_statutes
 from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule
-from association.governance.meetings.rules.quorum import Count, Quorum, QuorumRule, compute_quorum
+from association.governance.meetings.rules.quorum import Quorum, QuorumCount, QuorumRule, compute_quorum
 from association.governance.meetings.services.quorum import get_college_names
 from association.governance.models import (
     EX_OFFICIO,
@@ -31,11 +31,11 @@ from association.governance.models import (
     ItemKind,
     Meeting,
     Participant,
-    QuorumStamp,
+    QuorumRecord,
     Resolution,
     RuleSet,
 )
-from association.governance.votes.result_sheet import are_figures_withheld, get_sheet_totals
+from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.rules.decisions import Outcome, decide_outcome
 from association.governance.votes.rules.majorities import MajorityBase, MajorityRule, count_base_votes
 from association.governance.votes.rules.tallies import AGAINST, FOR
@@ -56,11 +56,11 @@ class ReplayResult:
     """The result of replaying the quorum of one regime, or one vote, of a past meeting.
 
     Attributes:
-        part: The label of the regime, or an empty string.
+        regime_label: The label of the regime, or an empty string.
         tone: "lost", "gained", "same", or "unknown" if it cannot be replayed.
     """
 
-    part: str
+    regime_label: str
     text: str
     tone: str
 
@@ -84,7 +84,7 @@ def replay_meetings(body: Body, statutes: Statutes) -> list[PastMeeting]:
     """
     colleges = list(College.objects.all())
     names = get_college_names(colleges)
-    meetings = body.meetings.filter(state__in=Meeting.State.over()).order_by("-starts_at", "-pk")
+    meetings = body.meetings.filter(state__in=Meeting.State.held()).order_by("-starts_at", "-pk")
     held = _prefetch_records(meetings)[:MAX_REPLAYED_MEETINGS]
     votes = get_changed_decisions([meeting.pk for meeting in held], statutes)
     past_meetings = []
@@ -105,23 +105,25 @@ def _prefetch_records(meetings: QuerySet[Meeting]) -> QuerySet[Meeting]:
     participants = Participant.objects.select_related("seat", "organisation").order_by("pk")
     return meetings.select_related("rule_set__body").prefetch_related(
         "rule_set__decision_rules",
-        "rule_set__college_voices",
-        "rule_set__type_voices",
-        Prefetch("participants", participants.prefetch_related("presences", "given")),
-        Prefetch("stamps", QuorumStamp.objects.select_related("item").order_by("pk")),
+        "rule_set__college_weights",
+        "rule_set__type_weights",
+        Prefetch("participants", participants.prefetch_related("presences", "given_proxies")),
+        Prefetch("quorum_records", QuorumRecord.objects.select_related("item").order_by("pk")),
     )
 
 
 def _get_attendance_snapshot(meeting: Meeting, at: datetime) -> AttendanceSnapshot:
     """Return who was present, and which proxies were valid, at a given time."""
-    roll = [participant for participant in meeting.participants.all() if not participant.guest]
+    roll = [participant for participant in meeting.participants.all() if not participant.is_guest]
     presences = [row for participant in roll for row in participant.presences.all()]
     present = [row for row in presences if row.arrived_at <= at and not _has_ended(row.left_at, at)]
-    proxies = sorted((row for participant in roll for row in participant.given.all()), key=lambda row: row.pk)
+    proxies = sorted(
+        (row for participant in roll for row in participant.given_proxies.all()), key=lambda row: row.pk
+    )
     proxies = [row for row in proxies if row.given_at <= at and not _has_ended(row.ended_at, at)]
     assigned_givers = {row.giver_id for row in proxies if row.assigned_at and row.assigned_at <= at}
     return AttendanceSnapshot(
-        members=[Member(row.pk, row.college_id, row.voices if row.votes else 0) for row in roll],
+        members=[Member(row.pk, row.college_id, row.vote_weight if row.has_vote else 0) for row in roll],
         present={row.participant_id: row.remote for row in present},
         given=[
             GivenProxy(
@@ -130,8 +132,8 @@ def _get_attendance_snapshot(meeting: Meeting, at: datetime) -> AttendanceSnapsh
             )
             for row in proxies
         ],
-        entrusted=frozenset(assigned_givers),
-        advising=frozenset(row.pk for row in roll if row.no_vote_because or _has_advisory_seat(row)),
+        auto_assigned=frozenset(assigned_givers),
+        advisory_members=frozenset(row.pk for row in roll if row.no_vote_reason or _has_advisory_seat(row)),
         types={row.pk: row.organisation.type_id for row in roll if row.organisation and not row.seat},
     )
 
@@ -140,72 +142,78 @@ def _replay_quorums(
     meeting: Meeting, before: Statutes, after: Statutes, names: dict[Hashable, str]
 ) -> list[ReplayResult]:
     """Return one result for each regime that has a quorum record."""
-    stamps_by_regime = defaultdict(list)
-    for stamp in meeting.stamps.all():
-        stamps_by_regime[stamp.regime].append(stamp)
-    if not stamps_by_regime:
+    records_by_regime = defaultdict(list)
+    for record in meeting.quorum_records.all():
+        records_by_regime[record.regime].append(record)
+    if not records_by_regime:
         return [ReplayResult("", NO_QUORUM_RECORD_MESSAGE, "unknown")]
     return [
-        _replay_regime_quorum(_get_decisive_stamps(meeting, stamps), meeting, before, after, names)
-        for stamps in stamps_by_regime.values()
+        _replay_regime_quorum(_get_decisive_records(meeting, records), meeting, before, after, names)
+        for records in records_by_regime.values()
     ]
 
 
 def _replay_regime_quorum(
-    stamps: list[QuorumStamp], meeting: Meeting, before: Statutes, after: Statutes, names: dict[Hashable, str]
+    records: list[QuorumRecord],
+    meeting: Meeting,
+    before: Statutes,
+    after: Statutes,
+    names: dict[Hashable, str],
 ) -> ReplayResult:
-    part = stamps[0].get_regime_display()
-    meeting_rule, new_rule = (statutes.decision(stamps[0].regime) for statutes in (before, after))
+    regime_label = records[0].get_regime_display()
+    meeting_rule, new_rule = (statutes.decision(records[0].regime) for statutes in (before, after))
     if new_rule is None or meeting_rule is None:
         message = (
             f"{'Ces règles' if new_rule is None else 'Les règles d’alors'} ne disent rien de ces décisions."
         )
-        return ReplayResult(part, message, "unknown")
+        return ReplayResult(regime_label, message, "unknown")
     second = meeting.is_second_call
     old, new = meeting_rule.quorum_rule(second_call=second), new_rule.quorum_rule(second_call=second)
     comparisons = []
-    for stamp in stamps:
-        snapshot = _get_attendance_snapshot(meeting, stamp.stamped_at)
+    for record in records:
+        snapshot = _get_attendance_snapshot(meeting, record.recorded_at)
         then = compute_quorum(
             snapshot.members, snapshot.present, snapshot.given, rule=old, proxies=before.rules.proxy_rule
         )
-        if _matches_stamp(then, stamp):
+        if _matches_record(then, record):
             now = recount_quorum(snapshot, after, new)
         elif _has_same_counting_rules(before, after, old, new):
-            then, now = (rescale_quorum(*_get_stamp_counts(stamp), rule) for rule in (old, new))
-            names = names | {name: name for name, *_ in stamp.colleges}
+            then, now = (rescale_quorum(*_get_recorded_counts(record), rule) for rule in (old, new))
+            names = names | {name: name for name, *_ in record.colleges}
         else:
-            return ReplayResult(part, _describe_missing_details(stamp), "unknown")
-        comparisons.append(QuorumComparison(stamp.item.title if stamp.item else "", then, now))
+            return ReplayResult(regime_label, _describe_missing_details(record), "unknown")
+        comparisons.append(QuorumComparison(record.item.title if record.item else "", then, now))
     text = describe_replayed_quorum(comparisons, old, new, names)
     changed = next((comparison for comparison in comparisons if comparison.changed), None)
     missed = not all(comparison.now.reached for comparison in comparisons)
     if missed and _allows_more_proxies(before.rules.proxy_rule, after.rules.proxy_rule):
         text += WIDER_PROXIES_MESSAGE
     return ReplayResult(
-        part, text, "same" if changed is None else "gained" if changed.now.reached else "lost"
+        regime_label, text, "same" if changed is None else "gained" if changed.now.reached else "lost"
     )
 
 
-def _get_decisive_stamps(meeting: Meeting, stamps: list[QuorumStamp]) -> list[QuorumStamp]:
+def _get_decisive_records(meeting: Meeting, records: list[QuorumRecord]) -> list[QuorumRecord]:
     """Return the quorum records made before a vote, or the last one if there was no vote or no quorum."""
     # If an item was taken up twice, its last quorum record is used.
     deciding = ItemKind.deciding()
-    before_votes = {stamp.item_id: stamp for stamp in stamps if stamp.item and stamp.item.kind in deciding}
-    return stamps[-1:] if meeting.without_quorum or not before_votes else list(before_votes.values())
+    before_votes = {
+        record.item_id: record for record in records if record.item and record.item.kind in deciding
+    }
+    return records[-1:] if meeting.without_quorum or not before_votes else list(before_votes.values())
 
 
-def _matches_stamp(result: Quorum, stamp: QuorumStamp) -> bool:
+def _matches_record(result: Quorum, record: QuorumRecord) -> bool:
     """Return whether the quorum recalculated from the attendance has the same totals as the quorum record."""
     figures = ("present", "represented", "entitled")
-    return all(getattr(result.whole, name) == getattr(stamp, name) for name in figures)
+    return all(getattr(result.whole, name) == getattr(record, name) for name in figures)
 
 
 def _has_same_counting_rules(before: Statutes, after: Statutes, old: QuorumRule, new: QuorumRule) -> bool:
     """Return whether two versions count the same people, so that only the required share can differ."""
     return (
-        (old.by_voices, old.in_person) == (new.by_voices, new.in_person)
-        and (before.voices, before.types) == (after.voices, after.types)
+        (old.by_weight, old.in_person) == (new.by_weight, new.in_person)
+        and (before.college_weights, before.type_weights) == (after.college_weights, after.type_weights)
         and all(
             getattr(before.rules, name) == getattr(after.rules, name)
             for name in ("proxy_cap", "proxies_same_college", "blank_proxies", "remote_attendance")
@@ -213,17 +221,17 @@ def _has_same_counting_rules(before: Statutes, after: Statutes, old: QuorumRule,
     )
 
 
-def _get_stamp_counts(stamp: QuorumStamp) -> tuple[Count, dict[Hashable, Count]]:
+def _get_recorded_counts(record: QuorumRecord) -> tuple[QuorumCount, dict[Hashable, QuorumCount]]:
     """Return a quorum record's overall count, and its counts by college name (ex officio excluded)."""
-    return Count(stamp.present, stamp.represented, stamp.required, stamp.entitled), {
-        name: Count(*figures[:4]) for name, *figures in stamp.colleges if name != EX_OFFICIO
+    return QuorumCount(record.present, record.represented, record.required, record.entitled), {
+        name: QuorumCount(*figures[:4]) for name, *figures in record.colleges if name != EX_OFFICIO
     }
 
 
-def _describe_missing_details(stamp: QuorumStamp) -> str:
+def _describe_missing_details(record: QuorumRecord) -> str:
     return (
-        f"On ne peut pas le refaire : du constat ({stamp.present + stamp.represented} sur "
-        f"{stamp.entitled}) restent les totaux, et ces règles comptent autrement les pouvoirs ou les voix."
+        f"On ne peut pas le refaire : du constat ({record.present + record.represented} sur "
+        f"{record.entitled}) restent les totaux, et ces règles comptent autrement les pouvoirs ou les voix."
     )
 
 
@@ -242,7 +250,7 @@ def _get_late_notice_warning(meeting: Meeting, rules: RuleSet) -> str:
 
 
 def _has_advisory_seat(participant: Participant) -> bool:
-    return participant.voices == 0 and participant.seat is not None and not participant.seat.votes
+    return participant.vote_weight == 0 and participant.seat is not None and not participant.seat.has_vote
 
 
 def _has_ended(end: datetime | None, at: datetime) -> bool:
@@ -282,8 +290,8 @@ def get_changed_decisions(
         rule = statutes.decision(item.regime)
         if (
             rule is None
-            or are_figures_withheld(ballot.sheet)
-            or _has_incompatible_base(ballot.sheet["rule"], rule)
+            or are_figures_withheld(ballot.result_sheet)
+            or _has_incompatible_base(ballot.result_sheet["rule"], rule)
         ):
             continue
         new_outcome = _replay_ballot(ballot, rule.majority_rule, statutes.rules.casting_vote)
@@ -302,9 +310,9 @@ def _has_incompatible_base(recorded_rule: dict, rule: DecisionRule) -> bool:
 
 
 def _replay_ballot(ballot: Ballot, rule: MajorityRule, casting: bool) -> Outcome:
-    result = ballot.sheet
+    result = ballot.result_sheet
     new_outcome = decide_outcome(
-        rule, get_sheet_totals(result), present=result["present"], casting=casting and not ballot.secret
+        rule, get_weighted_totals(result), present=result["present"], casting=casting and not ballot.secret
     )
     if new_outcome == Outcome.TIED and "casting_vote" in result:
         return Outcome.ADOPTED if result["casting_vote"] == "for" else Outcome.REJECTED
@@ -312,9 +320,11 @@ def _replay_ballot(ballot: Ballot, rule: MajorityRule, casting: bool) -> Outcome
 
 
 def _describe_changed_outcome(ballot: Ballot, rule: MajorityRule, new_outcome: Outcome) -> str:
-    votes = get_sheet_totals(ballot.sheet)
-    for_, against, blank = votes.of(FOR), votes.of(AGAINST), votes.blank + votes.void
-    whole = count_base_votes(rule, for_=for_, against=against, blank=blank, present=ballot.sheet["present"])
+    votes = get_weighted_totals(ballot.result_sheet)
+    for_, against, blank = votes.get_votes(FOR), votes.get_votes(AGAINST), votes.blank + votes.void
+    whole = count_base_votes(
+        rule, for_=for_, against=against, blank=blank, present=ballot.result_sheet["present"]
+    )
     text = Truncator(ballot.resolution.text.rstrip(".")).chars(MAX_EXCERPT_LENGTH)
     change = f"{OUTCOME_LABELS[ballot.outcome]} alors, {OUTCOME_LABELS[new_outcome]} ainsi"
     needed = f"avec {for_} voix pour sur {whole} (il en faut {rule.needed(whole)})"

@@ -53,7 +53,9 @@ def notify_office_changed(seat: Seat) -> None:
 
 def _notify_lookalikes(people: Iterable[Person], seat: Seat) -> None:
     for person in people:
-        _notify(_get_lookalike_mandates(person, seat), "governance/alike_seated", seat=seat, newcomer=person)
+        _notify(
+            _get_lookalike_mandates(person, seat), "governance/lookalike_seated", seat=seat, newcomer=person
+        )
 
 
 def _get_lookalike_mandates(person: Person, seat: Seat) -> QuerySet[Mandate]:

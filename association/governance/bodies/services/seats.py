@@ -37,7 +37,7 @@ def create_seats(
         BusinessRuleError: The body is an assembly, which has no seats, or no seat is requested.
     """
     body = Body.objects.select_for_update().get(pk=body.pk)
-    if body.of_members:
+    if body.is_assembly:
         raise BusinessRuleError("Tous les membres du réseau siègent à l’assemblée : elle n’a pas de sièges.")
     if not any(numbers.values()):
         raise BusinessRuleError("Dites combien de sièges, pour un collège au moins.")
@@ -51,7 +51,7 @@ def create_seats(
                     body=body,
                     college=college,
                     label=f"Siège {last}",
-                    votes=college.voting_right == College.VotingRight.VOTING,
+                    has_vote=college.voting_right == College.VotingRight.VOTING,
                     order=last,
                     start_on=start_on,
                 )

@@ -48,9 +48,9 @@ def send_digest(on: date | None = None) -> int:
             context={
                 "first_name": user.first_name,
                 "number": len(seats),
-                "standings": group_by_status(seats),
+                "groups": group_by_status(seats),
                 "site": settings.SITE_URL,
-                "address": f"{settings.SITE_URL}{reverse('seat:index', query={'standing': 'watch'})}",
+                "address": f"{settings.SITE_URL}{reverse('seat:index', query={'status': 'watch'})}",
             },
             key=f"{KIND}:{year}-{week}:{user.pk}",
             not_before=timezone.make_aware(datetime.combine(on, EARLIEST_SEND_TIME)),
@@ -61,7 +61,7 @@ def send_digest(on: date | None = None) -> int:
 def group_by_status(places: Sequence[SeatState]) -> list[tuple[SeatStatus, list[SeatState]]]:
     """Group seats by status, most urgent first, without empty groups."""
     groups = [
-        (status, [place for place in places if place.standing == status])
+        (status, [place for place in places if place.status == status])
         for status in seat_status.STATUSES_NEEDING_ATTENTION
     ]
     return [(status, group) for status, group in groups if group]

@@ -13,8 +13,15 @@ from django.db.models import Max, Model, Q
 from association.governance.bodies.rules.statutes import Statutes, VoteWeight, get_adoption_error
 from association.governance.bodies.rules.wording import Clause, compare_statutes
 from association.governance.bodies.services.proposed_bodies import get_proposed_rules
-from association.governance.meetings.services.participants import get_votes_by_college
-from association.governance.models import Body, CollegeVoices, DecisionRule, Meeting, RuleSet, TypeVoices
+from association.governance.meetings.services.participants import get_weights_by_college
+from association.governance.models import (
+    Body,
+    CollegeVoteWeight,
+    DecisionRule,
+    Meeting,
+    RuleSet,
+    TypeVoteWeight,
+)
 from association.membership.models import College, Membership
 from association.organisations.models import OrganisationType
 from cms.core import audit
@@ -44,22 +51,22 @@ def load_statutes(rule_set: RuleSet, *, colleges: Sequence[College] | None = Non
         colleges: All the colleges, if the caller has already loaded them.
     """
     colleges = list(College.objects.all()) if colleges is None else colleges
-    votes_by_college = get_votes_by_college(rule_set, colleges)
-    types = {row.type: row.voices for row in rule_set.type_voices.all()}
+    votes_by_college = get_weights_by_college(rule_set, colleges)
+    types = {row.type: row.vote_weight for row in rule_set.type_weights.all()}
     return build_statutes(rule_set, rule_set.decision_rules.all(), votes_by_college, colleges, types)
 
 
 def build_statutes(
     rule_set: RuleSet,
     decisions: Iterable[DecisionRule],
-    voices: Mapping[int, int],
+    college_weights: Mapping[int, int],
     colleges: Iterable[College],
     types: Mapping[OrganisationType, int],
 ) -> Statutes:
     """Build Statutes from instances that may be unsaved.
 
     Args:
-        voices: Votes per member, by college id.
+        college_weights: Votes per member, by college id.
         types: Votes per member, by organisation type.
     """
     regimes = DecisionRule.Regime.values
@@ -67,12 +74,14 @@ def build_statutes(
     return Statutes(
         rules=rule_set,
         decisions=sorted(decisions, key=lambda rule: regimes.index(rule.regime)),
-        voices=[
-            VoteWeight(group.pk, group.short_name, voices[group.pk]) for group in colleges if group.in_use
+        college_weights=[
+            VoteWeight(group.pk, group.short_name, college_weights[group.pk])
+            for group in colleges
+            if group.in_use
         ],
-        types=[VoteWeight(group.pk, str(group), number) for group, number in types.items()],
-        of_members=body.of_members,
-        hears_patients=body.kind in Body.Kind.with_patient_slot(),
+        type_weights=[VoteWeight(group.pk, str(group), number) for group, number in types.items()],
+        is_assembly=body.is_assembly,
+        has_mandatory_patient_slot=body.kind in Body.Kind.with_patient_slot(),
     )
 
 
@@ -81,9 +90,9 @@ def get_type_vote_weights(rule_set: RuleSet) -> dict[OrganisationType, int | Non
 
     None means that the college's weight applies. The result is empty for a body made of seats.
     """
-    if not rule_set.body.of_members:
+    if not rule_set.body.is_assembly:
         return {}
-    weights = {row.type_id: row.voices for row in rule_set.type_voices.all()}
+    weights = {row.type_id: row.vote_weight for row in rule_set.type_weights.all()}
     members = Membership.objects.active().values("organisation__type")
     types = OrganisationType.objects.filter(Q(pk__in=members) | Q(pk__in=weights))
     return {organisation_type: weights.get(organisation_type.pk) for organisation_type in types}
@@ -126,8 +135,8 @@ def draft_rules(*, body: Body, user: User | None = None) -> RuleSet:
             for rule in last.decision_rules.all()
         }
     draft = RuleSet.objects.create(body=body, version=version, **values)
-    types = {row.type: row.voices for row in (last or draft).type_voices.all()}
-    _create_related_rows(draft, decisions, get_votes_by_college(last or draft), types)
+    types = {row.type: row.vote_weight for row in (last or draft).type_weights.all()}
+    _create_related_rows(draft, decisions, get_weights_by_college(last or draft), types)
     audit.record(draft, "governance.draft_rules", user=user, data={"body": body.pk})
     return draft
 
@@ -138,7 +147,7 @@ def change_rules(
     rule_set: RuleSet,
     values: Mapping[str, object],
     decisions: Mapping[str, dict],
-    voices: Mapping[int, int],
+    college_weights: Mapping[int, int],
     types: Mapping[OrganisationType, int],
     seen_as: str | None = None,
     user: User | None = None,
@@ -148,7 +157,7 @@ def change_rules(
     Args:
         values: The RuleSet's field values.
         decisions: The DecisionRule field values, by regime. A regime that is left out loses its rule.
-        voices: Votes per member, by college id.
+        college_weights: Votes per member, by college id.
         types: Votes per member, for the organisation types that override their college.
         seen_as: The fingerprint of the version that the user was shown.
 
@@ -164,9 +173,9 @@ def change_rules(
     if draft.callers_numerator > draft.callers_denominator:
         raise BusinessRuleError("La part des membres qui peut convoquer est au plus la totalité.")
     draft.decision_rules.all().delete()
-    draft.college_voices.all().delete()
-    draft.type_voices.all().delete()
-    _create_related_rows(draft, decisions, voices, types)
+    draft.college_weights.all().delete()
+    draft.type_weights.all().delete()
+    _create_related_rows(draft, decisions, college_weights, types)
     differences = compare_statutes(before, load_statutes(draft))
     if not differences:
         raise BusinessRuleError("Rien ne change.")
@@ -259,21 +268,21 @@ def _lock_draft(rule_set: RuleSet, seen_as: str | None = None) -> RuleSet:
 def _create_related_rows(
     rule_set: RuleSet,
     decisions: Mapping[str, dict],
-    voices: Mapping[int, int],
+    college_weights: Mapping[int, int],
     types: Mapping[OrganisationType, int],
 ) -> None:
-    """Create the DecisionRule, CollegeVoices and TypeVoices rows of a rule set."""
+    """Create the DecisionRule, CollegeVoteWeight and TypeVoteWeight rows of a rule set."""
     DecisionRule.objects.bulk_create(
         DecisionRule(rule_set=rule_set, regime=regime, **decisions[regime])
         for regime in DecisionRule.Regime.values
         if regime in decisions
     )
-    CollegeVoices.objects.bulk_create(
-        CollegeVoices(rule_set=rule_set, college_id=college, voices=number)
-        for college, number in voices.items()
+    CollegeVoteWeight.objects.bulk_create(
+        CollegeVoteWeight(rule_set=rule_set, college_id=college, vote_weight=number)
+        for college, number in college_weights.items()
     )
-    TypeVoices.objects.bulk_create(
-        TypeVoices(rule_set=rule_set, type=type_, voices=number) for type_, number in types.items()
+    TypeVoteWeight.objects.bulk_create(
+        TypeVoteWeight(rule_set=rule_set, type=type_, vote_weight=number) for type_, number in types.items()
     )
 
 

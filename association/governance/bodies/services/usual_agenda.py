@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-FIELDS = ("title", "kind", "minutes", "papers_expected", "regime")
+FIELDS = ("title", "kind", "minutes", "expects_documents", "regime")
 
 
 @transaction.atomic

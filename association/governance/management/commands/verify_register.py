@@ -54,6 +54,6 @@ class Command(BaseCommand):
     def report_result(self, name: str, first_break: ChainFailure | None) -> bool:
         """Print the result for one register, and return whether it is broken."""
         self.stdout.write(
-            f"{name} : {f'{first_break.name}, {first_break.why}.' if first_break else 'intact.'}"
+            f"{name} : {f'{first_break.name}, {first_break.reason}.' if first_break else 'intact.'}"
         )
         return first_break is not None

@@ -31,15 +31,15 @@ class MeetingActionView(TransitionView):
     """The base view of an action on a meeting.
 
     Attributes:
-        act: The action's value in rules/meetings.py, which determines the states that allow it.
+        meeting_action: The MeetingAction, which determines the states that allow it.
     """
 
-    act = None
+    meeting_action = None
     subject = "meeting"
 
     @classmethod
     def possible(cls, meeting: Meeting) -> bool:
-        return is_action_allowed(meeting, cls.act)
+        return is_action_allowed(meeting, cls.meeting_action)
 
 
 class NotifyParticipantsView(NotifyingView, MeetingActionView):
@@ -58,11 +58,11 @@ class NotifyParticipantsView(NotifyingView, MeetingActionView):
 def _make_addressee(recipient: Recipient, colleges: dict[int, str]) -> Addressee:
     """Describe a recipient by their name and the member that they represent, under its college."""
     participant, person = recipient.participant, recipient.person
-    heading = GUESTS if participant.guest else colleges.get(participant.college_id, EX_OFFICIO)
+    heading = GUESTS if participant.is_guest else colleges.get(participant.college_id, EX_OFFICIO)
     if person is None:
         return Addressee(str(participant), "personne ne représente ce membre", "", "", heading)
     member = "" if str(participant) == str(person) else str(participant)
-    return Addressee(str(person), member, recipient.address, person.phone, heading)
+    return Addressee(str(person), member, recipient.email, person.phone, heading)
 
 
 class PlanView(ActionView):
@@ -97,7 +97,7 @@ def get_plan_meeting_buttons(record: Model, user: User) -> list[Button]:
 
 class ChangeView(MeetingActionView):
     slug, label, icon = "modifier", "Modifier la séance", "edit"
-    act = MeetingAction.PREPARE
+    meeting_action = MeetingAction.PREPARE
     form_class = forms.MeetingForm
     done_message = "la séance est modifiée."
     outcome = ["Personne n’est prévenu : la séance n’est pas encore convoquée."]
@@ -133,6 +133,6 @@ class InviteView(NotifyParticipantsView):
 
 class CancelView(BaseCancelView, NotifyParticipantsView):
     label = "Annuler la séance"
-    act = MeetingAction.CANCEL
+    meeting_action = MeetingAction.CANCEL
     service = staticmethod(convocation.cancel)
     done_message = "la séance est annulée."

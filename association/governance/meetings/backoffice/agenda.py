@@ -38,7 +38,7 @@ class ItemForm(forms.ModelForm):
 
     class Meta:
         model = AgendaItem
-        fields = ("title", "kind", "minutes", "regime", "audience", "papers_expected")
+        fields = ("title", "kind", "minutes", "regime", "audience", "expects_documents")
 
     def __init__(self, *args, parts, **kwargs):
         super().__init__(*args, **kwargs)
@@ -80,26 +80,26 @@ class AgendaRow:
     """An agenda item as the editor shows it, with its forms. A form that has errors is shown expanded.
 
     Attributes:
-        begins: The planned start time.
-        changes: The form to edit the item, or None if the agenda is no longer editable.
-        follows: The form to insert an item after it, or None in the same case.
-        joins: The form to attach documents.
+        starts_at: The planned start time.
+        edit_form: The form to edit the item, or None if the agenda is no longer editable.
+        insert_form: The form to insert an item after it, or None in the same case.
+        documents_form: The form to attach documents.
     """
 
     item: AgendaItem
-    begins: datetime
+    starts_at: datetime
     first: bool
     last: bool
-    changes: ItemForm | None
-    follows: ItemForm | None
-    joins: DocumentsForm
+    edit_form: ItemForm | None
+    insert_form: ItemForm | None
+    documents_form: DocumentsForm
 
     @property
     def hour(self) -> str:
-        return french_time(self.begins)
+        return french_time(self.starts_at)
 
     @property
-    def about(self) -> str:
+    def summary(self) -> str:
         """Return the item's summary line: « Décision · 15 min · Public »."""
         item = self.item
         has_other_audience = item.audience != AgendaItem.Audience.BODY
@@ -127,8 +127,8 @@ class AgendaView(MeetingActionView):
         return meeting.state in (Meeting.State.DRAFT, Meeting.State.CONVENED, Meeting.State.OPEN)
 
     #: The submitted form that failed validation, by prefix.
-    refused = {}
-    refusal = ""
+    invalid_forms = {}
+    error_message = ""
 
     def post(self, request, *args, **kwargs):
         handler = {
@@ -142,12 +142,12 @@ class AgendaView(MeetingActionView):
             "join": self.join,
             "rename": self.rename,
             "withdraw": self.withdraw,
-            "bring_back": self.bring_back,
+            "restore_document": self.restore_document,
         }.get(request.POST.get("act"))
         try:
             anchor = handler() if handler else ""
         except BusinessRuleError as error:
-            self.refusal, anchor = str(error), None
+            self.error_message, anchor = str(error), None
         if anchor is None:
             return self.render_to_response(self.get_context_data())
         return redirect(f"{request.path}#{anchor}")
@@ -157,7 +157,7 @@ class AgendaView(MeetingActionView):
         after = self.get_posted_item() if "item" in self.request.POST else None
         form = ItemForm(self.request.POST, prefix=f"after-{after.pk}" if after else "new", parts=self.regimes)
         if not form.is_valid():
-            return self.shown_again(form)
+            return self.redisplay(form)
         item = agendas.add_item(meeting=self.object, after=after, user=self.request.user, **form.cleaned_data)
         return f"point-{item.pk}"
 
@@ -172,7 +172,7 @@ class AgendaView(MeetingActionView):
         item = self.get_posted_item()
         form = ItemForm(self.request.POST, instance=item, prefix=f"item-{item.pk}", parts=self.regimes)
         if not form.is_valid():
-            return self.shown_again(form)
+            return self.redisplay(form)
         if form.has_changed():
             agendas.change_item(item=item, user=self.request.user, **form.cleaned_data)
         return f"point-{item.pk}"
@@ -200,7 +200,7 @@ class AgendaView(MeetingActionView):
         item = self.get_posted_item()
         form = DocumentsForm(self.request.POST, self.request.FILES, prefix=f"paper-{item.pk}")
         if not form.is_valid():
-            return self.shown_again(form)
+            return self.redisplay(form)
         for title, upload in form.cleaned_data["files"]:
             agenda_documents.add_document(item=item, title=title, upload=upload, user=self.request.user)
         return f"point-{item.pk}"
@@ -217,7 +217,7 @@ class AgendaView(MeetingActionView):
         agenda_documents.remove_document(document=document, user=self.request.user)
         return f"point-{document.item_id}"
 
-    def bring_back(self) -> str:
+    def restore_document(self) -> str:
         document = self.get_posted_document(AgendaDocument.with_removed)
         agenda_documents.restore_document(document=document, user=self.request.user)
         return f"point-{document.item_id}"
@@ -230,9 +230,9 @@ class AgendaView(MeetingActionView):
         items, number = self.object.items.all(), self.request.POST.get("item")
         return get_submitted_record(items, number, "Ce point n’est plus à l’ordre du jour.")
 
-    def shown_again(self, form: forms.BaseForm) -> None:
+    def redisplay(self, form: forms.BaseForm) -> None:
         """Keep an invalid form, so that the page shows its input and its errors."""
-        self.refused = {form.prefix: form}
+        self.invalid_forms = {form.prefix: form}
 
     @cached_property
     def editable(self) -> bool:
@@ -255,7 +255,7 @@ class AgendaView(MeetingActionView):
         rows_by_regime, begins = {}, self.object.starts_at
         removed_documents = AgendaDocument.with_removed.exclude(removed_at=None)
         items = self.object.items.prefetch_related(
-            "documents", Prefetch("documents", removed_documents, to_attr="taken_away")
+            "documents", Prefetch("documents", removed_documents, to_attr="removed_documents")
         )
         for item in items:
             rows = rows_by_regime.setdefault(item.get_regime_display(), [])
@@ -269,15 +269,25 @@ class AgendaView(MeetingActionView):
 
     def row(self, item: AgendaItem, begins: datetime, first: bool) -> AgendaRow:
         change, follow, join = f"item-{item.pk}", f"after-{item.pk}", f"paper-{item.pk}"
-        changes = follows = None
+        edit_form = insert_form = None
         if self.editable:
-            changes = self.refused.get(change) or ItemForm(instance=item, prefix=change, parts=self.regimes)
+            edit_form = self.invalid_forms.get(change) or ItemForm(
+                instance=item, prefix=change, parts=self.regimes
+            )
             same_part = {"regime": item.regime}
-            follows = self.refused.get(follow) or ItemForm(
+            insert_form = self.invalid_forms.get(follow) or ItemForm(
                 initial=same_part, prefix=follow, parts=self.regimes
             )
-        joins = self.refused.get(join) or DocumentsForm(prefix=join)
-        return AgendaRow(item, begins, first, last=False, changes=changes, follows=follows, joins=joins)
+        documents_form = self.invalid_forms.get(join) or DocumentsForm(prefix=join)
+        return AgendaRow(
+            item,
+            begins,
+            first,
+            last=False,
+            edit_form=edit_form,
+            insert_form=insert_form,
+            documents_form=documents_form,
+        )
 
     def get_context_data(self, **kwargs):
         meeting, parts = self.object, self.parts()
@@ -289,9 +299,9 @@ class AgendaView(MeetingActionView):
             "meeting": meeting,
             "parts": parts,
             "editable": self.editable,
-            "refusal": self.refusal,
-            "removed": self.removed.annotate(papers=Count("documents")) if self.editable else [],
-            "new": self.refused.get("new") or ItemForm(prefix="new", parts=self.regimes),
+            "error_message": self.error_message,
+            "removed": self.removed.annotate(document_count=Count("documents")) if self.editable else [],
+            "new": self.invalid_forms.get("new") or ItemForm(prefix="new", parts=self.regimes),
             "planned": format_agenda_duration(planned),
             "length": format_agenda_duration(length),
             "too_long": format_agenda_duration(planned - length) if planned > length else "",

@@ -17,7 +17,7 @@ BLANK_PROXY_LABEL = "En blanc : à la personne présente qui en porte le moins"
 
 
 class RecordAnswerForm(forms.Form):
-    """The form to record a participant's answer. `speakers` gives the participant's holder and deputies."""
+    """The form to record a participant's answer. `representatives` are its holder and deputies."""
 
     kind = forms.ChoiceField(label="Ce que le membre répond", widget=forms.RadioSelect)
     deputy = forms.ModelChoiceField(
@@ -30,8 +30,8 @@ class RecordAnswerForm(forms.Form):
     def __init__(self, *args, participant: Participant, speakers: HolderAndDeputies, **kwargs) -> None:
         super().__init__(*args, **kwargs)
         meeting, deputies = participant.meeting, speakers.deputies
-        can_give_proxy = participant.votes and meeting.rule_set.proxy_cap > 0
-        unavailable = set() if deputies and not participant.guest else {Kind.DEPUTY}
+        can_give_proxy = participant.has_vote and meeting.rule_set.proxy_cap > 0
+        unavailable = set() if deputies and not participant.is_guest else {Kind.DEPUTY}
         unavailable |= set() if can_give_proxy else {Kind.PROXY}
         self.fields["kind"].choices = [
             (kind.value, kind.label) for kind in get_allowed_answers(meeting) if kind not in unavailable
@@ -63,7 +63,7 @@ class AnswerView(MeetingActionView):
     """The action that records an answer. Its URL holds the meeting's id, then the participant's."""
 
     slug, label, icon = "reponse", "Noter une réponse", "edit"
-    act = MeetingAction.ANSWER
+    meeting_action = MeetingAction.ANSWER
     form_class = RecordAnswerForm
     done_message = "la réponse est notée."
     outcome = [
@@ -76,23 +76,23 @@ class AnswerView(MeetingActionView):
         return get_object_or_404(self.object.participants.with_names(), pk=self.kwargs["line"])
 
     @cached_property
-    def speakers(self) -> HolderAndDeputies:
+    def representatives(self) -> HolderAndDeputies:
         return get_holders_and_deputies(self.object, [self.participant])[0]
 
     def get_form_kwargs(self):
-        more = {"participant": self.participant, "speakers": self.speakers}
+        more = {"participant": self.participant, "speakers": self.representatives}
         return super().get_form_kwargs() | more
 
     def get_initial(self):
-        last = self.participant.answers.standing().order_by("pk").last()
+        last = self.participant.answers.valid().order_by("pk").last()
         if last is None:
             return {}
-        proxy = self.participant.given.filter(ended_at=None).first()
+        proxy = self.participant.given_proxies.filter(ended_at=None).first()
         initial = {"kind": last.kind, "holder": proxy.holder_id if proxy else None}
         return initial | ({"deputy": last.deputy_id} if last.deputy_id else {})
 
     def get_page_subtitle(self):
-        names = [str(self.participant), *(str(person) for person in self.speakers.everybody[:1])]
+        names = [str(self.participant), *(str(person) for person in self.representatives.everybody[:1])]
         return ", ".join(dict.fromkeys(names))
 
     def perform(self, data):

@@ -36,13 +36,13 @@ class ParticipantListView(RecipientListView, NotifyParticipantsView):
 
     def get_context_data(self, **kwargs):
         participants = [recipient.participant for recipient in self.recipients]
-        without_vote = [member for member in participants if not (member.guest or member.votes)]
+        without_vote = [member for member in participants if not (member.is_guest or member.has_vote)]
         return super().get_context_data(**kwargs) | {"without_vote": without_vote}
 
 
 class ConveneView(ParticipantListView):
     slug, label, icon = "convoquer", "Convoquer", "mail"
-    act = MeetingAction.CONVENE
+    meeting_action = MeetingAction.CONVENE
     service = staticmethod(convocation.convene)
     main = True
     done_message = "la séance est convoquée."
@@ -88,37 +88,39 @@ class ConveneView(ParticipantListView):
 
 class UpdateParticipantsView(ParticipantListView):
     slug, label, icon = "nouveaux", "Mettre la liste à jour", "user"
-    act = MeetingAction.ANSWER
+    meeting_action = MeetingAction.ANSWER
     service = staticmethod(convocation.convene_newcomers)
     done_message = "la liste des convoqués est à jour."
 
     @cached_property
-    def drift(self):
+    def differences(self):
         return get_roll_differences(self.object)
 
     @property
     def can_send(self):
-        return bool(self.drift)
+        return bool(self.differences)
 
     @cached_property
     def recipients(self):
-        return get_meeting_recipients(self.object, self.drift.to_convene)
+        return get_meeting_recipients(self.object, self.differences.to_convene)
 
     def consequences(self):
-        if not self.drift:
+        if not self.differences:
             return ["La liste des convoqués est celle du registre : il n’y a rien à faire."]
-        sentences = [f"{self.email_count_display}, aux nouveaux seulement."] if self.drift.to_convene else []
-        if departed := self.drift.gone:
+        sentences = (
+            [f"{self.email_count_display}, aux nouveaux seulement."] if self.differences.to_convene else []
+        )
+        if departed := self.differences.no_longer_entitled:
             names = ", ".join(str(participant) for participant in departed)
             sentences.append(f"Ne siègent plus le jour de la séance, et ne voteront pas : {names}.")
-        if vote_changed := self.drift.otherwise:
+        if vote_changed := self.differences.vote_changed:
             names = ", ".join(str(participant) for participant in vote_changed)
             sentences.append(f"Leur droit de vote devient celui du registre : {names}.")
         return sentences
 
 
 class RemindView(BaseRemindView, ParticipantListView):
-    act = MeetingAction.REMIND
+    meeting_action = MeetingAction.REMIND
     service = staticmethod(convocation.send_meeting_reminders)
     main = True
 
@@ -129,7 +131,7 @@ class RemindView(BaseRemindView, ParticipantListView):
 
 class RescheduleView(NotifyParticipantsView):
     slug, label, icon = "deplacer", "Changer la date ou le lieu", "date"
-    act = MeetingAction.MOVE
+    meeting_action = MeetingAction.MOVE
     service = staticmethod(rescheduling.move_meeting)
     form_class = ScheduleForm
     done_message = "la séance est modifiée."

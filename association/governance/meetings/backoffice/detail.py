@@ -109,7 +109,7 @@ class MeetingInspectView(RecordInspectView):
         differences = get_roll_differences(self.object)
         if not differences:
             return []
-        new_count, departed_count = len(differences.to_convene), len(differences.gone)
+        new_count, departed_count = len(differences.to_convene), len(differences.no_longer_entitled)
         parts = []
         if new_count:
             parts.append(
@@ -123,14 +123,14 @@ class MeetingInspectView(RecordInspectView):
                 if departed_count == 1
                 else f"{departed_count} convoqués ne siègent plus"
             )
-        if differences.otherwise:
+        if differences.vote_changed:
             parts.append("le droit de vote de certains n’est plus le même")
         message = f"Le registre a changé depuis la convocation : {', '.join(parts)}."
         return [Notice(f"{message} Mettez la liste à jour.")]
 
     def get_sections(self):
         roll = self.roll
-        emails = EmailProgressSection.of(self.object)
+        emails = EmailProgressSection.for_meeting(self.object)
         return [
             *([emails] if emails else []),
             self.facts(
@@ -152,28 +152,28 @@ class MeetingInspectView(RecordInspectView):
                 [
                     "convened_at",
                     "reminded_on",
-                    "asked_again_at",
+                    "answers_reset_at",
                     "opened_at",
                     "closed_at",
                     ("Présidence de séance", describe_chairs),
                     ("Secrétariat de séance", lambda row: row.get_signers()[1]),
                     ("Assesseurs", lambda meeting: ", ".join(describe_assessors(meeting))),
-                    "minutes_at",
+                    "minutes_drafted_at",
                     "minutes_approved_on",
                 ],
             ),
             self.agenda(),
             *self.decisions(),
-            *([self.stamps()] if self.object.opened_at else []),
+            *([self.quorum_records()] if self.object.opened_at else []),
             roll.listing(),
             *([roll.proxies_listing()] if roll.proxies else []),
             *roll.evidence(),
         ]
 
     def agenda(self) -> TableSection:
-        parts = get_agenda_parts(self.object, papers=True)
+        parts = get_agenda_parts(self.object, with_documents=True)
         total = timedelta(minutes=sum(item.minutes for _, items in parts for item in items))
-        has_notes = any(item.said for _, items in parts for item in items)
+        has_notes = any(item.notes for _, items in parts for item in items)
         headings = ["Point", "Nature", "Durée", "Documents", *(["Ce qui a été dit"] if has_notes else [])]
         rows = [
             [
@@ -181,7 +181,7 @@ class MeetingInspectView(RecordInspectView):
                 format_item_kind(item),
                 f"{item.minutes} min",
                 _render_document_links(item),
-                *([display_value(item.said)] if has_notes else []),
+                *([display_value(item.notes)] if has_notes else []),
             ]
             for heading, items in parts
             for number, item in enumerate(items, start=1)
@@ -201,16 +201,16 @@ class MeetingInspectView(RecordInspectView):
             [TableSection("Décisions et élections", ["Texte", "Point", "Résultat"], cells)] if cells else []
         )
 
-    def stamps(self) -> TableSection:
+    def quorum_records(self) -> TableSection:
         """Return the section that lists the quorum records."""
         rows = [
             [
-                french_time(stamp.stamped_at),
+                french_time(stamp.recorded_at),
                 stamp.get_regime_display(),
                 "Atteint" if stamp.reached else "Non atteint",
                 stamp.explanation,
             ]
-            for stamp in self.object.stamps.all()
+            for stamp in self.object.quorum_records.all()
         ]
         return TableSection("Vérifications du quorum", ["À", "Partie", "Quorum", "Compte"], rows)
 

@@ -24,9 +24,9 @@ class EmailProgressSection:
     template_name = "backoffice/governance/meetings/emails.html"
 
     @classmethod
-    def of(cls, meeting: Meeting) -> Self | None:
+    def for_meeting(cls, meeting: Meeting) -> Self | None:
         """Return the section for a meeting, or None if it has no recent batch."""
-        batch = meeting.email_batches.filter(asked_at__gt=timezone.now() - BATCH_DISPLAY_DURATION).first()
+        batch = meeting.email_batches.filter(created_at__gt=timezone.now() - BATCH_DISPLAY_DURATION).first()
         return cls(batch) if batch else None
 
 
@@ -37,5 +37,5 @@ class ProgressView(PermissionCheckedMixin, View):
     any_permission_required = ["view", "change"]
 
     def get(self, request, pk):
-        section = EmailProgressSection.of(get_object_or_404(Meeting, pk=pk))
+        section = EmailProgressSection.for_meeting(get_object_or_404(Meeting, pk=pk))
         return render(request, EmailProgressSection.template_name, {"section": section})

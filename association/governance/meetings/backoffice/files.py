@@ -32,7 +32,7 @@ class MinutesView(FileView):
     """The minutes of a closed meeting, or a draft preview if they are not generated yet."""
 
     def get(self, request, pk):
-        rows = Meeting.objects.filter(state__in=State.over()).select_related("body", "rule_set")
+        rows = Meeting.objects.filter(state__in=State.held()).select_related("body", "rule_set")
         meeting = get_object_or_404(rows, pk=pk)
         if not meeting.minutes:
             return generated_file_response(

@@ -22,7 +22,7 @@ class MeetingForm(ScheduleForm):
         widget=forms.RadioSelect,
         initial=Meeting.Caller.PRESIDENT,
     )
-    requesters = forms.IntegerField(
+    requester_count = forms.IntegerField(
         label="Membres qui la demandent",
         min_value=0,
         max_value=32767,

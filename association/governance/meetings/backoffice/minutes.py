@@ -43,13 +43,13 @@ class NotesForm(forms.Form):
         for item in items:
             self.fields[f"said_{item.pk}"] = forms.CharField(
                 label=item.title,
-                initial=item.said,
+                initial=item.notes,
                 required=False,
                 widget=forms.Textarea(attrs={"rows": 4}),
                 help_text=self.get_item_help_text(item),
             )
             self.fields[f"seen_{item.pk}"] = forms.CharField(
-                initial=minutes.hash_notes(item.said), required=False, widget=forms.HiddenInput
+                initial=minutes.hash_notes(item.notes), required=False, widget=forms.HiddenInput
             )
 
     @staticmethod
@@ -66,11 +66,11 @@ class NotesForm(forms.Form):
             for item in self.items
         }
 
-    def shown_again(self, items: Iterable[AgendaItem]) -> None:
+    def redisplay(self, items: Iterable[AgendaItem]) -> None:
         """Refresh the hashes of the conflicting items, so that the user's text can be submitted again."""
         self.data = self.data.copy()
         for item in items:
-            self.data[f"seen_{item.pk}"] = minutes.hash_notes(item.said)
+            self.data[f"seen_{item.pk}"] = minutes.hash_notes(item.notes)
 
 
 class NotesView(MeetingActionView):
@@ -105,7 +105,7 @@ class NotesView(MeetingActionView):
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         form = context["form"]
-        written = {item.pk: item.said for item in self.written}
+        written = {item.pk: item.notes for item in self.written}
         return context | {
             "parts": [
                 (
@@ -127,7 +127,7 @@ class NotesView(MeetingActionView):
             )
         except minutes.NotesConflictError as error:
             self.written = error.items
-            self.form.shown_again(error.items)
+            self.form.redisplay(error.items)
             raise
 
 
@@ -138,7 +138,7 @@ class BaseGenerateMinutesView(MeetingActionView):
         without_quorum: Whether the action applies to meetings closed without a quorum, or to the others.
     """
 
-    act = MeetingAction.DRAFT_MINUTES
+    meeting_action = MeetingAction.DRAFT_MINUTES
     service = staticmethod(minutes.draft_minutes)
     icon = "doc-full"
     main = True
@@ -166,7 +166,7 @@ class GenerateMinutesView(BaseGenerateMinutesView):
 
     def consequences(self):
         items_with_resolutions = Resolution.objects.exclude(state=Resolution.State.WITHDRAWN).values("item")
-        empty = self.object.items.filter(said="").exclude(audience=AgendaItem.Audience.CONFIDENTIAL)
+        empty = self.object.items.filter(notes="").exclude(audience=AgendaItem.Audience.CONFIDENTIAL)
         empty = empty.exclude(pk__in=items_with_resolutions).count()
         sentences = super().consequences()
         if not self.object.get_signers()[0]:
@@ -189,7 +189,7 @@ class RecordNonQuorumView(BaseGenerateMinutesView):
 
 class ApproveView(MeetingActionView):
     slug, label, icon = "approuver", "Approuver le procès-verbal", "check"
-    act = MeetingAction.APPROVE_MINUTES
+    meeting_action = MeetingAction.APPROVE_MINUTES
     main = True
     form_class = ApproveForm
     service = staticmethod(minutes.approve_minutes)
@@ -223,7 +223,7 @@ class ApproveView(MeetingActionView):
 
 class SecondCallView(MeetingActionView):
     slug, label, icon = "seconde", "Convoquer une seconde fois", "redirect"
-    act = MeetingAction.CALL_AGAIN
+    meeting_action = MeetingAction.CALL_AGAIN
     main = True
     form_class = SecondCallForm
     done_message = "la seconde séance est préparée. Vérifiez-la, puis convoquez."

@@ -94,7 +94,7 @@ def _get_deadline(meeting: Meeting) -> date:
 def _get_agenda_links(meeting: Meeting) -> list[tuple[str, str]]:
     """Return a (label, URL) link if the agenda is empty or lacks expected documents."""
     items = meeting.items.with_document_count()
-    missing_count = sum(item.papers_expected and not item.papers for item in items)
+    missing_count = sum(item.expects_documents and not item.document_count for item in items)
     if items and not missing_count:
         return []
     label = f"{format_count(missing_count, 'document')} à joindre" if items else "Ordre du jour à écrire"
@@ -111,7 +111,7 @@ def _get_convocation_links(meeting: Meeting) -> list[tuple[str, str]]:
 
 def _get_attendance_links(meeting: Meeting) -> list[tuple[str, str]]:
     """Return (label, URL) links for the number of answers and the quorum forecast."""
-    answers = meeting.participants.filter(guest=False).with_answer().values_list("answer", flat=True)
+    answers = meeting.participants.filter(is_guest=False).with_answer().values_list("answer", flat=True)
     answered = sum(answer != "" for answer in answers)
     to_call = {pk for _, participant_ids in get_quorum_forecasts(meeting) for pk in participant_ids}
     quorum = f"Quorum : {format_count(len(to_call), 'membre')} à appeler" if to_call else "Quorum attendu"

@@ -86,10 +86,10 @@ class ParticipantSections:
                     link_to_record(participant.organisation) if participant.organisation else participant,
                     participant,
                 ),
-                str(participant.college or ("Invité" if participant.guest else participant.seat or "")),
+                str(participant.college or ("Invité" if participant.is_guest else participant.seat or "")),
                 link_to_record(participant.person) if participant.person else "",
                 _format_voting_right(participant),
-                self.said(
+                self.describe_answer(
                     participant, latest_answers.get(participant.pk), proxies_by_giver.get(participant.pk)
                 ),
                 *([self.get_record_answer_link(participant)] if can_record else []),
@@ -98,7 +98,7 @@ class ParticipantSections:
         ]
         return TableSection("Convoqués", headings, rows, "La liste se fait à la convocation.")
 
-    def said(self, line: Participant, answer: Answer | None, proxy: Proxy | None) -> str:
+    def describe_answer(self, line: Participant, answer: Answer | None, proxy: Proxy | None) -> str:
         """Describe an answer (« Je donne pouvoir à CHU de Toulouse »). It is empty if it no longer counts."""
         if not line.answer:
             return ""
@@ -177,9 +177,9 @@ class ParticipantSections:
 
 
 def _format_voting_right(participant: Participant) -> str:
-    if participant.votes:
-        return f"{participant.voices} voix"
-    return participant.no_vote_because or "Sans voix"
+    if participant.has_vote:
+        return f"{participant.vote_weight} voix"
+    return participant.no_vote_reason or "Sans voix"
 
 
 def _format_source(row: Answer | Proxy, user: User | None) -> str:

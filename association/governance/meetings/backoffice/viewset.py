@@ -40,7 +40,7 @@ class ReplaceLinkView(MeetingActionView):
     """The action that replaces a participant's convocation link after it was forwarded or lost."""
 
     slug, label, icon = "remplacer-un-lien", "Remplacer un lien de convocation", "link"
-    act = MeetingAction.GIVE_PROXY
+    meeting_action = MeetingAction.GIVE_PROXY
     form_class = ParticipantForm
     service = staticmethod(replace_links)
     done_message = "le lien est remplacé."
@@ -116,7 +116,7 @@ class MeetingViewSet(RecordViewSet):
     add_label = "Préparer une séance"
     add_view_class = actions.PlanView
     inspect_view_class = MeetingInspectView
-    inspect_template_name = "backoffice/governance/meetings/sheet.html"
+    inspect_template_name = "backoffice/governance/meetings/detail.html"
     filterset_class = MeetingFilterSet
     search_fields = ("title", "body__name", "body__short_name")
     ordering = ("-starts_at", "-pk")
@@ -173,7 +173,7 @@ class MeetingViewSet(RecordViewSet):
             number_convened=count_participants_per_meeting(
                 Participant.objects.filter(invited_at__isnull=False), "meeting"
             ),
-            number_answered=count_participants_per_meeting(Answer.objects.standing(), "participant__meeting"),
+            number_answered=count_participants_per_meeting(Answer.objects.valid(), "participant__meeting"),
         )
 
     def get_urlpatterns(self):

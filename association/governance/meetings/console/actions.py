@@ -37,64 +37,66 @@ class ConsoleActionView(ConsoleMixin, View):
 
     http_method_names = ["post"]
     #: Whether a successful action clears the desk, the panel that holds the search results or the open form.
-    clears_desk = False
+    clears_side_panel = False
     #: The id of the participant who was just checked in, for the undo button.
     undoable = None
     #: The id of the participant who just left while holding proxies, which can be transferred.
-    hands_on = None
+    departed_holder_id = None
     #: Whether to ask who chairs, because the meeting is about to open or its chair has left.
-    asks_who_presides = False
+    needs_chair = False
     #: The search context to choose from, when the typed text did not lead to a check-in.
-    found = None
+    search_results = None
     #: The URL of the form to open after the action.
     next_form = ""
 
     def post(self, request, pk):
         level = "success"
         try:
-            message = self.do()
+            message = self.perform()
         except BusinessRuleError as error:
             message, level = str(error), "error"
-        return self.live(message, level) if self.is_htmx else self.page(message, level)
+        return (
+            self.render_fragment(message, level) if self.is_htmx else self.respond_with_page(message, level)
+        )
 
     def open_meeting(self, **named) -> str:
         """Open the meeting with these officers, and return a message that says whether it has a quorum."""
         meeting = opening_and_closing.open_meeting(meeting=self.meeting, user=self.request.user, **named)
-        return f"La séance est ouverte. {capfirst(quorum.describe_quorum(meeting.stamps.all()))}."
+        return f"La séance est ouverte. {capfirst(quorum.describe_quorum(meeting.quorum_records.all()))}."
 
-    def live(self, message: str, level: str) -> HttpResponse:
+    def render_fragment(self, message: str, level: str) -> HttpResponse:
         """Respond to an htmx request with the message and the refreshed live fragment."""
         meeting = Meeting.objects.select_related("body", "rule_set", "first_call").get(pk=self.meeting.pk)
-        done = self.clears_desk and level == "success" and self.found is None
-        context = LiveMeeting(meeting, self.listed).context() | {
-            "distance": self.distance,
-            "said": message,
-            "tone": level,
+        done = self.clears_side_panel and level == "success" and self.search_results is None
+        context = LiveMeeting(meeting, self.selected_tab).context() | {
+            "distance": self.is_remote,
+            "message": message,
+            "level": level,
             "undoable": self.undoable,
-            "hands_on": self.hands_on,
-            "asks_who_presides": self.asks_who_presides,
+            "departed_holder_id": self.departed_holder_id,
+            "needs_chair": self.needs_chair,
             "error": "",
-            "changes_desk": done or self.found is not None,
+            "changes_desk": done or self.search_results is not None,
             "next_form": self.next_form,
-            **(self.found or {"matches": [], "searched": False}),
+            **(self.search_results or {"matches": [], "searched": False}),
         }
-        response = TemplateResponse(self.request, "backoffice/governance/console/done.html", context)
+        response = TemplateResponse(self.request, "backoffice/governance/console/action_result.html", context)
         response.headers["Sitting-Version"] = context["sitting"].version
         if done:
             response.headers["HX-Trigger"] = "noted"
         return response
 
-    def page(self, message: str, level: str) -> HttpResponse:
+    def respond_with_page(self, message: str, level: str) -> HttpResponse:
         """Respond without JavaScript: show the search results, or redirect with the message."""
-        if self.found is not None:
-            view = ConsoleView(found=self.found)
+        if self.search_results is not None:
+            view = ConsoleView(search_results=self.search_results)
             view.setup(self.request, pk=self.meeting.pk)
             return view.get(self.request)
         if message:
             getattr(messages, level)(self.request, message)
         if self.next_form:
             return redirect(self.next_form)
-        parameters = {"liste": self.listed, "distance": "1" if self.distance else ""}
+        parameters = {"liste": self.selected_tab, "distance": "1" if self.is_remote else ""}
         query = {name: value for name, value in parameters.items() if value}
         return redirect(reverse("sitting:console", args=[self.meeting.pk], query=query))
 
@@ -106,30 +108,32 @@ class PresenceView(ConsoleActionView):
     of the person attending: "12-45". Otherwise, "q" holds the typed name or the scanned badge code.
     """
 
-    clears_desk = True
+    clears_side_panel = True
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data = self.request.POST
-        self.sitting = LiveMeeting(self.meeting, self.listed)
+        self.sitting = LiveMeeting(self.meeting, self.selected_tab)
         self.roll = self.sitting.roll
         if "part" in data:
-            return self.leave(self.line(data["part"]))
+            return self.leave(self.get_line(data["part"]))
         if "annule" in data:
-            return self.undo(self.line(data["annule"]))
+            return self.undo(self.get_line(data["annule"]))
         if "arrive" in data:
             participant_id, _, person_id = data["arrive"].partition("-")
-            line = self.line(participant_id)
-            attendee = Person.objects.filter(pk=parse_pk(person_id)).first() if person_id else line.expected
+            line = self.get_line(participant_id)
+            attendee = (
+                Person.objects.filter(pk=parse_pk(person_id)).first() if person_id else line.expected_attendee
+            )
             return self.arrive(line, attendee)
-        return self.at_the_door(data.get("q", ""))
+        return self.check_in_by_search(data.get("q", ""))
 
-    def line(self, number: str) -> ParticipantLine:
-        line = self.roll.line(parse_pk(number))
+    def get_line(self, number: str) -> ParticipantLine:
+        line = self.roll.get_line(parse_pk(number))
         if line is None:
             raise BusinessRuleError("Ce membre n’est pas convoqué à cette séance.")
         return line
 
-    def at_the_door(self, query: str) -> str:
+    def check_in_by_search(self, query: str) -> str:
         """Check in from a badge, or from a search that identifies one member and who attends for it.
 
         Any other search shows its results.
@@ -137,27 +141,27 @@ class PresenceView(ConsoleActionView):
         if not query.strip():
             raise BusinessRuleError("Tapez un nom, ou lisez un badge.")
         if badge_codes.is_badge_code(query):
-            line = self.line(str(badge_codes.get_participant_by_badge(self.meeting, query).pk))
-            return self.arrive(line, line.expected)
-        if not self.sitting.notes_arrivals and self.sitting.takes_proxies:
+            line = self.get_line(str(badge_codes.get_participant_by_badge(self.meeting, query).pk))
+            return self.arrive(line, line.expected_attendee)
+        if not self.sitting.search_checks_in and self.sitting.can_record_proxies:
             return self.choose()
         matches = search_participants(self.roll, query)
         if len(matches) == 1:
             (line, named_person) = matches[0]
-            if line.presence or named_person or line.certain:
-                return self.arrive(line, named_person or line.expected)
+            if line.presence or named_person or line.is_attendee_known:
+                return self.arrive(line, named_person or line.expected_attendee)
         return self.choose()
 
     def choose(self) -> str:
         """Show the search results without recording anything."""
-        self.found = get_search_context(self.roll, self.request.POST)
+        self.search_results = get_search_context(self.roll, self.request.POST)
         return ""
 
     def arrive(self, line: ParticipantLine, person: Person | None) -> str:
         if line.presence:
             since = french_time(line.presence.arrived_at)
             return f"{line.title} est déjà dans la salle depuis {since} : rien n’a changé."
-        user, is_remote = self.request.user, self.distance
+        user, is_remote = self.request.user, self.is_remote
         attendance.record_arrival(participant=line.participant, person=person, remote=is_remote, user=user)
         self.undoable = line.pk
         message = f"{line.title} : arrivée notée" + (", à distance" if is_remote else "")
@@ -176,14 +180,14 @@ class PresenceView(ConsoleActionView):
         if giver_names := [
             proxy.giver.title for proxy in self.roll.proxies if proxy.counted and proxy.holder is line
         ]:
-            self.hands_on = line.pk
+            self.departed_holder_id = line.pk
             number, verb_suffix = (
                 format_count(len(giver_names), "pouvoir"),
                 "nt" if len(giver_names) > 1 else "",
             )
             message += f" {number} ne compte{verb_suffix} plus : {format_list(giver_names)}."
         if chair and chair.presence.participant_id == line.pk:
-            self.asks_who_presides = True
+            self.needs_chair = True
             message += f" {chair} présidait : dites qui préside maintenant."
         return message
 
@@ -196,11 +200,11 @@ class PresenceView(ConsoleActionView):
 class RunMeetingView(ConsoleActionView):
     """The actions on the meeting itself: open it, change item, assign blank proxies, record the quorum."""
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data, user = self.request.POST, self.request.user
         if "ouvrir" in data:
             if is_action_allowed(self.meeting, MeetingAction.OPEN) and officers.needs_chair(self.meeting):
-                self.asks_who_presides = True
+                self.needs_chair = True
                 self.next_form = reverse("sitting:officers", args=[self.meeting.pk])
                 return ""
             return self.open_meeting()
@@ -210,7 +214,7 @@ class RunMeetingView(ConsoleActionView):
         if "silence" in data:
             item = self.item(data["silence"])
             opening_and_closing.save_item_notes(
-                item=item, said="Personne n’a demandé la parole.", seen="", user=user
+                item=item, notes="Personne n’a demandé la parole.", original_notes="", user=user
             )
             return f"« {item.title} » : personne n’a demandé la parole, c’est noté."
         if "confier" in data:
@@ -218,8 +222,8 @@ class RunMeetingView(ConsoleActionView):
             return "Un pouvoir en blanc confié." if number == 1 else f"{number} pouvoirs en blanc confiés."
         if "constater" not in data:
             raise BusinessRuleError("Rien n’a été demandé : rien n’a changé.")
-        stamps = quorum.record_quorum(meeting=self.meeting, item=self.meeting.current_item, user=user)
-        return f"{capfirst(quorum.describe_quorum(stamps))}."
+        records = quorum.record_quorum(meeting=self.meeting, item=self.meeting.current_item, user=user)
+        return f"{capfirst(quorum.describe_quorum(records))}."
 
     def item(self, item_id: str) -> AgendaItem:
         return get_submitted_record(

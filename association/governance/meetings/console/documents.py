@@ -10,20 +10,20 @@ from cms.backoffice.private_files import generated_file_response
 
 
 class ConsolePdfView(ConsoleMixin, View):
-    """The base view of a PDF download. Subclasses set `name` and implement `paper()` to render the file."""
+    """The base view of a PDF download. Subclasses set `name` and implement `render_pdf()`."""
 
     name = ""
 
     def get(self, request, pk):
         return generated_file_response(
-            self.paper(LiveMeeting(self.meeting)), f"{self.name}-{slugify(self.meeting.title)}.pdf"
+            self.render_pdf(LiveMeeting(self.meeting)), f"{self.name}-{slugify(self.meeting.title)}.pdf"
         )
 
 
 class AttendanceSheetView(ConsolePdfView):
     name = "emargement"
 
-    def paper(self, sitting: LiveMeeting) -> bytes:
+    def render_pdf(self, sitting: LiveMeeting) -> bytes:
         return attendance_sheet.render_attendance_sheet(
             self.meeting, [(college.name, college.lines) for college in sitting.colleges]
         )
@@ -34,8 +34,8 @@ class BadgesView(ConsolePdfView):
 
     name = "badges"
 
-    def paper(self, sitting: LiveMeeting) -> bytes:
+    def render_pdf(self, sitting: LiveMeeting) -> bytes:
         lines = [line for college in sitting.colleges for line in college.lines]
         if self.request.GET.get("pour") == "attendus":
-            lines = [line for line in lines if line.comes]
+            lines = [line for line in lines if line.will_attend]
         return attendance_sheet.render_badges(self.meeting, lines)

@@ -35,16 +35,16 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
     """
 
     http_method_names = ["get", "head", "post"]
-    clears_desk = True
+    clears_side_panel = True
     form_template = ""
     error = ""
     #: The object named in the URL (a participant, an item), or None if this meeting has no such object.
     subject = True
-    missing = ""
+    not_found_message = ""
 
     def dispatch(self, request, *args, **kwargs):
         if self.user_has_permission(self.permission_required) and self.subject is None:
-            return super().page(self.missing, "warning")
+            return super().respond_with_page(self.not_found_message, "warning")
         return super().dispatch(request, *args, **kwargs)
 
     def get_template_names(self):
@@ -54,23 +54,23 @@ class ConsoleFormView(ConsoleActionView, BaseConsolePageView):
         return super().get_context_data(**kwargs) | {
             "meeting": self.meeting,
             "form_template": self.form_template,
-            "listed": self.listed,
+            "selected_tab": self.selected_tab,
             "error": self.error,
         }
 
-    def page(self, message: str, level: str) -> HttpResponse:
+    def respond_with_page(self, message: str, level: str) -> HttpResponse:
         if level != "error":
-            return super().page(message, level)
+            return super().respond_with_page(message, level)
         self.error = message
         return TemplateResponse(self.request, self.get_template_names(), self.get_context_data())
 
 
-class PaperProxyView(ConsoleFormView):
+class RecordProxyView(ConsoleFormView):
     """The form that records a proxy received on paper, or revokes one recorded by mistake."""
 
     page_title = "Pouvoir apporté sur papier"
     form_template = "backoffice/governance/console/proxy.html"
-    missing = "Cherchez d’abord le membre qui donne pouvoir."
+    not_found_message = "Cherchez d’abord le membre qui donne pouvoir."
 
     @cached_property
     def subject(self) -> Participant | None:
@@ -84,7 +84,7 @@ class PaperProxyView(ConsoleFormView):
     @property
     def giver(self) -> ParticipantLine:
         """Return the console line of the member who gives the proxy."""
-        return self.roll.line(self.subject.pk)
+        return self.roll.get_line(self.subject.pk)
 
     def get_context_data(self, **kwargs):
         rules = self.meeting.rule_set
@@ -98,12 +98,12 @@ class PaperProxyView(ConsoleFormView):
             "article": rules.proxies_article,
         }
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data, user = self.request.POST, self.request.user
         if "reprendre" in data:
             proxies.revoke_proxy(giver=self.subject, user=user)
             return f"{self.giver.title} : le pouvoir est repris."
-        holder = self.roll.line(parse_pk(data.get("porteur")))
+        holder = self.roll.get_line(parse_pk(data.get("porteur")))
         if holder is None and data.get("porteur") != "blanc":
             raise BusinessRuleError("Choisissez qui porte ce pouvoir.")
         holder_participant = holder.participant if holder else None
@@ -122,8 +122,8 @@ class ItemNotesView(ConsoleFormView):
     """The form for an item's notes: the discussion summary, or who spoke for the patients' associations."""
 
     page_title = "Ce qui a été dit"
-    form_template = "backoffice/governance/console/speaking.html"
-    missing = "Choisissez le point dans l’ordre du jour."
+    form_template = "backoffice/governance/console/item_notes.html"
+    not_found_message = "Choisissez le point dans l’ordre du jour."
 
     @cached_property
     def subject(self) -> AgendaItem | None:
@@ -133,24 +133,24 @@ class ItemNotesView(ConsoleFormView):
         typed = self.request.POST.get("dit")
         return super().get_context_data(**kwargs) | {
             "item": self.subject,
-            "typed": self.subject.said if typed is None else typed,
+            "typed": self.subject.notes if typed is None else typed,
         }
 
-    def live(self, message: str, level: str) -> HttpResponse:
+    def render_fragment(self, message: str, level: str) -> HttpResponse:
         """After an edit conflict, show the form again with the other text, so it can then be saved."""
         if level != "error":
-            return super().live(message, level)
-        response = self.page(message, level)
+            return super().render_fragment(message, level)
+        response = self.respond_with_page(message, level)
         response.headers["HX-Retarget"] = "#console-desk"
         return response
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data = self.request.POST
         opening_and_closing.save_item_notes(
             item=self.subject,
             # PostgreSQL cannot store text that contains a null character.
-            said=normalize_text(data.get("dit", "")).replace("\r\n", "\n"),
-            seen=data.get("lu", "").replace("\r\n", "\n"),
+            notes=normalize_text(data.get("dit", "")).replace("\r\n", "\n"),
+            original_notes=data.get("lu", "").replace("\r\n", "\n"),
             user=self.request.user,
         )
         return f"« {self.subject.title} » : la note est enregistrée."
@@ -160,26 +160,26 @@ class CloseMeetingView(ConsoleFormView):
     """The form that closes the meeting, or records a lack of quorum if no regime has reached its quorum."""
 
     page_title = "Finir la séance"
-    form_template = "backoffice/governance/console/ending.html"
+    form_template = "backoffice/governance/console/close_meeting.html"
 
     def get_context_data(self, **kwargs):
         sitting = LiveMeeting(self.meeting)
         return super().get_context_data(**kwargs) | {
             "sitting": sitting,
-            "silent": [item for item in sitting.speaking if not item.said],
-            "unsettled": self.meeting.items.unsettled(),
+            "silent": [item for item in sitting.patient_slots if not item.notes],
+            "unsettled": self.meeting.items.awaiting_decision(),
             "quorate": any(quorum.reached for quorum in sitting.quorums),
             "forgotten": is_left_open(self.meeting),
             "hour": self.request.POST.get("heure", ""),
         }
 
-    def live(self, message: str, level: str) -> HttpResponse:
+    def render_fragment(self, message: str, level: str) -> HttpResponse:
         """Reload the whole page on success, because closing the meeting also ends check-in."""
         if level == "error":
-            return super().live(message, level)
-        return HttpResponse(headers={"HX-Redirect": self.page(message, level).url})
+            return super().render_fragment(message, level)
+        return HttpResponse(headers={"HX-Redirect": self.respond_with_page(message, level).url})
 
-    def do(self) -> str:
+    def perform(self) -> str:
         user = self.request.user
         if "carence" in self.request.POST:
             opening_and_closing.close_without_quorum(meeting=self.meeting, user=user)

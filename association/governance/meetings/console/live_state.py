@@ -11,7 +11,6 @@ from django.utils.functional import cached_property
 
 from association.governance.meetings.console import participants as rolls
 from association.governance.meetings.rules.meetings import (
-    MAX_EARLY_OPENING,
     MeetingAction,
     State,
     get_action_error,
@@ -72,14 +71,14 @@ class LiveMeeting:
 
     Attributes:
         meeting: The meeting, with its body and rule set selected.
-        listed: The key of the selected Tab.
+        selected_tab: The key of the selected Tab.
     """
 
-    def __init__(self, meeting: Meeting, listed: str = "") -> None:
+    def __init__(self, meeting: Meeting, selected_tab: str = "") -> None:
         self.meeting = meeting
         # The version is read first, so that the next refresh shows any change made while the rest loads.
         self.version = get_state_version(meeting)
-        self.listed = listed
+        self.selected_tab = selected_tab
 
     @cached_property
     def roll(self) -> rolls.ParticipantList:
@@ -87,48 +86,48 @@ class LiveMeeting:
 
     @cached_property
     def opens_at(self) -> datetime:
-        return self.meeting.starts_at - MAX_EARLY_OPENING
+        return self.meeting.check_in_opens_at
 
     @cached_property
-    def at_the_door(self) -> bool:
+    def is_check_in_open(self) -> bool:
         """Return whether check-in is open, so that arrivals and departures can be recorded."""
         return is_action_allowed(self.meeting, MeetingAction.CHECK_IN) and self.opens_at <= timezone.now()
 
     @property
-    def notes_arrivals(self) -> bool:
+    def search_checks_in(self) -> bool:
         """Return whether a search checks the member in. On the proxies tab, it looks for a giver instead."""
-        return self.at_the_door and self.listed != PROXIES
+        return self.is_check_in_open and self.selected_tab != PROXIES
 
     @property
-    def takes_proxies(self) -> bool:
+    def can_record_proxies(self) -> bool:
         """Return whether proxies can be recorded. Paper proxies arrive long before check-in opens."""
         return is_action_allowed(self.meeting, MeetingAction.GIVE_PROXY)
 
     @property
-    def may_open(self) -> bool:
+    def can_open(self) -> bool:
         """Return whether the meeting can be opened, even long after its date to record one held on paper."""
         return is_action_allowed(self.meeting, MeetingAction.OPEN) and self.opens_at <= timezone.now()
 
     @property
-    def early(self) -> str:
+    def early_opening_warning(self) -> str:
         """Return a warning if the meeting can be opened but its start time is ahead, or an empty string."""
-        if not self.may_open or self.meeting.starts_at <= timezone.now():
+        if not self.can_open or self.meeting.starts_at <= timezone.now():
             return ""
         hour = french_time(self.meeting.starts_at)
         return f"Convoquée pour {hour} : ouverte avant, elle commence sans ceux qui viennent à l’heure."
 
     @property
-    def running(self) -> bool:
+    def is_running(self) -> bool:
         return is_action_allowed(self.meeting, MeetingAction.RUN)
 
     @property
     def state(self) -> str | None:
         """Return the message that explains why check-in is closed, or an empty string if it is open."""
-        if self.at_the_door:
+        if self.is_check_in_open:
             return ""
-        if self.takes_proxies:
+        if self.can_record_proxies:
             return f"L’émargement ouvre le {french_date(self.opens_at, 'j F Y à H:i')}."
-        return get_action_error(MeetingAction.CHECK_IN, self.meeting.state, over=is_over(self.meeting))
+        return get_action_error(MeetingAction.CHECK_IN, self.meeting.state, is_day_past=is_over(self.meeting))
 
     @cached_property
     def officers(self) -> dict[str, list[Officer]]:
@@ -180,13 +179,13 @@ class LiveMeeting:
     @cached_property
     def quorums(self) -> list[QuorumStatus]:
         """Return the quorum of each regime while check-in is open, with that of the current item first."""
-        quorums = get_current_quorums(self.meeting, self.roll.situation) if self.at_the_door else []
+        quorums = get_current_quorums(self.meeting, self.roll.snapshot) if self.is_check_in_open else []
         return sorted(
             quorums, key=lambda quorum: self.current is not None and quorum.regime != self.current.regime
         )
 
     @property
-    def in_parts(self) -> bool:
+    def has_several_regimes(self) -> bool:
         """Return whether the agenda has items under more than one regime."""
         return len({item.regime for item in self.items}) > 1
 
@@ -199,7 +198,7 @@ class LiveMeeting:
         return next((item for item in self.items if item.pk == self.meeting.current_item_id), None)
 
     @cached_property
-    def following(self) -> AgendaItem | None:
+    def next_item(self) -> AgendaItem | None:
         """Return the item after the current one, or the first item if there is no current one."""
         position = self.items.index(self.current) + 1 if self.current else 0
         return self.items[position] if position < len(self.items) else None
@@ -207,17 +206,17 @@ class LiveMeeting:
     @cached_property
     def votes(self) -> ItemVotes | None:
         """Return the votes of the current item, or None if there is none or it is the patients' slot."""
-        can_have_votes = self.running and self.current and self.current.kind != ItemKind.PATIENTS
+        can_have_votes = self.is_running and self.current and self.current.kind != ItemKind.PATIENTS
         return ItemVotes(self.current) if can_have_votes else None
 
     @property
-    def speaking(self) -> list[AgendaItem]:
+    def patient_slots(self) -> list[AgendaItem]:
         """Return the patients' slots, for which the speakers must be recorded before the meeting closes."""
         return [item for item in self.items if item.kind == ItemKind.PATIENTS]
 
     @property
     def awaited(self) -> list[rolls.ParticipantLine]:
-        return [line for line in self.roll.lines if line.awaited]
+        return [line for line in self.roll.lines if line.is_awaited]
 
     @property
     def present(self) -> list[rolls.ParticipantLine]:
@@ -231,7 +230,7 @@ class LiveMeeting:
     def colleges(self) -> list[CollegeGroup]:
         """Return the participants grouped by college, in roll order, with guests last."""
         groups = {}
-        for line in sorted(self.roll.lines, key=lambda line: line.participant.guest):
+        for line in sorted(self.roll.lines, key=lambda line: line.participant.is_guest):
             groups.setdefault(line.group, []).append(line)
         return [CollegeGroup(name, lines) for name, lines in groups.items()]
 
@@ -246,13 +245,15 @@ class LiveMeeting:
             ),
             (PROXIES, "Pouvoirs", len(self.roll.proxies)),
         ]
-        return [Tab(key, label, str(number), key == self.listed) for key, label, number in entries]
+        return [Tab(key, label, str(number), key == self.selected_tab) for key, label, number in entries]
 
-    def shown(self) -> list[CollegeGroup]:
+    def displayed_groups(self) -> list[CollegeGroup]:
         """Return the participants of the selected tab, grouped by college."""
-        if position := parse_pk(self.listed):
+        if position := parse_pk(self.selected_tab):
             return self.colleges[position - 1 : position]
-        predicate = {AWAITED: lambda line: line.awaited, PRESENT: lambda line: line.presence}.get(self.listed)
+        predicate = {AWAITED: lambda line: line.is_awaited, PRESENT: lambda line: line.presence}.get(
+            self.selected_tab
+        )
         if predicate is None:
             return self.colleges
         groups = [
@@ -269,7 +270,7 @@ class LiveMeeting:
         holder.
         """
         uncounted = [proxy for proxy in self.roll.proxies if not proxy.counted]
-        blank = sum(proxy.waits for proxy in uncounted)
+        blank = sum(proxy.needs_assignment for proxy in uncounted)
         return {"counted": len(self.roll.proxies) - len(uncounted), "aside": uncounted, "blank": blank}
 
     def context(self) -> dict:
@@ -281,6 +282,6 @@ class LiveMeeting:
             "remote": rules.remote_attendance and meeting.mode != Meeting.Mode.ON_SITE,
             "convened": meeting.state == State.CONVENED,
             "sheet": link_to_record(meeting, "la fiche de la séance"),
-            "shows_proxies": self.listed == PROXIES,
-            "stamps": meeting.stamps.select_related("item").order_by("-pk")[:MAX_QUORUM_RECORDS],
+            "shows_proxies": self.selected_tab == PROXIES,
+            "stamps": meeting.quorum_records.select_related("item").order_by("-pk")[:MAX_QUORUM_RECORDS],
         }

@@ -29,10 +29,12 @@ class AutosaveNoteView(ConsoleMixin, View):
         )
         should_append = "ajouter" in request.POST
         if should_append:
-            text, previous_text = f"{item.said}\n{text}", item.said
+            text, previous_text = f"{item.notes}\n{text}", item.notes
         error_message = ""
         try:
-            item = save_item_notes(item=item, said=text, seen=previous_text, typing=True, user=request.user)
+            item = save_item_notes(
+                item=item, notes=text, original_notes=previous_text, typing=True, user=request.user
+            )
         except BusinessRuleError as error:
             error_message = str(error)
         if not self.is_htmx:
@@ -44,6 +46,6 @@ class AutosaveNoteView(ConsoleMixin, View):
         context = {
             "item": item,
             "refused": error_message,
-            "seen": previous_text if error_message else item.said,
+            "seen": previous_text if error_message else item.notes,
         }
-        return render(request, "backoffice/governance/console/noted.html", context)
+        return render(request, "backoffice/governance/console/note_status.html", context)

@@ -15,9 +15,9 @@ class OfficersView(ConsoleFormView):
     form_template = "backoffice/governance/console/officers.html"
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"sitting": LiveMeeting(self.meeting, self.listed)}
+        return super().get_context_data(**kwargs) | {"sitting": LiveMeeting(self.meeting, self.selected_tab)}
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data = self.request.POST
         secretary = data.get("secretaire", MYSELF)
         chair = self.presence(data.get("preside"))

@@ -31,12 +31,12 @@ class ConsoleMixin(PermissionCheckedMixin):
         return self.request.headers.get("HX-Request") == "true"
 
     @property
-    def listed(self) -> str:
+    def selected_tab(self) -> str:
         """Return the key of the selected tab, which is preserved across actions."""
         return self.request.GET.get("liste", "")
 
     @property
-    def distance(self) -> bool:
+    def is_remote(self) -> bool:
         """Return whether arrivals are recorded as remote, according to the check-in form's checkbox.
 
         Without JavaScript, the query string carries the value for the forms that do not include the checkbox.
@@ -49,7 +49,7 @@ class ConsoleMixin(PermissionCheckedMixin):
         The response is a 204 if the client has the current version. A page loaded before check-in opened is
         told to reload once it opens, because the whole page changes while the version does not.
         """
-        if self.request.GET.get("portes") == "fermees" and sitting.at_the_door:
+        if self.request.GET.get("portes") == "fermees" and sitting.is_check_in_open:
             return HttpResponse(headers={"HX-Refresh": "true"})
         if self.request.GET.get("vu") == str(sitting.version):
             return HttpResponse(status=204)
@@ -74,21 +74,21 @@ class ConsoleView(BaseConsolePageView):
     """The main console page.
 
     Attributes:
-        found: The search context to show, when an action responds with the full page.
+        search_results: The search context to show, when an action responds with the full page.
     """
 
     page_title = "Tenir la séance"
     template_name = "backoffice/governance/console/console.html"
-    found = None
+    search_results = None
 
     def get_context_data(self, **kwargs):
-        sitting = LiveMeeting(self.meeting, self.listed)
-        search_context = self.found or get_search_context(sitting.roll, self.request.GET)
+        sitting = LiveMeeting(self.meeting, self.selected_tab)
+        search_context = self.search_results or get_search_context(sitting.roll, self.request.GET)
         return (
             super().get_context_data(**kwargs)
             | sitting.context()
             | search_context
-            | {"distance": self.distance}
+            | {"distance": self.is_remote}
         )
 
 
@@ -98,10 +98,10 @@ class LiveView(ConsoleMixin, TemplateView):
     template_name = "backoffice/governance/console/live.html"
 
     def get(self, request, *args, **kwargs):
-        sitting = LiveMeeting(self.meeting, self.listed)
+        sitting = LiveMeeting(self.meeting, self.selected_tab)
         if shortcut := self.get_poll_shortcut(sitting):
             return shortcut
-        response = self.render_to_response(sitting.context() | {"distance": self.distance})
+        response = self.render_to_response(sitting.context() | {"distance": self.is_remote})
         response.headers["Sitting-Version"] = sitting.version
         return response
 
@@ -109,12 +109,12 @@ class LiveView(ConsoleMixin, TemplateView):
 class SearchView(ConsoleMixin, TemplateView):
     """The participants that match the text typed so far."""
 
-    template_name = "backoffice/governance/console/matches.html"
+    template_name = "backoffice/governance/console/search_results.html"
 
     def get_context_data(self, **kwargs):
-        sitting = LiveMeeting(self.meeting, self.listed)
+        sitting = LiveMeeting(self.meeting, self.selected_tab)
         search_context = get_search_context(sitting.roll, self.request.GET)
-        return sitting.context() | search_context | {"distance": self.distance}
+        return sitting.context() | search_context | {"distance": self.is_remote}
 
 
 def get_search_context(roll: ParticipantList, params: QueryDict) -> dict:
@@ -125,7 +125,7 @@ def get_search_context(roll: ParticipantList, params: QueryDict) -> dict:
     """
     typed, chosen = params.get("q", "").strip(), params.get("membre", "")
     if chosen:
-        line = roll.line(parse_pk(chosen))
+        line = roll.get_line(parse_pk(chosen))
         matches = [line] if line else []
     else:
         matches = [line for line, _ in search_participants(roll, typed)]

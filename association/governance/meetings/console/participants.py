@@ -33,15 +33,15 @@ class ProxyStatus:
     """An active proxy, and whether it counts now.
 
     Attributes:
-        why: The reason why it does not count, or an empty string.
-        waits: Whether it is waiting for a holder.
+        uncounted_reason: The reason why it does not count, or an empty string.
+        needs_assignment: Whether it is waiting for a holder.
     """
 
     giver: ParticipantLine
     holder: ParticipantLine | None
     counted: bool
-    why: str
-    waits: bool
+    uncounted_reason: str
+    needs_assignment: bool
 
 
 @dataclass
@@ -50,44 +50,48 @@ class ParticipantLine:
 
     Attributes:
         presence: Its current presence, if any.
-        left: Its presences that have ended.
+        past_presences: Its presences that have ended.
         proxy: The proxy that it has given.
-        held: The number of proxies that it holds and that count.
+        held_proxy_count: The number of proxies that it holds and that count.
     """
 
     participant: Participant
-    speakers: HolderAndDeputies
+    representatives: HolderAndDeputies
     presence: Presence | None = None
-    left: list[Presence] = field(default_factory=list)
+    past_presences: list[Presence] = field(default_factory=list)
     proxy: ProxyStatus | None = None
-    held: int = 0
+    held_proxy_count: int = 0
 
     @property
     def pk(self) -> int:
         return self.participant.pk
 
     @property
-    def by_person(self) -> bool:
+    def is_shown_as_person(self) -> bool:
         """Return whether the participant is shown as a person (a seat or a guest), not as an organisation."""
-        return bool(self.participant.seat_id or self.participant.guest)
+        return bool(self.participant.seat_id or self.participant.is_guest)
 
     @property
     def title(self) -> str:
         participant = self.participant
-        return str((self.speakers.holder or participant.seat) if self.by_person else participant.organisation)
+        return str(
+            (self.representatives.holder or participant.seat)
+            if self.is_shown_as_person
+            else participant.organisation
+        )
 
     @property
-    def about(self) -> str:
+    def subtitle(self) -> str:
         """Return the subtitle: a person's organisation and seat, or an organisation's representative."""
         participant = self.participant
-        if not self.by_person:
-            return str(self.speakers.holder or "sans représentant désigné")
+        if not self.is_shown_as_person:
+            return str(self.representatives.holder or "sans représentant désigné")
         seat = participant.seat.label if participant.seat else ""
         return " · ".join(str(part) for part in (participant.organisation, seat) if part)
 
     @property
     def group(self) -> str:
-        if self.participant.guest:
+        if self.participant.is_guest:
             return GUESTS
         return str(self.participant.college or EX_OFFICIO)
 
@@ -98,41 +102,46 @@ class ParticipantLine:
         return Answer.Kind(kind).label if kind else ""
 
     @property
-    def comes(self) -> bool:
+    def will_attend(self) -> bool:
         """Return whether the current answer says that somebody will attend."""
         return self.participant.answer in ATTENDING_ANSWERS
 
     @property
-    def awaited(self) -> bool:
+    def is_awaited(self) -> bool:
         """Return whether somebody is expected and nobody has checked in yet."""
-        return self.comes and self.presence is None and not self.left
+        return self.will_attend and self.presence is None and not self.past_presences
 
     @property
-    def expected(self) -> Person | None:
+    def expected_attendee(self) -> Person | None:
         """Return the default attendee: the announced deputy, or else the holder, or else the first deputy."""
         announced = next(
-            (deputy for deputy in self.speakers.deputies if deputy.pk == self.participant.answer_deputy), None
+            (
+                deputy
+                for deputy in self.representatives.deputies
+                if deputy.pk == self.participant.answer_deputy
+            ),
+            None,
         )
-        return announced or next(iter(self.speakers.everybody), None)
+        return announced or next(iter(self.representatives.everybody), None)
 
     @property
-    def certain(self) -> bool:
+    def is_attendee_known(self) -> bool:
         """Return whether it is known who attends for the member."""
-        return len(self.speakers.everybody) < 2 or self.awaited
+        return len(self.representatives.everybody) < 2 or self.is_awaited
 
     @property
-    def sitters(self) -> list[tuple[Person, str]]:
+    def possible_attendees(self) -> list[tuple[Person, str]]:
         """Return the possible attendees as (person, role label), with the expected one first."""
-        people = [(deputy, "suppléant") for deputy in self.speakers.deputies]
-        if holder := self.speakers.holder:
-            people.insert(0, (holder, "invité" if self.participant.guest else "titulaire"))
-        return sorted(people, key=lambda pair: pair[0] != self.expected)
+        people = [(deputy, "suppléant") for deputy in self.representatives.deputies]
+        if holder := self.representatives.holder:
+            people.insert(0, (holder, "invité" if self.participant.is_guest else "titulaire"))
+        return sorted(people, key=lambda pair: pair[0] != self.expected_attendee)
 
     @property
-    def searched(self) -> str:
+    def search_text(self) -> str:
         """Return the normalised text that searches are matched against."""
         organisation = self.participant.organisation
-        texts = [person.search_text for person in self.speakers.everybody]
+        texts = [person.search_text for person in self.representatives.everybody]
         return " ".join(
             [normalize_for_search(self.title), organisation.search_text if organisation else "", *texts]
         )
@@ -142,9 +151,9 @@ class ParticipantLine:
 class ParticipantList:
     lines: list[ParticipantLine]
     proxies: list[ProxyStatus]
-    situation: AttendanceSnapshot
+    snapshot: AttendanceSnapshot
 
-    def line(self, pk: int | None) -> ParticipantLine | None:
+    def get_line(self, pk: int | None) -> ParticipantLine | None:
         """Return the line of the participant with this id, or None."""
         return next((line for line in self.lines if line.pk == pk), None)
 
@@ -159,7 +168,7 @@ def load_participants(meeting: Meeting) -> ParticipantList:
     for presence in Presence.objects.filter(participant__meeting=meeting).select_related("person"):
         line = lines.get(presence.participant_id)
         if line and presence.left_at:
-            line.left.append(presence)
+            line.past_presences.append(presence)
         elif line:
             line.presence = presence
     snapshot = get_attendance_snapshot(meeting)
@@ -170,7 +179,7 @@ def load_participants(meeting: Meeting) -> ParticipantList:
 def _attach_proxies(
     meeting: Meeting, lines: dict[int, ParticipantLine], snapshot: AttendanceSnapshot
 ) -> list[ProxyStatus]:
-    """Return the status of each active proxy, and set `proxy` and `held` on the givers and holders."""
+    """Return the status of each active proxy, and set `proxy` and `held_proxy_count` on their lines."""
     counting, uncounted = partition_proxies(
         snapshot.roll, snapshot.present, snapshot.given, meeting.rule_set.proxy_rule
     )
@@ -181,11 +190,11 @@ def _attach_proxies(
             continue
         reason = OBSTACLE_LABELS[obstacle] if obstacle else ""
         giver.proxy = ProxyStatus(
-            giver, holder, obstacle is None, reason, waits=proxy.waits(snapshot.present)
+            giver, holder, obstacle is None, reason, needs_assignment=proxy.needs_assignment(snapshot.present)
         )
         statuses.append(giver.proxy)
         if holder and obstacle is None:
-            holder.held += 1
+            holder.held_proxy_count += 1
     return statuses
 
 
@@ -198,7 +207,7 @@ def search_participants(roll: ParticipantList, query: str) -> list[tuple[Partici
     words = normalize_for_search(query).split()
     if not words:
         return []
-    matches = [line for line in roll.lines if _matches_prefixes(words, line.searched)]
+    matches = [line for line in roll.lines if _matches_prefixes(words, line.search_text)]
     exact_matches = [line for line in matches if normalize_for_search(line.title) == " ".join(words)]
     return [
         (line, _get_matching_person(line, words))
@@ -210,7 +219,9 @@ def _get_matching_person(line: ParticipantLine, words: list[str]) -> Person | No
     organisation = line.participant.organisation
     if organisation and _matches_prefixes(words, organisation.search_text):
         return None
-    people = [person for person in line.speakers.everybody if _matches_prefixes(words, person.search_text)]
+    people = [
+        person for person in line.representatives.everybody if _matches_prefixes(words, person.search_text)
+    ]
     return people[0] if len(people) == 1 else None
 
 

@@ -33,7 +33,7 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
         # While an item is being discussed, only the quorum of its regime is shown.
         quorums = sitting.quorums[:1] if sitting.current else sitting.quorums
         code = get_arrival_code(self.meeting)
-        question = sitting.votes.shown if sitting.votes else None
+        question = sitting.votes.displayed_resolution if sitting.votes else None
         by_phone = bool(question and question.running and question.running.state == Ballot.State.OPEN)
         # The QR code leads to the voting page during an electronic vote, and to self check-in otherwise.
         url = settings.SITE_URL + reverse("governance_vote" if by_phone else "espace_governance")
@@ -44,7 +44,9 @@ class BaseProjectorView(ConsoleMixin, TemplateView):
             "quorums": [(quorum, format_quorum_sentence(quorum)) for quorum in quorums],
             "question": question,
             "by_phone": by_phone,
-            "papers": describe_paper_ballots(question.last) if question and not question.running else "",
+            "paper_ballots": describe_paper_ballots(question.last)
+            if question and not question.running
+            else "",
             "by_code": question.last.voters_by_code if question and not by_phone else [],
             "code": f"{code[:3]} {code[3:]}",
             "address": url.partition("//")[2].rstrip("/"),
@@ -63,7 +65,7 @@ class ProjectorView(BaseProjectorView):
 class ProjectorLiveView(BaseProjectorView):
     """The live fragment of the projected screen, polled every few seconds."""
 
-    template_name = "backoffice/governance/console/projected.html"
+    template_name = "backoffice/governance/console/projector_live.html"
 
     def get(self, request, *args, **kwargs):
         return self.get_poll_shortcut(self.sitting) or super().get(request, *args, **kwargs)
@@ -74,7 +76,7 @@ def format_quorum_sentence(live: QuorumStatus) -> str:
     count = live.quorum.whole
     plural = "s" if count.counted > 1 else ""
     attendance = f"{count.counted} présent{plural} ou représenté{plural}"
-    if live.quorum.by_voices:
+    if live.quorum.by_weight:
         attendance = f"{count.counted} voix présente{plural} ou représentée{plural}"
     if live.reached:
         needed = f", il en faut {count.required}" if count.required else ""

@@ -28,39 +28,39 @@ class TransferProxiesView(ConsoleFormView):
     """
 
     page_title = "Confier ses pouvoirs à d’autres"
-    form_template = "backoffice/governance/console/hand_on.html"
-    missing = "Ce membre ne porte aucun pouvoir."
+    form_template = "backoffice/governance/console/transfer_proxies.html"
+    not_found_message = "Ce membre ne porte aucun pouvoir."
 
     @cached_property
     def roll(self) -> ParticipantList:
         return LiveMeeting(self.meeting).roll
 
     @cached_property
-    def carried(self) -> list[ProxyStatus]:
+    def held_proxies(self) -> list[ProxyStatus]:
         """Return the proxies held by the member named in the URL."""
         holder_id = parse_pk(self.request.GET.get("membre"))
         return [proxy for proxy in self.roll.proxies if proxy.holder and proxy.holder.pk == holder_id]
 
     @property
     def subject(self) -> ParticipantLine | None:
-        return self.carried[0].holder if self.carried else None
+        return self.held_proxies[0].holder if self.held_proxies else None
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "line": self.subject,
-            "proxies": [(proxy.giver, self.takers(proxy.giver)) for proxy in self.carried],
+            "proxies": [(proxy.giver, self.possible_holders(proxy.giver)) for proxy in self.held_proxies],
             "article": self.meeting.rule_set.proxies_article,
         }
 
-    def takers(self, giver: ParticipantLine) -> list[ParticipantLine]:
+    def possible_holders(self, giver: ParticipantLine) -> list[ParticipantLine]:
         """Return the attendees who can hold this giver's proxy."""
         allowed = {participant.pk for participant in proxies.get_possible_holders(giver.participant)}
         return [line for line in self.roll.lines if line.presence and line.pk in allowed]
 
-    def do(self) -> str:
+    def perform(self) -> str:
         transfers = {}
-        for giver in (proxy.giver for proxy in self.carried):
-            holder = self.roll.line(parse_pk(self.request.POST.get(f"porteur-{giver.pk}")))
+        for giver in (proxy.giver for proxy in self.held_proxies):
+            holder = self.roll.get_line(parse_pk(self.request.POST.get(f"porteur-{giver.pk}")))
             if holder:
                 transfers[giver.participant] = holder.participant
         if not transfers:

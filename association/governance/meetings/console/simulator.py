@@ -29,9 +29,9 @@ class SimulatorView(BaseConsolePageView):
         baseline = get_quorum_forecasts(self.meeting)
         # The call list ignores the ticked boxes, so that it stays the same while the user works through it.
         to_call = list(dict.fromkeys(pk for _, participant_ids in baseline for pk in participant_ids))
-        voting = [line for line in self.sitting.roll.lines if line.participant.votes]
+        voting = [line for line in self.sitting.roll.lines if line.participant.has_vote]
         lines = {line.pk: line for line in voting}
-        away = [line for line in voting if not line.comes and line.pk not in to_call]
+        away = [line for line in voting if not line.will_attend and line.pk not in to_call]
         return super().get_context_data(**kwargs) | {
             "meeting": self.meeting,
             "when": format_meeting_time(self.meeting),

@@ -30,7 +30,7 @@ ROUTES = {
     "search": ("recherche/", pages.SearchView),
     "presence": ("presences/", actions.PresenceView),
     "act": ("actes/", actions.RunMeetingView),
-    "proxy": ("pouvoir/", forms.PaperProxyView),
+    "proxy": ("pouvoir/", forms.RecordProxyView),
     "hand_on": ("pouvoirs/", proxy_transfer.TransferProxiesView),
     "officers": ("presidence/", officers.OfficersView),
     "speaking": ("parole/", forms.ItemNotesView),

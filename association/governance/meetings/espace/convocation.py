@@ -48,13 +48,13 @@ class MemberAreaConvocationMixin(PersonalAreaMixin):
     def participant(self) -> Participant:
         return get_object_or_404(get_participations(self.request.user), pk=self.kwargs["participant"])
 
-    def address(self, page_name: str = "convocation", *args) -> str:
+    def get_page_url(self, page_name: str = "convocation", *args) -> str:
         return reverse(f"espace_governance_{page_name}", args=[self.kwargs["participant"], *args])
 
     @property
     def minutes(self) -> FieldFile | None:
         """Return the minutes file, which is empty until they are generated, or None for a guest."""
-        return None if self.participant.guest else self.participant.meeting.minutes
+        return None if self.participant.is_guest else self.participant.meeting.minutes
 
 
 class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
@@ -63,7 +63,7 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "page_title": self.participant.meeting.title,
-            "minutes": self.address("minutes") if self.minutes else "",
+            "minutes": self.get_page_url("minutes") if self.minutes else "",
             "votes_here": self.can_vote_now,
             "interested": self.get_declarable_items(),
         }
@@ -74,15 +74,17 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
         participant = self.participant
         return (
             participant.meeting.state == State.OPEN
-            and Convocation(participant, self.person).sits
-            and participant.votes
+            and Convocation(participant, self.person).is_attending
+            and participant.has_vote
         )
 
     def get_declarable_items(self) -> Iterable[AgendaItem]:
         """Return the decision items for which the reader can still declare a conflict of interest."""
         participant = self.participant
-        can_declare = participant.votes and is_action_allowed(participant.meeting, MeetingAction.PREPARE_VOTE)
-        if not (can_declare and Convocation(participant, self.person).decides):
+        can_declare = participant.has_vote and is_action_allowed(
+            participant.meeting, MeetingAction.PREPARE_VOTE
+        )
+        if not (can_declare and Convocation(participant, self.person).can_answer):
             return []
         declared = participant.interests.values("item")
         return participant.meeting.items.deciding().exclude(pk__in=declared)
@@ -90,7 +92,7 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
     def declare_interest(self, data: QueryDict) -> str:
         item = self.participant.meeting.items.filter(pk=parse_pk(data.get("item"))).first()
         if item is None or not (
-            self.participant.votes and Convocation(self.participant, self.person).decides
+            self.participant.has_vote and Convocation(self.participant, self.person).can_answer
         ):
             raise BusinessRuleError("Choisissez le point de l’ordre du jour.")
         interests.declare_interest(
@@ -101,7 +103,7 @@ class ConvocationView(MemberAreaConvocationMixin, BaseConvocationView):
         )
         return "C’est noté. La présidence dira en séance si vous vous retirez de ce point."
 
-    acts = BaseConvocationView.acts | {"interest": declare_interest}
+    action_handlers = BaseConvocationView.action_handlers | {"interest": declare_interest}
 
 
 class DocumentView(MemberAreaConvocationMixin, BaseDocumentView):

@@ -22,7 +22,7 @@ PAST_MEETINGS_PER_PAGE = 20
 
 class MyBodiesView(PersonalAreaMixin, TemplateView):
     title = "Mes instances"
-    template_name = "governance/espace/mine.html"
+    template_name = "governance/espace/my_bodies.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
@@ -38,7 +38,7 @@ class MyBodiesView(PersonalAreaMixin, TemplateView):
                     "where": format_meeting_place(participant.meeting),
                     "owed": (needs_answer := is_answer_due(participant)),
                     "now": can_check_in(participant),
-                    "said": "" if needs_answer else describe_answer(participant, self.person),
+                    "answer_label": "" if needs_answer else describe_answer(participant, self.person),
                 }
                 for participant in get_upcoming_participations(user)
             ],

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from association.governance.meetings.rules.meetings import MAX_EARLY_OPENING
 from association.governance.models import Answer, Meeting, Participant
 from cms.core.dated import today
 
@@ -50,7 +49,7 @@ def get_past_meeting_filter() -> Q:
     """Return the filter for participants whose meeting was held, or whose date passed without it opening."""
     start_of_today = timezone.make_aware(datetime.combine(today(), time.min))
     elapsed = Q(meeting__ends_at__lt=start_of_today) & ~Q(meeting__state=State.OPEN)
-    return Q(meeting__state__in=State.over()) | elapsed
+    return Q(meeting__state__in=State.held()) | elapsed
 
 
 def is_answer_due(participant: Participant) -> bool:
@@ -59,7 +58,11 @@ def is_answer_due(participant: Participant) -> bool:
     That is the case if nobody has answered, or if the deputy or proxy holder has dropped out. A proxy given
     on paper counts as an answer.
     """
-    if participant.meeting.state != State.CONVENED or not participant.decides or participant.gives:
+    if (
+        participant.meeting.state != State.CONVENED
+        or not participant.can_answer
+        or participant.has_given_proxy
+    ):
         return False
     return participant.answer in ("", Kind.PROXY) or bool(
         participant.answer == Kind.ABSENT and participant.answer_deputy
@@ -68,11 +71,11 @@ def is_answer_due(participant: Participant) -> bool:
 
 def can_check_in(participant: Participant) -> bool:
     """Return whether check-in is open and the participant is not checked in yet."""
-    is_check_in_open = participant.meeting.starts_at - MAX_EARLY_OPENING <= timezone.now()
+    is_check_in_open = participant.meeting.check_in_opens_at <= timezone.now()
     return (
         participant.meeting.state in (State.CONVENED, State.OPEN)
         and is_check_in_open
-        and not participant.here
+        and not participant.is_present
     )
 
 
@@ -83,8 +86,8 @@ def is_expected_deputy(participant: Participant, person: Person) -> bool:
 
 def describe_answer(participant: Participant, person: Person) -> str:
     """Describe the participant's answer to a reader. It is empty if the reader has yet to answer."""
-    if participant.decides:
-        kind = Kind.PROXY if participant.gives else participant.answer
+    if participant.can_answer:
+        kind = Kind.PROXY if participant.has_given_proxy else participant.answer
         return Kind(kind).label if kind else ""
     if is_expected_deputy(participant, person):
         return "Vous êtes attendu comme suppléant"

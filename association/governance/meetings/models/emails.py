@@ -9,28 +9,28 @@ class EmailBatch(models.Model):
     """A batch of e-mails of one kind about a meeting, with its progress.
 
     Attributes:
-        to: A list of [participant id, person id], emptied once all the e-mails are queued.
+        recipients: A list of [participant id, person id], emptied once all the e-mails are queued.
     """
 
     meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="email_batches", verbose_name="séance")
     kind = models.CharField("message", max_length=20)
     occasion = models.CharField("occasion", max_length=20)
     context = models.JSONField("précisions", default=dict)
-    to = models.JSONField("destinataires", default=list)
+    recipients = models.JSONField("destinataires", default=list)
     total = models.PositiveIntegerField("à écrire")
-    written = models.PositiveIntegerField("écrits", default=0)
-    asked_at = models.DateTimeField("demandé le", auto_now_add=True)
+    queued_count = models.PositiveIntegerField("écrits", default=0)
+    created_at = models.DateTimeField("demandé le", auto_now_add=True)
     #: When the last e-mail was queued. It is used to detect and resume a stalled batch.
-    moved_at = models.DateTimeField("avancé le", auto_now_add=True)
+    last_progress_at = models.DateTimeField("avancé le", auto_now_add=True)
 
     class Meta:
         verbose_name = "envoi de messages"
         verbose_name_plural = "envois de messages"
-        ordering = ["-asked_at", "-id"]
+        ordering = ["-created_at", "-id"]
 
     def __str__(self):
         return f"{self.meeting}, {self.total}"
 
     @property
     def done(self) -> bool:
-        return self.written == self.total
+        return self.queued_count == self.total

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from django.db import models
@@ -10,7 +11,7 @@ from django.urls import reverse
 
 from association.governance.bodies.models.bodies import Body
 from association.governance.bodies.models.statutes import DecisionRule, RuleSet
-from association.governance.meetings.rules.meetings import ItemKind, State
+from association.governance.meetings.rules.meetings import MAX_EARLY_OPENING, ItemKind, State
 from association.governance.querysets import AgendaItemQuerySet, MeetingQuerySet
 from association.meetings.models import BaseMeeting
 from cms.backoffice.soft_deletion import NotRemovedManager, Removable
@@ -39,7 +40,7 @@ class Meeting(BaseMeeting):
 
     body = models.ForeignKey(Body, models.PROTECT, related_name="meetings", verbose_name="instance")
     called_by = models.CharField("convoquée par", max_length=10, choices=Caller, default=Caller.PRESIDENT)
-    requesters = models.PositiveSmallIntegerField(
+    requester_count = models.PositiveSmallIntegerField(
         "membres qui la demandent", default=0, help_text="Quand ce sont des membres qui convoquent."
     )
     rule_set = models.ForeignKey(
@@ -64,7 +65,7 @@ class Meeting(BaseMeeting):
         verbose_name="première convocation",
     )
     #: Set when the meeting moves to another day after the convocation. Earlier answers no longer count.
-    asked_again_at = models.DateTimeField("réponses redemandées le", null=True, blank=True, editable=False)
+    answers_reset_at = models.DateTimeField("réponses redemandées le", null=True, blank=True, editable=False)
     opened_at = models.DateTimeField("ouverte à", null=True, blank=True, editable=False)
     closed_at = models.DateTimeField("levée à", null=True, blank=True, editable=False)
     current_item = models.ForeignKey(
@@ -84,7 +85,9 @@ class Meeting(BaseMeeting):
     minutes = models.FileField(
         "procès-verbal", upload_to="governance/minutes/", storage=private_storage, blank=True, editable=False
     )
-    minutes_at = models.DateTimeField("procès-verbal établi le", null=True, blank=True, editable=False)
+    minutes_drafted_at = models.DateTimeField(
+        "procès-verbal établi le", null=True, blank=True, editable=False
+    )
     minutes_approved_on = models.DateField("procès-verbal approuvé le", null=True, blank=True, editable=False)
     created_at = models.DateTimeField("préparée le", auto_now_add=True)
 
@@ -123,6 +126,11 @@ class Meeting(BaseMeeting):
     @property
     def calendar_description(self) -> str:
         return "\n".join(f"– {item.title}" for item in self.items.all())
+
+    @property
+    def check_in_opens_at(self) -> datetime:
+        """Return the time from which people can check in and the meeting can be opened."""
+        return self.starts_at - MAX_EARLY_OPENING
 
     @property
     def is_second_call(self) -> bool:
@@ -165,7 +173,7 @@ class AgendaLine(models.Model):
     title = models.CharField("point", max_length=200)
     kind = models.CharField("nature", max_length=12, choices=ItemKind, default=ItemKind.INFORMATION)
     minutes = models.PositiveSmallIntegerField("durée, en minutes", default=10)
-    papers_expected = models.BooleanField(
+    expects_documents = models.BooleanField(
         "documents à joindre", default=False, help_text="La convocation est signalée incomplète sans eux."
     )
 
@@ -199,10 +207,10 @@ class AgendaItem(AgendaLine, Removable):
     audience = models.CharField("confidentialité", max_length=12, choices=Audience, default=Audience.BODY)
     opened_at = models.DateTimeField("abordé à", null=True, blank=True, editable=False)
     #: The summary for the minutes. For the patients' slot, it says who spoke, or that nobody asked to.
-    said = models.TextField("ce qui a été dit", blank=True, help_text="Sans aucune donnée de patient.")
+    notes = models.TextField("ce qui a été dit", blank=True, help_text="Sans aucune donnée de patient.")
 
     #: Annotated by `with_document_count()`.
-    papers: int
+    document_count: int
 
     objects = NotRemovedManager.from_queryset(AgendaItemQuerySet)()
 
@@ -236,7 +244,7 @@ class AgendaDocument(Removable):
         return self.title
 
     @property
-    def joined_since(self) -> bool:
+    def is_added_after_convocation(self) -> bool:
         """Return whether it was uploaded after the convocation, which therefore does not list it."""
         convened_at = self.item.meeting.convened_at
         return convened_at is not None and self.uploaded_at > convened_at

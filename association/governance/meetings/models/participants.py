@@ -37,14 +37,14 @@ class Participant(models.Model):
     person = models.ForeignKey(
         Person, models.PROTECT, null=True, blank=True, related_name="convocations", verbose_name="titulaire"
     )
-    guest = models.BooleanField("invité, sans voix", default=False)
-    voices = models.PositiveSmallIntegerField("voix", default=1, help_text="0 : voix consultative.")
+    is_guest = models.BooleanField("invité, sans voix", default=False)
+    vote_weight = models.PositiveSmallIntegerField("voix", default=1, help_text="0 : voix consultative.")
     #: Why a voting member has lost its vote (unpaid dues, for example), as displayed to that member.
-    no_vote_because = models.CharField("ne vote pas", max_length=300, blank=True)
+    no_vote_reason = models.CharField("ne vote pas", max_length=300, blank=True)
     invited_at = models.DateTimeField("convoqué le", null=True, blank=True, editable=False)
 
     #: Set by `get_possible_holders()`.
-    coming: bool
+    is_attending: bool
 
     objects = ParticipantQuerySet.as_manager()
 
@@ -55,7 +55,7 @@ class Participant(models.Model):
         constraints = [
             models.UniqueConstraint(
                 fields=["meeting", "organisation"],
-                condition=Q(seat__isnull=True, guest=False),
+                condition=Q(seat__isnull=True, is_guest=False),
                 name="participant_organisation_once",
             ),
             models.UniqueConstraint(
@@ -65,12 +65,12 @@ class Participant(models.Model):
             ),
             models.UniqueConstraint(
                 fields=["meeting", "person"],
-                condition=Q(guest=True),
+                condition=Q(is_guest=True),
                 name="participant_guest_once",
                 violation_error_message="Cette personne est déjà invitée.",
             ),
             models.CheckConstraint(
-                condition=Q(guest=False) | Q(voices=0), name="participant_guest_has_no_vote"
+                condition=Q(is_guest=False) | Q(vote_weight=0), name="participant_guest_has_no_vote"
             ),
         ]
         indexes = [models.Index(fields=["person", "meeting"])]
@@ -79,9 +79,9 @@ class Participant(models.Model):
         return str(self.organisation or self.person or self.seat)
 
     @property
-    def votes(self) -> bool:
+    def has_vote(self) -> bool:
         """Return whether the participant has the right to vote and counts in the quorum."""
-        return self.voices > 0 and not self.no_vote_because
+        return self.vote_weight > 0 and not self.no_vote_reason
 
 
 class Answer(models.Model):
@@ -135,20 +135,27 @@ class Proxy(models.Model):
     A blank proxy has no holder until one is assigned.
     """
 
-    class End(models.TextChoices):
+    class EndReason(models.TextChoices):
         REVOKED = "revoked", "Repris"
         REPLACED = "replaced", "Remplacé par un autre"
         GIVER_CAME = "giver_came", "Le membre est venu"
         DECLINED = "declined", "Refusé par qui le recevait"
         MOVED = "moved", "La séance a changé de jour"
 
-    giver = models.ForeignKey(Participant, models.CASCADE, related_name="given", verbose_name="donné par")
+    giver = models.ForeignKey(
+        Participant, models.CASCADE, related_name="given_proxies", verbose_name="donné par"
+    )
     holder = models.ForeignKey(
-        Participant, models.CASCADE, null=True, blank=True, related_name="held", verbose_name="donné à"
+        Participant,
+        models.CASCADE,
+        null=True,
+        blank=True,
+        related_name="held_proxies",
+        verbose_name="donné à",
     )
     #: Hash of the holder's name when the proxy was given. It detects a later renaming: two records could swap
     #: their names while a member is choosing.
-    holder_print = models.CharField(max_length=16, blank=True, editable=False)
+    holder_name_hash = models.CharField(max_length=16, blank=True, editable=False)
     #: Shown to the holder when they vote. It is erased when the meeting ends, because it could reveal a
     #: secret vote.
     instruction = models.CharField("consigne de vote", max_length=500, blank=True)
@@ -158,7 +165,7 @@ class Proxy(models.Model):
     recorded_by = account_field(verbose_name=None)
     given_at = models.DateTimeField("donné le", auto_now_add=True)
     ended_at = models.DateTimeField("caduc depuis", null=True, blank=True, editable=False)
-    end = models.CharField("pourquoi", max_length=10, choices=End, blank=True, editable=False)
+    end_reason = models.CharField("pourquoi", max_length=10, choices=EndReason, blank=True, editable=False)
 
     class Meta:
         verbose_name = "pouvoir"
@@ -168,7 +175,7 @@ class Proxy(models.Model):
             models.UniqueConstraint(
                 fields=["giver"],
                 condition=Q(ended_at__isnull=True),
-                name="proxy_one_standing_per_giver",
+                name="proxy_one_active_per_giver",
                 violation_error_message="Ce membre a déjà donné pouvoir.",
             ),
             models.CheckConstraint(
@@ -187,7 +194,7 @@ class Presence(models.Model):
         Participant, models.CASCADE, related_name="presences", verbose_name="membre convoqué"
     )
     person = models.ForeignKey(
-        Person, models.PROTECT, null=True, blank=True, related_name="sittings", verbose_name="par"
+        Person, models.PROTECT, null=True, blank=True, related_name="meeting_presences", verbose_name="par"
     )
     remote = models.BooleanField("à distance", default=False)
     arrived_at = models.DateTimeField("arrivée")
@@ -218,13 +225,18 @@ class Presence(models.Model):
         return str(self.participant)
 
 
-class QuorumStamp(models.Model):
+class QuorumRecord(models.Model):
     """An immutable record of the quorum at one moment of a meeting, with its explanation."""
 
-    meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="stamps", verbose_name="séance")
+    meeting = models.ForeignKey(Meeting, models.CASCADE, related_name="quorum_records", verbose_name="séance")
     regime = models.CharField("partie", max_length=15, choices=DecisionRule.Regime)
     item = models.ForeignKey(
-        AgendaItem, models.SET_NULL, null=True, blank=True, related_name="stamps", verbose_name="point"
+        AgendaItem,
+        models.SET_NULL,
+        null=True,
+        blank=True,
+        related_name="quorum_records",
+        verbose_name="point",
     )
     reached = models.BooleanField("quorum atteint")
     present = models.PositiveIntegerField("présents")
@@ -234,13 +246,13 @@ class QuorumStamp(models.Model):
     #: A list of [college name, present, represented, required, entitled].
     colleges = models.JSONField("par collège", default=list)
     explanation = models.TextField("explication")
-    stamped_by = account_field(verbose_name=None)
-    stamped_at = models.DateTimeField("constaté à", auto_now_add=True)
+    recorded_by = account_field(verbose_name=None)
+    recorded_at = models.DateTimeField("constaté à", auto_now_add=True)
 
     class Meta:
         verbose_name = "constat de quorum"
         verbose_name_plural = "constats de quorum"
-        ordering = ["stamped_at", "id"]
+        ordering = ["recorded_at", "id"]
 
     def __str__(self):
         return self.explanation

@@ -27,14 +27,14 @@ class State(TextChoices):
     CANCELLED = "cancelled", "Annulée"
 
     @classmethod
-    def over(cls) -> frozenset[Self]:
+    def held(cls) -> frozenset[Self]:
         """Return the states of a meeting that has been held."""
         return frozenset({cls.CLOSED, cls.DRAFTED, cls.APPROVED})
 
     @classmethod
     def ended(cls) -> frozenset[Self]:
         """Return the states of a meeting that has been held or cancelled."""
-        return cls.over() | {cls.CANCELLED}
+        return cls.held() | {cls.CANCELLED}
 
 
 class ItemKind(TextChoices):
@@ -60,7 +60,7 @@ class MeetingAction(TextChoices):
     REMIND = "remind", "Relancer"
     MOVE = "move", "Changer la date ou le lieu"
     CANCEL = "cancel", "Annuler"
-    CHANGE_PAPERS = "change_papers", "Joindre ou retirer un document"
+    CHANGE_DOCUMENTS = "change_papers", "Joindre ou retirer un document"
     PREPARE_VOTE = "prepare_vote", "Préparer un vote"
     OPEN = "open", "Ouvrir"
     RUN = "run", "Tenir la séance"
@@ -83,7 +83,7 @@ ALLOWED_STATES = {
     MeetingAction.MOVE: {State.CONVENED},
     MeetingAction.CANCEL: {State.DRAFT, State.CONVENED},
     # Documents may be added late, although the agenda is frozen once the meeting is convened.
-    MeetingAction.CHANGE_PAPERS: {State.DRAFT, State.CONVENED, State.OPEN},
+    MeetingAction.CHANGE_DOCUMENTS: {State.DRAFT, State.CONVENED, State.OPEN},
     # The agenda announces what is decided, but the wording of a resolution may change until the vote.
     MeetingAction.PREPARE_VOTE: {State.DRAFT, State.CONVENED, State.OPEN},
     MeetingAction.OPEN: {State.CONVENED},
@@ -126,15 +126,15 @@ LEFT_OPEN_AFTER = timedelta(hours=6)
 MAX_EARLY_OPENING = timedelta(hours=3)
 
 
-def get_action_error(action: MeetingAction, state: str, *, over: bool = False) -> str | None:
+def get_action_error(action: MeetingAction, state: str, *, is_day_past: bool = False) -> str | None:
     """Return the French message that explains why an action is not allowed in a state, or None.
 
     Args:
-        over: The day of the meeting has passed.
+        held: The day of the meeting has passed.
     """
     if state not in ALLOWED_STATES[action]:
         return WRONG_STATE_MESSAGES[State(state)]
-    if over and state == State.CONVENED and action in ACTIONS_REFUSED_AFTER_MEETING_DAY:
+    if is_day_past and state == State.CONVENED and action in ACTIONS_REFUSED_AFTER_MEETING_DAY:
         return MEETING_DAY_PASSED_MESSAGE
     return None
 
@@ -153,8 +153,8 @@ class ConvocationRules(Protocol):
     notice_days: int
     notice_article: str
     speaking_article: str
-    president_calls: bool
-    board_calls: bool
+    president_can_convene: bool
+    board_can_convene: bool
 
     @property
     def callers(self) -> Share | None: ...
@@ -165,8 +165,8 @@ class ConvocationItem(Protocol):
 
     title: str
     kind: str
-    papers_expected: bool
-    papers: int
+    expects_documents: bool
+    document_count: int
 
 
 def get_agenda_and_notice_problems(
@@ -208,7 +208,9 @@ def get_agenda_and_notice_problems(
                 blocking=True,
             )
         )
-    if missing_titles := [item.title for item in agenda if item.papers_expected and not item.papers]:
+    if missing_titles := [
+        item.title for item in agenda if item.expects_documents and not item.document_count
+    ]:
         titles = ", ".join(f"« {title} »" for title in missing_titles)
         problems.append(
             ConvocationProblem(f"Document attendu, et pas encore joint : {titles}.", blocking=False)
@@ -222,26 +224,26 @@ def get_convocation_deadline(on: date, notice_days: int) -> date:
 
 
 def get_convener_error(
-    called_by: str, rules: ConvocationRules, *, requesters: int, members: int
+    called_by: str, rules: ConvocationRules, *, requester_count: int, members: int
 ) -> str | None:
     """Return the French message that explains why `called_by` may not convene a meeting, or None.
 
     Args:
         called_by: A Meeting.Caller value.
-        requesters: The number of members who ask for the meeting.
+        requester_count: The number of members who ask for the meeting.
         members: The number of members of the body.
     """
-    if called_by == "president" and not rules.president_calls:
+    if called_by == "president" and not rules.president_can_convene:
         return "Les statuts ne laissent pas la présidence convoquer cette instance."
-    if called_by == "board" and not rules.board_calls:
+    if called_by == "board" and not rules.board_can_convene:
         return "Les statuts ne laissent pas le conseil d’administration convoquer cette instance."
     if called_by != "members":
         return None
     share = rules.callers
     if share is None:
         return "Les statuts ne laissent pas les membres convoquer cette instance."
-    if not share.reached(requesters, members):
-        return f"Il faut {share} des membres pour convoquer : {share.least(members)} sur {members}."
+    if not share.reached(requester_count, members):
+        return f"Il faut {share} des membres pour convoquer : {share.get_minimum(members)} sur {members}."
     return None
 
 

@@ -23,7 +23,7 @@ def get_members_to_call(
     provided that proxies stay within a college and that its members have equal votes.
     """
     planner = CallPlanner(
-        roll, present, given, by_voices=quorum.by_voices, answered=answered, proxies=proxies
+        roll, present, given, by_weight=quorum.by_weight, answered=answered, proxies=proxies
     )
     for college in quorum.failing:
         while planner.gained[college] < quorum.colleges[college].required - quorum.colleges[college].counted:
@@ -47,11 +47,11 @@ class CallPlanner:
         present: Collection[int],
         given: Collection[GivenProxy],
         *,
-        by_voices: bool,
+        by_weight: bool,
         answered: Container[int],
         proxies: ProxyRule,
     ) -> None:
-        self.roll, self.by_voices, self.answered, self.proxies = roll, by_voices, answered, proxies
+        self.roll, self.by_weight, self.answered, self.proxies = roll, by_weight, answered, proxies
         self.counted = set(present) | {
             proxy.giver for proxy in partition_proxies(roll, present, given, proxies)[0]
         }
@@ -61,8 +61,8 @@ class CallPlanner:
         self.chosen_by = self._get_givers_by_absent_holder(set(present), given)
         self.called: list[int] = []
         self.gained: Counter[Hashable] = Counter()
-        away = [key for key, member in roll.items() if member.votes and key not in self.counted]
-        self.away = sorted(away, key=self._order)
+        away = [key for key, member in roll.items() if member.has_vote and key not in self.counted]
+        self.away = sorted(away, key=self._get_sort_key)
 
     def select_next(self, college: Hashable | None = None) -> None:
         """Select the absent member who adds most to the quorum, within `college` if given.
@@ -78,13 +78,16 @@ class CallPlanner:
         waiting, away = defaultdict(list), set(self.away)
         for key in self.blank:
             if key in away:
-                waiting[self._pool(key)].append(key)
-        brought = {key: self._get_members_gained(key, waiting[self._pool(key)]) for key in first.values()}
-        best = max(brought, key=lambda key: (key not in self.answered, self._weight(brought[key])))
+                waiting[self._get_blank_proxy_pool(key)].append(key)
+        brought = {
+            key: self._get_members_gained(key, waiting[self._get_blank_proxy_pool(key)])
+            for key in first.values()
+        }
+        best = max(brought, key=lambda key: (key not in self.answered, self._get_weight(brought[key])))
         self.called.append(best)
         self.counted.update(brought[best])
         for key in brought[best]:
-            self.gained[self.roll[key].college] += self._weight([key])
+            self.gained[self.roll[key].college] += self._get_weight([key])
 
     def _get_members_gained(self, key: int, waiting: list[int]) -> list[int]:
         """Return who would count if a member came: itself, its named givers, then givers of blank proxies."""
@@ -92,13 +95,13 @@ class CallPlanner:
         free = [giver for giver in waiting if giver != key]
         return [key, *chose, *free[: self.proxies.cap - len(chose)]]
 
-    def _order(self, key: int) -> tuple[bool, int, bool]:
-        return key in self.answered, -self._weight([key, *self.chosen_by[key]]), key in self.blank
+    def _get_sort_key(self, key: int) -> tuple[bool, int, bool]:
+        return key in self.answered, -self._get_weight([key, *self.chosen_by[key]]), key in self.blank
 
-    def _weight(self, keys: Iterable[int]) -> int:
-        return sum(self.roll[key].voices if self.by_voices else 1 for key in keys)
+    def _get_weight(self, keys: Iterable[int]) -> int:
+        return sum(self.roll[key].vote_weight if self.by_weight else 1 for key in keys)
 
-    def _pool(self, key: int) -> Hashable | None:
+    def _get_blank_proxy_pool(self, key: int) -> Hashable | None:
         """Return the college within which a member's blank proxy is assigned, or None for any college."""
         return self.roll[key].college if self.proxies.same_college else None
 

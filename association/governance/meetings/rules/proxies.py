@@ -32,16 +32,16 @@ class Member:
     Attributes:
         key: The ID of the participant.
         college: None for a seat outside any college. For `same_college`, such seats form one group.
-        voices: The number of votes. 0 for an advisory member, or one that may not vote at this meeting.
+        vote_weight: The number of votes. 0 for an advisory member, or one that may not vote at this meeting.
     """
 
     key: int
     college: Hashable
-    voices: int = 1
+    vote_weight: int = 1
 
     @property
-    def votes(self) -> bool:
-        return self.voices > 0
+    def has_vote(self) -> bool:
+        return self.vote_weight > 0
 
 
 @dataclass(frozen=True)
@@ -52,17 +52,17 @@ class GivenProxy:
 
     Attributes:
         holder: None while the proxy is blank.
-        entrusted: The proxy was blank and was assigned automatically. It is assigned again if its holder
+        auto_assigned: The proxy was blank and was assigned automatically. It is assigned again if its holder
             leaves.
     """
 
     giver: int
     holder: int | None
-    entrusted: bool = False
+    auto_assigned: bool = False
 
-    def waits(self, present: Collection[int]) -> bool:
+    def needs_assignment(self, present: Collection[int]) -> bool:
         """Return whether the proxy is blank, or was assigned automatically to a holder who is now absent."""
-        return self.holder is None or (self.entrusted and self.holder not in present)
+        return self.holder is None or (self.auto_assigned and self.holder not in present)
 
 
 class UncountedReason(TextChoices):
@@ -120,11 +120,11 @@ def _get_uncounted_reason(
         return UncountedReason.SELF
     if proxy.giver in present:
         return UncountedReason.GIVER_PRESENT
-    if giver is None or not giver.votes:
+    if giver is None or not giver.has_vote:
         return UncountedReason.GIVER_WITHOUT_VOTE
     if proxy.holder not in present:
         return UncountedReason.HOLDER_ABSENT
-    if holder is None or not holder.votes:
+    if holder is None or not holder.has_vote:
         return UncountedReason.HOLDER_WITHOUT_VOTE
     if rule.same_college and giver.college != holder.college:
         return UncountedReason.COLLEGE
@@ -174,7 +174,7 @@ def choose_blank_proxy_holders(
     held, gave = _count_proxies(given)
     holders = {}
     for proxy in given:
-        if not proxy.waits(present) or proxy.giver in present:
+        if not proxy.needs_assignment(present) or proxy.giver in present:
             continue
         allowed = [
             key
@@ -200,7 +200,7 @@ def _get_denial_reason(
     giver = roll.get(wanted.giver)
     if rule.cap == 0:
         return ProxyDenialReason.NONE_ALLOWED
-    if giver is None or not giver.votes:
+    if giver is None or not giver.has_vote:
         return ProxyDenialReason.GIVER
     if wanted.giver in held:
         return ProxyDenialReason.GIVER_HOLDS
@@ -214,7 +214,7 @@ def _get_holder_denial_reason(
 ) -> ProxyDenialReason | None:
     if holder is giver:
         return ProxyDenialReason.SELF
-    if holder is None or not holder.votes:
+    if holder is None or not holder.has_vote:
         return ProxyDenialReason.HOLDER
     if rule.same_college and giver.college != holder.college:
         return ProxyDenialReason.COLLEGE

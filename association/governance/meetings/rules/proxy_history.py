@@ -22,11 +22,11 @@ class TimedValue(Generic[Value]):
     """A value that applied during a period of time.
 
     Attributes:
-        what: The key of an attendee or of a proxy holder, or a GivenProxy.
+        value: The key of an attendee or of a proxy holder, or a GivenProxy.
         until: The end of the period, excluded. None if it never ended.
     """
 
-    what: Value
+    value: Value
     since: datetime
     until: datetime | None
 
@@ -61,13 +61,13 @@ def get_proxy_history(
     carried: dict[int, list[TimedValue[int | None]]] = {}
     uncounted: dict[int, tuple[GivenProxy, UncountedReason]] = {}
     for since, until in pairwise([opened, *sorted(change_times), closed]):
-        present = [period.what for period in presences if period.applies_at(since)]
-        active = [period.what for period in given if period.applies_at(since)]
+        present = [period.value for period in presences if period.applies_at(since)]
+        active = [period.value for period in given if period.applies_at(since)]
         counting, rejected = partition_proxies(roll, present, active, rule)
         uncounted |= {proxy.giver: (proxy, obstacle) for proxy, obstacle in rejected}
         for proxy in counting:
             holders = carried.setdefault(proxy.giver, [])
-            if holders and (holders[-1].what, holders[-1].until) == (proxy.holder, since):
+            if holders and (holders[-1].value, holders[-1].until) == (proxy.holder, since):
                 holders[-1] = replace(holders[-1], until=until)
             else:
                 holders.append(TimedValue(proxy.holder, since, until))

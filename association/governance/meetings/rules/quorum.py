@@ -25,14 +25,14 @@ class QuorumRule:
     """The quorum that the statutes require for one kind of decision.
 
     Attributes:
-        share: The required share of the voting members, or of their votes if `by_voices`.
+        share: The required share of the voting members, or of their votes if `by_weight`.
         per_college: The share is also required in each college.
         second_call: Only changes the wording of the explanation.
         in_person: Proxies do not count.
     """
 
     share: Share
-    by_voices: bool = False
+    by_weight: bool = False
     per_college: bool = False
     article: str = ""
     second_call: bool = False
@@ -40,11 +40,11 @@ class QuorumRule:
 
     def __str__(self) -> str:
         """Return the share in French: « la moitié plus un » for members, « la moitié plus une » for votes."""
-        return f"{self.share}e" if self.by_voices and self.share.strict else str(self.share)
+        return f"{self.share}e" if self.by_weight and self.share.strict else str(self.share)
 
 
 @dataclass(frozen=True)
-class Count:
+class QuorumCount:
     """The figures of a quorum, either all in members or all in votes.
 
     `reached` and `missing` are meant for the overall count, which needs at least one voter even if the rule
@@ -73,12 +73,12 @@ class Count:
 
 @dataclass(frozen=True)
 class Quorum:
-    whole: Count
+    whole: QuorumCount
     #: The count of each college. Its `required` is 0 if the rule has no quorum per college.
-    colleges: Mapping[Hashable, Count]
-    by_voices: bool
+    colleges: Mapping[Hashable, QuorumCount]
+    by_weight: bool
     #: The number of proxies that do not count, by reason.
-    aside: Mapping[UncountedReason, int] = field(default_factory=dict)
+    uncounted_proxies: Mapping[UncountedReason, int] = field(default_factory=dict)
 
     @property
     def failing(self) -> list[Hashable]:
@@ -111,20 +111,20 @@ def compute_quorum(
     """
     roll = {member.key: member for member in members}
     present = set(present)
-    voters_present = [member for member in roll.values() if member.votes and member.key in present]
+    voters_present = [member for member in roll.values() if member.has_vote and member.key in present]
     counting, uncounted = partition_proxies(roll, present, () if rule.in_person else given, proxies)
 
     def weighed(group: Iterable[Member]) -> Counter[Hashable]:
         total: Counter[Hashable] = Counter()
         for member in group:
-            total[member.college] += member.voices if rule.by_voices else 1
+            total[member.college] += member.vote_weight if rule.by_weight else 1
         return total
 
-    entitled = weighed(member for member in roll.values() if member.votes)
+    entitled = weighed(member for member in roll.values() if member.has_vote)
     present_by_college = weighed(voters_present)
     represented_by_college = weighed(roll[proxy.giver] for proxy in counting)
     colleges = {
-        college: Count(
+        college: QuorumCount(
             present_by_college[college],
             represented_by_college[college],
             _get_required_in_college(college, number, rule),
@@ -134,16 +134,18 @@ def compute_quorum(
     }
     whole = entitled.total()
     return Quorum(
-        Count(present_by_college.total(), represented_by_college.total(), rule.share.least(whole), whole),
+        QuorumCount(
+            present_by_college.total(), represented_by_college.total(), rule.share.get_minimum(whole), whole
+        ),
         colleges,
-        rule.by_voices,
+        rule.by_weight,
         Counter(obstacle for _, obstacle in uncounted),
     )
 
 
 def _get_required_in_college(college: Hashable, entitled: int, rule: QuorumRule) -> int:
     """Return the quorum of one college. Ex officio seats (college None) have none of their own."""
-    return rule.share.least(entitled) if rule.per_college and college is not None else 0
+    return rule.share.get_minimum(entitled) if rule.per_college and college is not None else 0
 
 
 def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Mapping[Hashable, str]) -> str:
@@ -163,7 +165,7 @@ def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Map
         part = result.colleges[college]
         clauses.append(f"{names[college]} : {part.counted} sur {part.entitled}, il en faut {part.required}")
     for reason in UncountedReason:
-        if number := result.aside.get(reason):
+        if number := result.uncounted_proxies.get(reason):
             label = "pouvoir non compté" if number == 1 else "pouvoirs non comptés"
             clauses.append(f"{number} {label} : {reason.label}")
     clauses.append(f"règles, version {version}" + (f", {rule.article}" if rule.article else ""))
@@ -171,13 +173,13 @@ def explain_quorum(result: Quorum, *, rule: QuorumRule, version: int, names: Map
 
 
 def _describe_attendance(result: Quorum, rule: QuorumRule) -> str:
-    count, e = result.whole, "e" if result.by_voices else ""
+    count, e = result.whole, "e" if result.by_weight else ""
     parts = (
         f"{format_count(count.present, f'présent{e}')}, {format_count(count.represented, f'représenté{e}')}"
     )
     if rule.in_person:
         parts = "les pouvoirs ne comptent pas"
-    if result.by_voices:
+    if result.by_weight:
         return f"{count.counted} voix sur {count.entitled} ({parts})"
     noun = "membre qui vote" if count.entitled == 1 else "membres qui votent"
     return f"{count.counted} sur {count.entitled} {noun} ({parts})"

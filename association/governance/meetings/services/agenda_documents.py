@@ -43,7 +43,7 @@ def add_document(*, item: AgendaItem, title: str, upload: File, user: User | Non
     Raises:
         BusinessRuleError: The meeting is closed or cancelled.
     """
-    meeting = lock_meeting(item.meeting, MeetingAction.CHANGE_PAPERS)
+    meeting = lock_meeting(item.meeting, MeetingAction.CHANGE_DOCUMENTS)
     document = AgendaDocument.objects.create(item=item, title=title.strip(), file=upload, uploaded_by=user)
     _log(meeting, document, user, [None, document.title])
     return document
@@ -82,7 +82,7 @@ def remove_document(*, document: AgendaDocument, user: User | None = None) -> No
 @transaction.atomic
 def restore_document(*, document: AgendaDocument, user: User | None = None) -> None:
     """Restore a removed document, as if it had just been uploaded."""
-    meeting = lock_meeting(document.item.meeting, MeetingAction.CHANGE_PAPERS)
+    meeting = lock_meeting(document.item.meeting, MeetingAction.CHANGE_DOCUMENTS)
     removed = AgendaDocument.with_removed.filter(pk=document.pk).exclude(removed_at=None)
     if removed.update(removed_at=None, uploaded_at=timezone.now()):
         _log(meeting, document, user, [None, document.title])
@@ -90,11 +90,11 @@ def restore_document(*, document: AgendaDocument, user: User | None = None) -> N
 
 def _lock_editable_document(document: AgendaDocument) -> tuple[Meeting, AgendaDocument]:
     """Lock the meeting and reload the document, raising BusinessRuleError if it can no longer change."""
-    meeting = lock_meeting(document.item.meeting, MeetingAction.CHANGE_PAPERS)
+    meeting = lock_meeting(document.item.meeting, MeetingAction.CHANGE_DOCUMENTS)
     current = AgendaDocument.objects.select_related("item__meeting").filter(pk=document.pk).first()
     if current is None:
         raise BusinessRuleError("Ce document n’est plus là.")
-    if meeting.state != Meeting.State.DRAFT and not current.joined_since:
+    if meeting.state != Meeting.State.DRAFT and not current.is_added_after_convocation:
         raise BusinessRuleError("La convocation annonce ce document : il ne change plus.")
     return meeting, current
 

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 VoteState = Resolution.State
 #: The fields that an agenda item copies from the body's usual agenda.
-COPIED_ITEM_FIELDS = ("regime", "order", "title", "kind", "minutes", "papers_expected")
+COPIED_ITEM_FIELDS = ("regime", "order", "title", "kind", "minutes", "expects_documents")
 
 
 @transaction.atomic

@@ -59,18 +59,18 @@ def record_answer(
     meeting = lock_meeting(participant.meeting, MeetingAction.ANSWER)
     participant = meeting.participants.with_names().get(pk=participant.pk)
     _check_answer(meeting, participant, kind, deputy)
-    active_proxy = participant.given.filter(ended_at=None).first()
+    active_proxy = participant.given_proxies.filter(ended_at=None).first()
     revokes_proxy = active_proxy and kind != Kind.PROXY
     # Each channel has its own count, so that abuse of a forwarded link does not block « Mon espace ».
     earlier_answers = participant.answers.filter(via=via, answered_at__gte=get_rate_limit_start(participant))
     if via != Answer.Via.STAFF and not revokes_proxy and earlier_answers.count() >= MAX_ANSWERS:
         raise BusinessRuleError("Votre réponse a changé trop souvent : demandez au réseau de la noter.")
-    last = participant.answers.standing().order_by("pk").last()
+    last = participant.answers.valid().order_by("pk").last()
     proxy = None
     if kind == Kind.PROXY:
         proxy = proxies.give_proxy_locked(meeting, participant, holder, instruction, via, user, by)
     elif active_proxy:
-        proxies.end_proxy_locked(meeting, participant, Proxy.End.REVOKED, user, by)
+        proxies.end_proxy_locked(meeting, participant, Proxy.EndReason.REVOKED, user, by)
     if (
         last
         and (last.kind, last.deputy_id) == (kind, deputy.pk if deputy else None)
@@ -78,7 +78,7 @@ def record_answer(
     ):
         return last
     if kind == Kind.ABSENT:
-        proxies.decline_proxies_locked(meeting, participant.held.all(), user)
+        proxies.decline_proxies_locked(meeting, participant.held_proxies.all(), user)
     answer = Answer.objects.create(
         participant=participant, kind=kind, deputy=deputy, via=via, answered_by=user
     )
@@ -109,7 +109,7 @@ def withdraw_deputy(
         BusinessRuleError: The deputy is not expected, or the meeting no longer takes answers.
     """
     meeting = lock_meeting(participant.meeting, MeetingAction.ANSWER)
-    last = participant.answers.standing().order_by("pk").last()
+    last = participant.answers.valid().order_by("pk").last()
     if last is not None and last.deputy == deputy and last.kind == Kind.ABSENT:
         return last
     if last is None or last.kind != Kind.DEPUTY or last.deputy != deputy:
@@ -137,7 +137,7 @@ def get_allowed_answers(meeting: Meeting) -> list[Answer.Kind]:
 def _check_answer(meeting: Meeting, participant: Participant, kind: str, deputy: Person | None) -> None:
     if kind not in get_allowed_answers(meeting):
         raise BusinessRuleError("Cette séance n’admet pas cette réponse.")
-    if participant.guest and kind in (Kind.DEPUTY, Kind.PROXY):
+    if participant.is_guest and kind in (Kind.DEPUTY, Kind.PROXY):
         raise BusinessRuleError("Un invité vient lui-même, ou ne vient pas.")
     if (kind == Kind.DEPUTY) != (deputy is not None):
         raise BusinessRuleError("Dites quel suppléant vient.")

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
-from association.governance.meetings.rules.meetings import MAX_EARLY_OPENING, MeetingAction
+from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import officers, proxies
 from association.governance.meetings.services.meeting_state import lock_meeting, log_meeting_action
 from association.governance.meetings.services.participants import can_represent, check_single_seat
@@ -41,7 +41,7 @@ def record_arrival(
     """
     meeting = lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
     now = timezone.now()
-    if now < meeting.starts_at - MAX_EARLY_OPENING:
+    if now < meeting.check_in_opens_at:
         raise BusinessRuleError("L’émargement commence trois heures avant la séance.")
     participant = meeting.participants.with_names().get(pk=participant.pk)
     if current := participant.presences.filter(left_at=None).first():
@@ -55,7 +55,7 @@ def record_arrival(
     presence = Presence.objects.create(
         participant=participant, person=person, remote=remote, arrived_at=now, recorded_by=user
     )
-    proxies.end_proxy_locked(meeting, participant, Proxy.End.GIVER_CAME, user, person)
+    proxies.end_proxy_locked(meeting, participant, Proxy.EndReason.GIVER_CAME, user, person)
     log_meeting_action(
         meeting, "governance.arrive", user, data={"presence": presence.pk, "participant": participant.pk}
     )
@@ -156,7 +156,7 @@ def _get_current_presences(meeting: Meeting) -> QuerySet[WithAnnotations[Presenc
     secret_ballots = officers.get_secret_ballots_since(meeting, since)
     assessor_roles = meeting.officers.filter(presence=OuterRef("pk"), role=Officer.Role.ASSESSOR)
     return Presence.objects.filter(participant__meeting=meeting, left_at=None).annotate(
-        is_in_quorum_record=Exists(meeting.stamps.filter(stamped_at__gte=since)),
+        is_in_quorum_record=Exists(meeting.quorum_records.filter(recorded_at__gte=since)),
         has_voted=Exists(votes),
         has_assessed_secret_ballot=Exists(assessor_roles) & Exists(secret_ballots),
     )

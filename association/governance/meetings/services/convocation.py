@@ -96,7 +96,7 @@ def get_location_problems(meeting: Meeting) -> list[ConvocationProblem]:
 
 def get_convocation_recipients(meeting: Meeting, roll: list[Participant]) -> list[Recipient]:
     """Return who would receive a convocation sent today: the given roll and the guests."""
-    guests = meeting.participants.filter(guest=True).select_related("person", "organisation")
+    guests = meeting.participants.filter(is_guest=True).select_related("person", "organisation")
     return get_meeting_recipients(meeting, [*roll, *guests])
 
 
@@ -148,8 +148,8 @@ def send_convocation_preview(*, meeting: Meeting, user: User, note: str = "") ->
 
 def _delete_guests_on_roll(meeting: Meeting) -> None:
     """Delete the guest entry of anybody also on the roll, so that they are convened only as a member."""
-    member_ids = meeting.participants.filter(guest=False, person__isnull=False).values("person")
-    meeting.participants.filter(guest=True, person__in=member_ids).delete()
+    member_ids = meeting.participants.filter(is_guest=False, person__isnull=False).values("person")
+    meeting.participants.filter(is_guest=True, person__in=member_ids).delete()
 
 
 @transaction.atomic
@@ -199,8 +199,8 @@ def invite_guest(
         meeting=meeting,
         person=person,
         organisation=organisation,
-        guest=True,
-        voices=0,
+        is_guest=True,
+        vote_weight=0,
         invited_at=timezone.now() if convened else None,
     )
     log_meeting_action(meeting, "governance.invite_guest", user, data={"participant": guest.pk})
@@ -297,7 +297,9 @@ def _get_second_call_problems(meeting: Meeting) -> list[ConvocationProblem]:
 def _get_convener_problems(meeting: Meeting, roll: list[Participant]) -> list[ConvocationProblem]:
     """Report that those who convene the meeting are not entitled to."""
     rules = meeting.rule_set
-    error = get_convener_error(meeting.called_by, rules, requesters=meeting.requesters, members=len(roll))
+    error = get_convener_error(
+        meeting.called_by, rules, requester_count=meeting.requester_count, members=len(roll)
+    )
     return (
         [ConvocationProblem(f"{error[:-1]}{format_article_reference(rules.callers_article)}.", blocking=True)]
         if error

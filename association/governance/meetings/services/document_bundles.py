@@ -50,7 +50,10 @@ def build_document_bundles() -> None:
                 for document in documents
             ]
             storage.save(
-                path, ContentFile(build_bundle("governance_papers", get_meeting_header_data(meeting), rows))
+                path,
+                ContentFile(
+                    build_bundle("governance_document_bundle", get_meeting_header_data(meeting), rows)
+                ),
             )
     with suppress(FileNotFoundError):  # exists() cannot be used, because an object store has no folders.
         for path in {f"{FOLDER}/{name}" for name in storage.listdir(FOLDER)[1]} - wanted:

@@ -36,11 +36,11 @@ def send_emails(
         occasion: Part of the deduplication key: the same kind and occasion reach a recipient only once.
         **context: Extra template variables, which must be JSON-serialisable.
     """
-    reachable = [recipient for recipient in to if recipient.address]
+    reachable = [recipient for recipient in to if recipient.email]
     result = NotificationResult(
         meeting,
         len(reachable),
-        [recipient.person or recipient.participant for recipient in to if not recipient.address],
+        [recipient.person or recipient.participant for recipient in to if not recipient.email],
     )
     if len(reachable) <= MAX_INLINE_EMAILS:
         write = make_email_sender(meeting, kind, occasion=occasion, **context)
@@ -49,7 +49,7 @@ def send_emails(
         return result
     keys = [[recipient.participant.pk, recipient.person.pk] for recipient in reachable if recipient.person]
     batch = EmailBatch.objects.create(
-        meeting=meeting, kind=kind, occasion=str(occasion), context=context, to=keys, total=len(keys)
+        meeting=meeting, kind=kind, occasion=str(occasion), context=context, recipients=keys, total=len(keys)
     )
     transaction.on_commit(partial(process_email_batch.enqueue, batch.pk))
     return result
@@ -61,21 +61,23 @@ def process_email_batch(key: int) -> None:
     """Queue the remaining e-mails of a batch, saving the progress after each one."""
     batches = EmailBatch.objects.select_related("meeting__body", "meeting__rule_set", "meeting__first_call")
     batch = batches.filter(pk=key).first()
-    if batch is None or not batch.to:
+    if batch is None or not batch.recipients:
         return
     if batch.meeting.state == Meeting.State.CANCELLED and batch.kind != "cancelled":
         batch.delete()  # The meeting was cancelled meanwhile, so the remaining e-mails are obsolete.
         return
     write = make_email_sender(batch.meeting, batch.kind, occasion=batch.occasion, **batch.context)
-    for position, keys in enumerate(batch.to[batch.written :], start=batch.written + 1):
+    for position, keys in enumerate(batch.recipients[batch.queued_count :], start=batch.queued_count + 1):
         if pair := load_participant_and_person(*keys):
             write(Recipient(*pair))
-        EmailBatch.objects.filter(pk=key).update(written=position, moved_at=timezone.now())
-    EmailBatch.objects.filter(pk=key).update(to=[])
+        EmailBatch.objects.filter(pk=key).update(queued_count=position, last_progress_at=timezone.now())
+    EmailBatch.objects.filter(pk=key).update(recipients=[])
 
 
 def resume_stalled_email_batches() -> None:
     """Finish the batches whose worker has stopped."""
-    stalled = EmailBatch.objects.exclude(to=[]).filter(moved_at__lt=timezone.now() - STALLED_AFTER)
+    stalled = EmailBatch.objects.exclude(recipients=[]).filter(
+        last_progress_at__lt=timezone.now() - STALLED_AFTER
+    )
     for batch_id in list(stalled.values_list("pk", flat=True)):
         process_email_batch.call(batch_id)

@@ -38,6 +38,6 @@ def replace_links(*, meeting: Meeting, participant: Participant, user: User | No
     for recipient in meeting_emails.get_meeting_recipients(meeting) + meeting_emails.get_expected_deputies(
         meeting
     ):
-        if recipient.person in people and recipient.address and recipient.participant.invited_at:
+        if recipient.person in people and recipient.email and recipient.participant.invited_at:
             write_to(recipient)
     return meeting

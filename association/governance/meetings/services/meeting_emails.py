@@ -40,7 +40,7 @@ class Recipient:
     person: Person | None
 
     @property
-    def address(self) -> str | None:
+    def email(self) -> str | None:
         return self.person.preferred_email if self.person else None
 
 
@@ -118,7 +118,7 @@ def make_email_sender(
         person = cast(Person, recipient.person)
         queue_email(
             kind=f"governance.{kind}",
-            to=cast(str, recipient.address),
+            to=cast(str, recipient.email),
             template=f"governance/{kind}",
             context=common
             | {
@@ -159,7 +159,7 @@ def notify_participant(
     """E-mail one participant about an answer or a proxy, and return the person e-mailed, if any."""
     (recipient,) = get_meeting_recipients(participant.meeting, [participant])
     _notify(recipient, kind, occasion, **context)
-    return recipient.person if recipient.address else None
+    return recipient.person if recipient.email else None
 
 
 def notify_deputy(answer: Answer, kind: str, deputy: Person) -> None:
@@ -168,7 +168,7 @@ def notify_deputy(answer: Answer, kind: str, deputy: Person) -> None:
 
 
 def _notify(recipient: Recipient, kind: str, occasion: str | int, **context: object) -> None:
-    if recipient.address:
+    if recipient.email:
         make_email_sender(recipient.participant.meeting, kind, occasion=occasion, **context)(recipient)
 
 

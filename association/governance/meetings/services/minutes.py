@@ -81,11 +81,11 @@ def save_minutes_notes(
     if meeting.state != Meeting.State.OPEN:
         check_action_allowed(meeting, MeetingAction.DRAFT_MINUTES)
     items = {item.pk: item for item in meeting.items.all()}
-    changed = {items[pk]: text for pk, (_, text) in notes.items() if items[pk].said != text.strip()}
-    if conflicts := [item for item in changed if hash_notes(item.said) != notes[item.pk][0]]:
+    changed = {items[pk]: text for pk, (_, text) in notes.items() if items[pk].notes != text.strip()}
+    if conflicts := [item for item in changed if hash_notes(item.notes) != notes[item.pk][0]]:
         raise NotesConflictError(conflicts)
     for item, text in changed.items():
-        save_item_notes(item=item, said=text, user=user)
+        save_item_notes(item=item, notes=text, user=user)
     signers = {"chair": chair.strip()[:150], "secretary": secretary.strip()[:150]}
     signer_changes = {
         name: [before, value]
@@ -109,7 +109,7 @@ def draft_minutes(*, meeting: Meeting, user: User | None = None) -> Meeting:
         BusinessRuleError: The meeting is not closed, or its minutes are approved.
     """
     meeting = lock_meeting(meeting, MeetingAction.DRAFT_MINUTES)
-    meeting.minutes_at = timezone.now()
+    meeting.minutes_drafted_at = timezone.now()
     meeting.chair, meeting.secretary = meeting.get_signers()
     _replace_minutes_file(meeting, render_minutes_pdf(meeting))
     return change_state(
@@ -118,7 +118,7 @@ def draft_minutes(*, meeting: Meeting, user: User | None = None) -> Meeting:
         "governance.draft_minutes",
         user=user,
         minutes=meeting.minutes,
-        minutes_at=meeting.minutes_at,
+        minutes_drafted_at=meeting.minutes_drafted_at,
         chair=meeting.chair,
         secretary=meeting.secretary,
     )
@@ -178,7 +178,7 @@ def _check_signers(meeting: Meeting, names: dict[str, str]) -> None:
         raise BusinessRuleError("Choisissez la présidence de séance parmi les personnes présentes.")
     if "secretary" in names:
         convened = Person.objects.filter(convocations__meeting=meeting)
-        for person in convened.exclude(sittings__participant__meeting=meeting):
+        for person in convened.exclude(meeting_presences__participant__meeting=meeting):
             if normalize_for_search(names["secretary"]) in (
                 normalize_for_search(str(person)),
                 normalize_for_search(person.formal_name),

@@ -39,7 +39,7 @@ def get_officer_candidates(meeting: Meeting, presences: Iterable[Presence] | Non
     offices = _get_offices(meeting)
     people = {
         _get_attendee(presence): presence
-        for presence in sorted(presences, key=lambda presence: presence.participant.votes)
+        for presence in sorted(presences, key=lambda presence: presence.participant.has_vote)
     }
     for person, presence in people.items():
         presence.office = offices.get(person.pk, "")
@@ -62,7 +62,7 @@ def _get_attendee(presence: Presence) -> Person:
 def _get_offices(meeting: Meeting) -> dict[int, Seat.Office]:
     """Map person IDs to their office on the meeting day. An assembly has no seats, so it uses the board's."""
     bodies: dict[str, object] = (
-        {"seat__body__kind": Body.Kind.BOARD} if meeting.body.of_members else {"seat__body": meeting.body_id}
+        {"seat__body__kind": Body.Kind.BOARD} if meeting.body.is_assembly else {"seat__body": meeting.body_id}
     )
     rows = Mandate.objects.active(meeting.day).filter(kind=Mandate.Kind.HOLDER, **bodies)
     held = rows.exclude(seat__office="").values_list("person", "seat__office")
@@ -78,7 +78,7 @@ def get_current_chair(meeting: Meeting) -> Officer | None:
 def get_possible_chairs(meeting: Meeting) -> QuerySet[Presence]:
     """Return the presences, current or ended, of those who could chair: named people who are not guests."""
     return Presence.objects.filter(
-        participant__meeting=meeting, participant__guest=False, person__isnull=False
+        participant__meeting=meeting, participant__is_guest=False, person__isnull=False
     ).select_related("person")
 
 
@@ -106,8 +106,8 @@ def get_eligible_assessors() -> QuerySet[Officer]:
         role=Role.ASSESSOR,
         until=None,
         presence__left_at=None,
-        presence__participant__guest=False,
-        presence__participant__voices__gt=0,
+        presence__participant__is_guest=False,
+        presence__participant__vote_weight__gt=0,
         presence__person__user__is_active=True,
     )
     return rows.exclude(presence__person__to_confirm=Person.ToConfirm.IDENTITY)
@@ -119,7 +119,7 @@ def get_vote_counter_name(meeting: Meeting, user: User) -> str:
     Staff choose their own account name, so it is always followed by the account number.
     """
     rows = meeting.officers.filter(
-        role=Role.ASSESSOR, presence__person__user=user, presence__participant__guest=False
+        role=Role.ASSESSOR, presence__person__user=user, presence__participant__is_guest=False
     )
     if assessor := rows.select_related("presence__participant").last():
         participant = cast(Presence, assessor.presence).participant
@@ -182,8 +182,12 @@ def end_officer_roles(officers: Iterable[Officer], meeting: Meeting, at: datetim
 
     The caller must have locked the meeting.
     """
-    last_quorum_at = meeting.stamps.order_by("-stamped_at").values_list("stamped_at", flat=True).first()
-    tie_breaks = Ballot.objects.filter(resolution__item__meeting=meeting, sheet__has_key="casting_vote")
+    last_quorum_at = (
+        meeting.quorum_records.order_by("-recorded_at").values_list("recorded_at", flat=True).first()
+    )
+    tie_breaks = Ballot.objects.filter(
+        resolution__item__meeting=meeting, result_sheet__has_key="casting_vote"
+    )
     for officer in officers:
         could_count = (
             officer.role == Role.ASSESSOR and get_secret_ballots_since(meeting, officer.since).exists()
@@ -241,7 +245,11 @@ def _format_name_with_office(officer: Officer, offices: dict[int, Seat.Office]) 
 def _describe_absent_president(meeting: Meeting, offices: dict[int, Seat.Office]) -> str:
     """Return « , en l’absence de la présidence (Dr Anne Martin) » if the president never attended."""
     presidents = [person for person, office in offices.items() if office == Seat.Office.PRESIDENT]
-    absent = Person.objects.filter(pk__in=presidents).exclude(sittings__participant__meeting=meeting).first()
+    absent = (
+        Person.objects.filter(pk__in=presidents)
+        .exclude(meeting_presences__participant__meeting=meeting)
+        .first()
+    )
     return f", en l’absence de la présidence ({absent.formal_name})" if absent else ""
 
 

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone
 
-from association.governance.meetings.rules.meetings import MAX_EARLY_OPENING, MeetingAction
+from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services import officers
 from association.governance.meetings.services.attendance import close_presences
 from association.governance.meetings.services.meeting_state import (
@@ -51,7 +51,7 @@ def open_meeting(
     """
     meeting = lock_meeting(meeting, MeetingAction.OPEN)
     now = timezone.now()
-    if now < meeting.starts_at - MAX_EARLY_OPENING:
+    if now < meeting.check_in_opens_at:
         raise BusinessRuleError("La séance s’ouvre au plus tôt trois heures avant son heure.")
     if chair is None and officers.needs_chair(meeting):
         raise BusinessRuleError(officers.NO_CHAIR_MESSAGE)
@@ -88,13 +88,18 @@ def start_agenda_item(*, item: AgendaItem, user: User | None = None) -> AgendaIt
 
 @transaction.atomic
 def save_item_notes(
-    *, item: AgendaItem, said: str, seen: str | None = None, typing: bool = False, user: User | None = None
+    *,
+    item: AgendaItem,
+    notes: str,
+    original_notes: str | None = None,
+    typing: bool = False,
+    user: User | None = None,
 ) -> AgendaItem:
     """Save the notes on an agenda item, which can be edited until the minutes are approved.
 
     Args:
-        said: The new text.
-        seen: The text that the user started from, so that two secretaries never overwrite each other.
+        notes: The new text.
+        original_notes: The text that the user started from, to detect a concurrent edit.
         typing: This is an autosave. Consecutive autosaves make a single audit log entry.
 
     Raises:
@@ -104,18 +109,18 @@ def save_item_notes(
     meeting = lock_meeting(item.meeting)
     if meeting.state not in (Meeting.State.OPEN, Meeting.State.CLOSED, Meeting.State.DRAFTED):
         check_action_allowed(meeting, MeetingAction.RUN)
-    row, said = meeting.items.get(pk=item.pk), said.strip()
-    if seen is not None and row.said not in (seen.strip(), said):
+    row, notes = meeting.items.get(pk=item.pk), notes.strip()
+    if original_notes is not None and row.notes not in (original_notes.strip(), notes):
         raise BusinessRuleError(
             "Quelqu’un vient d’écrire ici : relisez sa note, complétez-la, puis enregistrez de nouveau."
         )
-    if not said and row.kind == ItemKind.PATIENTS and meeting.state != Meeting.State.OPEN:
+    if not notes and row.kind == ItemKind.PATIENTS and meeting.state != Meeting.State.OPEN:
         raise BusinessRuleError(_get_missing_notes_message(row))
-    if row.said != said:
-        former, row.said = row.said, said
-        row.save(update_fields=["said"])
+    if row.notes != notes:
+        former, row.notes = row.notes, notes
+        row.save(update_fields=["notes"])
         if not typing:
-            changes = {"said": [former, said]}
+            changes = {"notes": [former, notes]}
             log_meeting_action(
                 meeting, "governance.change_agenda", user, data={"item": row.pk}, changes=changes
             )
@@ -154,7 +159,7 @@ def close_meeting(*, meeting: Meeting, ended: time | None = None, user: User | N
 def _resolve_end_time(meeting: Meeting, end_time: time) -> datetime:
     presences = Presence.objects.filter(participant__meeting=meeting)
     latest_times = presences.aggregate(arrived=Max("arrived_at"), left=Max("left_at"))
-    latest_times |= meeting.stamps.aggregate(stamped=Max("stamped_at"))
+    latest_times |= meeting.quorum_records.aggregate(stamped=Max("recorded_at"))
     last = timezone.localtime(max(filter(None, [meeting.opened_at, *latest_times.values()])))
     _, at = make_datetime_range(last.date(), last.time(), end_time)
     if at > timezone.now():
@@ -188,11 +193,11 @@ def close_without_quorum(*, meeting: Meeting, user: User | None = None) -> Meeti
         )
     voted = Resolution.objects.decided().filter(item__meeting=meeting)
     other_items = meeting.items.deciding().exclude(pk=meeting.current_item_id)
-    decided = voted.exists() or meeting.stamps.filter(item__in=other_items, reached=True).exists()
+    decided = voted.exists() or meeting.quorum_records.filter(item__in=other_items, reached=True).exists()
     if decided:
         _check_patients_slot_has_notes(meeting)
     record_quorum_locked(meeting, user=user)
-    if current := meeting.items.unsettled().filter(pk=meeting.current_item_id).first():
+    if current := meeting.items.awaiting_decision().filter(pk=meeting.current_item_id).first():
         record_quorum_locked(meeting, item=current, user=user)
     return _close(meeting, "governance.non_quorum", user, timezone.now(), without_quorum=not decided)
 
@@ -208,7 +213,7 @@ def _check_no_pending_result(meeting: Meeting) -> None:
     waiting = Resolution.objects.filter(item__meeting=meeting, state=Resolution.State.PREPARED)
     for resolution in waiting.filter(kind=Resolution.Kind.ELECTION):
         last = resolution.ballots.exclude(state=Ballot.State.VOID).order_by("pk").last()
-        if last and last.sheet.get("tied"):
+        if last and last.result_sheet.get("tied"):
             raise BusinessRuleError(f"« {resolution} » : départagez d’abord les candidats à égalité.")
     if elected := waiting.filter(candidates__elected=True).first():
         raise BusinessRuleError(f"« {elected} » : proclamez d’abord les élus.")
@@ -218,7 +223,7 @@ def _check_no_pending_result(meeting: Meeting) -> None:
 
 
 def _check_patients_slot_has_notes(meeting: Meeting) -> None:
-    if item := meeting.items.filter(kind=ItemKind.PATIENTS, said="").first():
+    if item := meeting.items.filter(kind=ItemKind.PATIENTS, notes="").first():
         raise BusinessRuleError(_get_missing_notes_message(item))
 
 

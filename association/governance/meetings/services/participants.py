@@ -18,7 +18,7 @@ from association.people.models import Person
 from cms.core.errors import BusinessRuleError
 
 #: The fields of an existing participant that are refreshed when the roll is updated.
-SYNCED_FIELDS = ("organisation_id", "college_id", "person_id", "voices", "no_vote_because")
+SYNCED_FIELDS = ("organisation_id", "college_id", "person_id", "vote_weight", "no_vote_reason")
 NO_LONGER_MEMBER_MESSAGE = "N’est plus membre de l’instance le jour de la séance."
 COUNTED_FOR_OTHER_SEAT_MESSAGE = "Compte déjà pour un autre siège de l’instance."
 
@@ -47,7 +47,7 @@ def build_participants(meeting: Meeting) -> list[Participant]:
     """
     return (
         _build_assembly_participants(meeting)
-        if meeting.body.of_members
+        if meeting.body.is_assembly
         else _build_seat_participants(meeting)
     )
 
@@ -61,12 +61,12 @@ class RollDifferences:
     #: Participants whose holder has changed, with their new values.
     replaced: list[Participant]
     #: Participants who are no longer entitled to attend.
-    gone: list[Participant]
+    no_longer_entitled: list[Participant]
     #: Participants whose vote has changed (dues paid, another college), with their new values.
-    otherwise: list[Participant]
+    vote_changed: list[Participant]
 
     def __bool__(self) -> bool:
-        return bool(self.missing or self.replaced or self.gone or self.otherwise)
+        return bool(self.missing or self.replaced or self.no_longer_entitled or self.vote_changed)
 
     @property
     def to_convene(self) -> list[Participant]:
@@ -77,7 +77,7 @@ def get_roll_differences(meeting: Meeting) -> RollDifferences:
     """Compare the saved roll with `build_participants()`, read-only and in a constant number of queries."""
     expected = {_get_roll_key(participant): participant for participant in build_participants(meeting)}
     saved = {
-        _get_roll_key(participant): participant for participant in meeting.participants.filter(guest=False)
+        _get_roll_key(participant): participant for participant in meeting.participants.filter(is_guest=False)
     }
     differences = RollDifferences(
         [participant for key, participant in expected.items() if key not in saved], [], [], []
@@ -88,10 +88,10 @@ def get_roll_differences(meeting: Meeting) -> RollDifferences:
         if not changes:
             continue
         if new is None:
-            differences.gone.append(participant)
+            differences.no_longer_entitled.append(participant)
             continue
         new.pk = participant.pk
-        (differences.replaced if "person_id" in changes else differences.otherwise).append(new)
+        (differences.replaced if "person_id" in changes else differences.vote_changed).append(new)
     return differences
 
 
@@ -104,7 +104,7 @@ def sync_participants(meeting: Meeting) -> list[Participant]:
     """
     expected = {_get_roll_key(participant): participant for participant in build_participants(meeting)}
     saved = {
-        _get_roll_key(participant): participant for participant in meeting.participants.filter(guest=False)
+        _get_roll_key(participant): participant for participant in meeting.participants.filter(is_guest=False)
     }
     changed, replaced = [], []
     for participant in saved.values():
@@ -134,9 +134,9 @@ def _get_field_changes(
         and participant.person_id
         and any(participant.person_id == other.person_id for other in expected.values())
     ):
-        values = {"no_vote_because": COUNTED_FOR_OTHER_SEAT_MESSAGE}
+        values = {"no_vote_reason": COUNTED_FOR_OTHER_SEAT_MESSAGE}
     else:
-        values = {"no_vote_because": NO_LONGER_MEMBER_MESSAGE}
+        values = {"no_vote_reason": NO_LONGER_MEMBER_MESSAGE}
     return {name: value for name, value in values.items() if getattr(participant, name) != value}
 
 
@@ -157,12 +157,13 @@ def get_holders_and_deputies(
     """Return the holder and deputies of each participant, saved or not, in the same order, in two queries."""
     on = meeting.day
     result = [
-        HolderAndDeputies(participant.person if participant.guest else None) for participant in participants
+        HolderAndDeputies(participant.person if participant.is_guest else None)
+        for participant in participants
     ]
     index_by_organisation = {
         participant.organisation_id: index
         for index, participant in enumerate(participants)
-        if not participant.guest and not participant.seat_id
+        if not participant.is_guest and not participant.seat_id
     }
     index_by_seat = {
         participant.seat_id: index for index, participant in enumerate(participants) if participant.seat_id
@@ -191,8 +192,8 @@ def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
         .filter(kind=Representative.Kind.HOLDER, organisation__in=organisations)
         .values_list("organisation", "person")
     )
-    voices, votes = get_votes_by_college(meeting.rule_set), get_voting_rights(organisations, on=on)
-    get_votes_by_type = {row.type_id: row.voices for row in meeting.rule_set.type_voices.all()}
+    college_weights, votes = get_weights_by_college(meeting.rule_set), get_voting_rights(organisations, on=on)
+    weights_by_type = {row.type_id: row.vote_weight for row in meeting.rule_set.type_weights.all()}
     no_vote_reasons = {
         pk: "" if verdict.may_vote else verdict.explanation[:300] for pk, verdict in votes.items()
     }
@@ -202,10 +203,11 @@ def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
             organisation=membership.organisation,
             college_id=membership.college_id,
             person_id=holders.get(membership.organisation_id),
-            voices=get_vote_weight(
-                voices.get(membership.college_id, 0), get_votes_by_type.get(membership.organisation.type_id)
+            vote_weight=get_vote_weight(
+                college_weights.get(membership.college_id, 0),
+                weights_by_type.get(membership.organisation.type_id),
             ),
-            no_vote_because=no_vote_reasons[membership.organisation_id],
+            no_vote_reason=no_vote_reasons[membership.organisation_id],
         )
         for membership in memberships
     ]
@@ -214,18 +216,22 @@ def _build_assembly_participants(meeting: Meeting) -> list[Participant]:
 def _build_seat_participants(meeting: Meeting) -> list[Participant]:
     on = meeting.day
     seats = Seat.objects.active(on).filter(body=meeting.body_id).with_people(on).select_related("college")
-    voices = get_votes_by_college(meeting.rule_set)
+    college_weights = get_weights_by_college(meeting.rule_set)
     participants = [
         Participant(
             meeting=meeting,
             seat=seat,
-            organisation=seat.sitting[0].organisation,
+            organisation=seat.active_mandates[0].organisation,
             college_id=seat.college_id,
-            person=seat.sitting[0].person if seat.sitting[0].kind == Mandate.Kind.HOLDER else None,
-            voices=(voices.get(seat.college_id, 1) if seat.college_id else 1) if seat.votes else 0,
+            person=seat.active_mandates[0].person
+            if seat.active_mandates[0].kind == Mandate.Kind.HOLDER
+            else None,
+            vote_weight=(college_weights.get(seat.college_id, 1) if seat.college_id else 1)
+            if seat.has_vote
+            else 0,
         )
         for seat in seats
-        if seat.sitting
+        if seat.active_mandates
     ]
     return _keep_one_seat_per_person(meeting, participants)
 
@@ -236,24 +242,24 @@ def _keep_one_seat_per_person(meeting: Meeting, participants: list[Participant])
     The seat kept is the one with the most votes; then the one they were already convened for, so that their
     answer and proxies remain; then one they hold, one that has a deputy, and one that has an office.
     """
-    recorded = meeting.participants.filter(no_vote_because="").values_list("seat", "person", "pk")
+    recorded = meeting.participants.filter(no_vote_reason="").values_list("seat", "person", "pk")
     convened = {(seat, person): pk for seat, person, pk in recorded}
 
     def rank(participant: Participant) -> tuple[int, float, bool, int, bool]:
         seat = cast(Seat, participant.seat)
         recorded_pk = convened.get((participant.seat_id, participant.person_id), math.inf)
         return (
-            -participant.voices,
+            -participant.vote_weight,
             recorded_pk,
             participant.person is None,
-            -len(seat.sitting),
+            -len(seat.active_mandates),
             not seat.office,
         )
 
     seat_by_person: dict[int, int] = {}
     for participant in sorted(participants, key=rank):
         seat = cast(Seat, participant.seat)
-        seat_by_person.setdefault(seat.sitting[0].person_id, seat.pk)
+        seat_by_person.setdefault(seat.active_mandates[0].person_id, seat.pk)
     return [participant for participant in participants if participant.seat_id in seat_by_person.values()]
 
 
@@ -282,7 +288,7 @@ def check_single_seat(participant: Participant, person: Person | None) -> None:
         )
 
 
-def get_votes_by_college(rule_set: RuleSet, colleges: Iterable[College] | None = None) -> dict[int, int]:
+def get_weights_by_college(rule_set: RuleSet, colleges: Iterable[College] | None = None) -> dict[int, int]:
     """Map each college ID to the number of votes of each of its members.
 
     The rule set decides. By default a voting college has 1 and any other has 0.
@@ -293,7 +299,7 @@ def get_votes_by_college(rule_set: RuleSet, colleges: Iterable[College] | None =
     voting = College.VotingRight.VOTING
     colleges = College.objects.all() if colleges is None else colleges
     defaults = {college.pk: int(college.voting_right == voting) for college in colleges}
-    return defaults | {row.college_id: row.voices for row in rule_set.college_voices.all()}
+    return defaults | {row.college_id: row.vote_weight for row in rule_set.college_weights.all()}
 
 
 def _get_roll_key(participant: Participant) -> tuple[str, int | None]:
@@ -307,7 +313,7 @@ def _get_roll_key(participant: Participant) -> tuple[str, int | None]:
 def get_representatives(participant: Participant) -> QuerySet[Person]:
     """Return the people who may act for a participant: its holder and deputies on the day of the meeting."""
     on = participant.meeting.day
-    if participant.guest:
+    if participant.is_guest:
         return Person.objects.filter(pk=cast(int, participant.person_id))
     rows: QuerySet[Mandate] | QuerySet[Representative]
     if participant.seat_id:

@@ -102,7 +102,7 @@ def give_proxy_locked(
         check_single_seat(giver, next(iter(get_holders_and_deputies(meeting, [giver])[0].everybody), None))
     if holder and via != Answer.Via.STAFF:
         _check_holder_is_willing(meeting, snapshot, giver, holder)
-    active = giver.given.filter(ended_at=None).first()
+    active = giver.given_proxies.filter(ended_at=None).first()
     if active is not None:
         # An assigned blank proxy differs from one given by name, because it may be assigned again.
         if active.holder_id == (holder.pk if holder else None) and not active.assigned_at:
@@ -121,14 +121,14 @@ def give_proxy_locked(
                 when = entry.pk if via == Answer.Via.STAFF else f"{timezone.now():%Y%m%d%H}"
                 notify_vote_activity(giver, by, f"reworded{active.pk}:{when}:{via}", reworded=active)
             return active
-        _end_proxies([active], Proxy.End.REPLACED)
-    earlier_proxies = giver.given.filter(via=via, given_at__gte=get_rate_limit_start(giver))
+        _end_proxies([active], Proxy.EndReason.REPLACED)
+    earlier_proxies = giver.given_proxies.filter(via=via, given_at__gte=get_rate_limit_start(giver))
     if via != Answer.Via.STAFF and earlier_proxies.count() >= MAX_PROXY_CHANGES:
         raise BusinessRuleError(TOO_MANY_CHANGES_MESSAGE)
     proxy = Proxy.objects.create(
         giver=giver,
         holder=holder,
-        holder_print=hash_participant_name(holder) if holder else "",
+        holder_name_hash=hash_participant_name(holder) if holder else "",
         instruction=instruction or "",
         via=via,
         recorded_by=user,
@@ -152,7 +152,7 @@ def transfer_proxies(
     """
     meeting = lock_meeting(meeting, MeetingAction.GIVE_PROXY)
     for giver, holder in to.items():
-        instruction = giver.given.filter(ended_at=None).values_list("instruction", flat=True).first()
+        instruction = giver.given_proxies.filter(ended_at=None).values_list("instruction", flat=True).first()
         give_proxy_locked(meeting, giver, holder, instruction, Answer.Via.STAFF, user)
 
 
@@ -160,21 +160,21 @@ def transfer_proxies(
 def revoke_proxy(*, giver: Participant, user: User | None = None) -> bool:
     """Revoke a member's active proxy, and return whether there was one."""
     meeting = lock_meeting(giver.meeting, MeetingAction.GIVE_PROXY)
-    return end_proxy_locked(meeting, giver, Proxy.End.REVOKED, user)
+    return end_proxy_locked(meeting, giver, Proxy.EndReason.REVOKED, user)
 
 
 def end_proxy_locked(
-    meeting: Meeting, giver: Participant, why: Proxy.End, user: User | None, by: Person | None = None
+    meeting: Meeting, giver: Participant, reason: Proxy.EndReason, user: User | None, by: Person | None = None
 ) -> bool:
     """End a member's active proxy, and return whether there was one. The caller must have locked the meeting.
 
     Args:
         by: The person who acts, or None for staff.
     """
-    active = list(giver.given.filter(ended_at=None))
+    active = list(giver.given_proxies.filter(ended_at=None))
     if active:
-        _end_proxies(active, why)
-        log_meeting_action(meeting, "governance.end_proxy", user, data={"proxy": active[0].pk, "why": why})
+        _end_proxies(active, reason)
+        log_meeting_action(meeting, "governance.end_proxy", user, data={"proxy": active[0].pk, "why": reason})
         notify_vote_activity(giver, by, f"ends{timezone.now().timestamp()}", ends=active[0])
     return bool(active)
 
@@ -185,15 +185,19 @@ def reinstate_proxy(meeting: Meeting, giver: Participant, *, ended_since: dateti
     Nothing happens if the statutes no longer allow it, for example if the holder has since reached the cap.
     The caller must have locked the meeting.
     """
-    proxy = giver.given.filter(end=Proxy.End.GIVER_CAME, ended_at__gte=ended_since).order_by("pk").last()
-    if not proxy or giver.given.filter(ended_at=None).exists():
+    proxy = (
+        giver.given_proxies.filter(end_reason=Proxy.EndReason.GIVER_CAME, ended_at__gte=ended_since)
+        .order_by("pk")
+        .last()
+    )
+    if not proxy or giver.given_proxies.filter(ended_at=None).exists():
         return
     snapshot = get_attendance_snapshot(meeting)
     if not get_proxy_denial_reason(
         snapshot.roll, snapshot.given, GivenProxy(giver.pk, proxy.holder_id), meeting.rule_set.proxy_rule
     ):
-        proxy.ended_at, proxy.end = None, ""
-        proxy.save(update_fields=["ended_at", "end"])
+        proxy.ended_at, proxy.end_reason = None, ""
+        proxy.save(update_fields=["ended_at", "end_reason"])
         notify_vote_activity(giver, None, f"again{timezone.now().timestamp()}", given=proxy)
 
 
@@ -208,7 +212,7 @@ def decline_proxy(*, holder: Participant, giver: Participant, user: User | None 
         BusinessRuleError: The meeting is over.
     """
     meeting = lock_meeting(holder.meeting, MeetingAction.GIVE_PROXY)
-    return bool(decline_proxies_locked(meeting, holder.held.filter(giver=giver), user))
+    return bool(decline_proxies_locked(meeting, holder.held_proxies.filter(giver=giver), user))
 
 
 def decline_proxies_locked(meeting: Meeting, proxies: QuerySet[Proxy], user: User | None) -> list[Proxy]:
@@ -219,9 +223,11 @@ def decline_proxies_locked(meeting: Meeting, proxies: QuerySet[Proxy], user: Use
     active = list(
         proxies.filter(ended_at=None).select_related("giver__meeting__body", "holder__organisation")
     )
-    _end_proxies(active, Proxy.End.DECLINED)
+    _end_proxies(active, Proxy.EndReason.DECLINED)
     for proxy in active:
-        log_meeting_action(meeting, "governance.end_proxy", user, data={"proxy": proxy.pk, "why": proxy.end})
+        log_meeting_action(
+            meeting, "governance.end_proxy", user, data={"proxy": proxy.pk, "why": proxy.end_reason}
+        )
         notified = notify_participant(proxy.giver, "proxy_refused", proxy.pk, holder=proxy.holder)
         notify_vote_activity(proxy.giver, notified, f"declined{proxy.pk}", ends=proxy)
     return active
@@ -247,8 +253,8 @@ def assign_blank_proxies(*, meeting: Meeting, user: User | None = None) -> int:
         if (
             proxy.holder_id
         ):  # A new row is created, so that the minutes can say until when the previous holder had the proxy.
-            _end_proxies([proxy], Proxy.End.REPLACED)
-            proxy.pk, proxy.ended_at, proxy.end = None, None, ""
+            _end_proxies([proxy], Proxy.EndReason.REPLACED)
+            proxy.pk, proxy.ended_at, proxy.end_reason = None, None, ""
         proxy.holder_id, proxy.assigned_at = holders[proxy.giver_id], timezone.now()
         proxy.save()
     log_meeting_action(
@@ -260,7 +266,7 @@ def assign_blank_proxies(*, meeting: Meeting, user: User | None = None) -> int:
 def get_possible_holders(giver: Participant) -> list[Participant]:
     """Return who may receive a member's proxy, in roll order, except those who answered ABSENT.
 
-    Each gets a `coming` attribute: whether it is present or has answered that it will attend.
+    Each gets a `is_attending` attribute: whether it is present or has answered that it will attend.
     """
     meeting = giver.meeting
     snapshot, answers = get_attendance_snapshot(meeting), get_latest_answers(meeting)
@@ -274,7 +280,7 @@ def get_possible_holders(giver: Participant) -> list[Participant]:
     ]
     participants = list(Participant.objects.filter(pk__in=allowed).with_names())
     for participant in participants:
-        participant.coming = (
+        participant.is_attending = (
             participant.pk in snapshot.present or answers.get(participant.pk) in ATTENDING_ANSWERS
         )
     return participants
@@ -313,11 +319,11 @@ def _check_holder_is_willing(
     """Stop a member from forcing a proxy on another. Staff can still record one that both agreed to."""
     if holder.pk not in snapshot.present and get_latest_answers(meeting).get(holder.pk) == Answer.Kind.ABSENT:
         raise BusinessRuleError(f"{holder} ne vient pas à cette séance : choisissez un autre membre.")
-    if giver.given.filter(holder=holder, end=Proxy.End.DECLINED).count() >= MAX_DECLINES:
+    if giver.given_proxies.filter(holder=holder, end_reason=Proxy.EndReason.DECLINED).count() >= MAX_DECLINES:
         raise BusinessRuleError(f"{holder} a déjà refusé votre pouvoir : choisissez un autre membre.")
 
 
-def _end_proxies(proxies: list[Proxy], reason: Proxy.End) -> None:
+def _end_proxies(proxies: list[Proxy], reason: Proxy.EndReason) -> None:
     for proxy in proxies:
-        proxy.ended_at, proxy.end = timezone.now(), reason
-    Proxy.objects.bulk_update(proxies, ["ended_at", "end"])
+        proxy.ended_at, proxy.end_reason = timezone.now(), reason
+    Proxy.objects.bulk_update(proxies, ["ended_at", "end_reason"])

@@ -13,8 +13,8 @@ from django.utils import timezone
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.rules.proxies import GivenProxy, Member
 from association.governance.meetings.rules.quorum import (
-    Count,
     Quorum,
+    QuorumCount,
     QuorumRule,
     compute_quorum,
     explain_quorum,
@@ -32,7 +32,7 @@ from association.governance.models import (
     Participant,
     Presence,
     Proxy,
-    QuorumStamp,
+    QuorumRecord,
 )
 from association.governance.votes.rules.electorate import remove_voting_rights
 from association.membership.models import College
@@ -70,7 +70,7 @@ class QuorumStatus:
     quorum: Quorum
     explanation: str
     #: The name and the count of each college, in college order.
-    colleges: list[tuple[str, Count]]
+    colleges: list[tuple[str, QuorumCount]]
 
     @property
     def reached(self) -> bool:
@@ -82,14 +82,14 @@ def get_attendance_snapshot(meeting: Meeting) -> AttendanceSnapshot:
 
     Members who withdrew from the current item are excluded from its quorum if the statutes say so.
     """
-    rows = Participant.objects.filter(meeting=meeting, guest=False).order_by("pk")
+    rows = Participant.objects.filter(meeting=meeting, is_guest=False).order_by("pk")
     members = [
-        Member(pk, college, 0 if no_vote_reason else voices)
-        for pk, college, voices, no_vote_reason in rows.values_list(
-            "pk", "college", "voices", "no_vote_because"
+        Member(pk, college, 0 if no_vote_reason else weight)
+        for pk, college, weight, no_vote_reason in rows.values_list(
+            "pk", "college", "vote_weight", "no_vote_reason"
         )
     ]
-    if meeting.current_item_id and not meeting.rule_set.withdrawn_count:
+    if meeting.current_item_id and not meeting.rule_set.withdrawn_count_in_quorum:
         members = remove_voting_rights(members, get_withdrawn_participant_ids(meeting.current_item_id))
     presences = Presence.objects.filter(participant__meeting=meeting, left_at=None)
     return AttendanceSnapshot(
@@ -106,7 +106,7 @@ def get_active_proxies(meeting: Meeting) -> list[GivenProxy]:
     """Return the proxies that have not ended, in the order they were given."""
     rows = Proxy.objects.filter(giver__meeting=meeting, ended_at=None).order_by("pk")
     return [
-        GivenProxy(giver, holder, entrusted=assigned_at is not None)
+        GivenProxy(giver, holder, auto_assigned=assigned_at is not None)
         for giver, holder, assigned_at in rows.values_list("giver", "holder", "assigned_at")
     ]
 
@@ -161,14 +161,14 @@ def get_quorum_forecasts(
 
 def get_latest_answers(meeting: Meeting) -> dict[int, str]:
     """Map each participant ID to the kind of its latest answer."""
-    rows = Answer.objects.standing().filter(participant__meeting=meeting).order_by("pk")
+    rows = Answer.objects.valid().filter(participant__meeting=meeting).order_by("pk")
     return dict(rows.values_list("participant", "kind"))
 
 
 @transaction.atomic
 def record_quorum(
     *, meeting: Meeting, item: AgendaItem | None = None, user: User | None = None
-) -> list[QuorumStamp]:
+) -> list[QuorumRecord]:
     """Record the current quorum of each part of the meeting, before a vote. A double click records it once.
 
     Args:
@@ -180,7 +180,9 @@ def record_quorum(
     meeting = lock_meeting(meeting, MeetingAction.RUN)
     if item and item.regime not in {rule.regime for rule in get_applicable_decision_rules(meeting)}:
         item = None
-    recent = list(meeting.stamps.filter(item=item, stamped_at__gte=timezone.now() - DOUBLE_CLICK_WINDOW))
+    recent = list(
+        meeting.quorum_records.filter(item=item, recorded_at__gte=timezone.now() - DOUBLE_CLICK_WINDOW)
+    )
     explanations = {entry.explanation for entry in get_current_quorums(meeting)}
     if recent and all(entry.explanation in explanations for entry in recent):
         return recent
@@ -189,37 +191,37 @@ def record_quorum(
 
 def record_quorum_locked(
     meeting: Meeting, *, item: AgendaItem | None = None, user: User | None = None
-) -> list[QuorumStamp]:
+) -> list[QuorumRecord]:
     """Save and log the current quorum. The caller must have locked the meeting."""
-    stamps = QuorumStamp.objects.bulk_create(
-        build_quorum_stamps(meeting, get_current_quorums(meeting), item=item, user=user)
+    records = QuorumRecord.objects.bulk_create(
+        build_quorum_records(meeting, get_current_quorums(meeting), item=item, user=user)
     )
     log_meeting_action(
-        meeting, "governance.stamp_quorum", user, data={"stamps": [record.pk for record in stamps]}
+        meeting, "governance.stamp_quorum", user, data={"stamps": [record.pk for record in records]}
     )
-    return stamps
+    return records
 
 
-def describe_quorum(stamps: Iterable[QuorumStamp]) -> str:
+def describe_quorum(records: Iterable[QuorumRecord]) -> str:
     """Say whether the quorum is reached, for each kind of decision, as a clause that starts in lower case."""
     return " ; ".join(
-        f"le quorum {'est' if stamp.reached else 'n’est pas'} atteint pour "
-        f"{'la' if stamp.regime == DecisionRule.Regime.DISSOLUTION else 'les'} "
-        f"{stamp.get_regime_display().lower()}"
-        for stamp in stamps
+        f"le quorum {'est' if record.reached else 'n’est pas'} atteint pour "
+        f"{'la' if record.regime == DecisionRule.Regime.DISSOLUTION else 'les'} "
+        f"{record.get_regime_display().lower()}"
+        for record in records
     )
 
 
-def build_quorum_stamps(
+def build_quorum_records(
     meeting: Meeting,
     statuses: Iterable[QuorumStatus],
     *,
     item: AgendaItem | None = None,
     user: User | None = None,
-) -> list[QuorumStamp]:
-    """Build an unsaved QuorumStamp for each status, or only for the part that `item` belongs to."""
+) -> list[QuorumRecord]:
+    """Build an unsaved QuorumRecord for each status, or only for the part that `item` belongs to."""
     return [
-        QuorumStamp(
+        QuorumRecord(
             meeting=meeting,
             regime=status.regime,
             item=item,
@@ -233,7 +235,7 @@ def build_quorum_stamps(
                 for name, count in status.colleges
             ],
             explanation=status.explanation,
-            stamped_by=user,
+            recorded_by=user,
         )
         for status in statuses
         if item is None or item.regime == status.regime

@@ -75,9 +75,9 @@ def _reset_answers(meeting: Meeting) -> None:
     """
     for model in (Presence, VotingCode):
         model.objects.filter(participant__meeting=meeting).delete()
-    meeting.asked_again_at = timezone.now()
+    meeting.answers_reset_at = timezone.now()
     active = Proxy.objects.filter(giver__meeting=meeting, ended_at=None)
-    active.update(ended_at=meeting.asked_again_at, end=Proxy.End.MOVED)
+    active.update(ended_at=meeting.answers_reset_at, end_reason=Proxy.EndReason.MOVED)
 
 
 def _send_change_emails(

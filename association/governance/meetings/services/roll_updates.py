@@ -23,7 +23,7 @@ def update_roll(meeting: Meeting) -> list[Participant]:
     loses its vote or changes college, so are those whose proxies it holds. Otherwise staff could suspend a
     member unnoticed just as the meeting opens. The caller must have locked the meeting.
     """
-    convened = meeting.participants.filter(guest=False, invited_at__isnull=False)
+    convened = meeting.participants.filter(is_guest=False, invited_at__isnull=False)
     before = {participant.pk: _get_voting_right(participant) for participant in convened}
     colleges = {participant.pk: participant.college_id for participant in convened}
     added = sync_participants(meeting)
@@ -31,13 +31,13 @@ def update_roll(meeting: Meeting) -> list[Participant]:
     for participant in convened.filter(pk__in=before):
         if _get_voting_right(participant) == before[participant.pk]:
             continue
-        notify_vote_activity(participant, None, occasion, right_of=participant)
-        if not participant.votes or colleges[participant.pk] != participant.college_id:
-            for proxy in participant.held.filter(ended_at=None):
-                notify_vote_activity(proxy.giver, None, f"{occasion}:held", right_of=participant)
+        notify_vote_activity(participant, None, occasion, changed_member=participant)
+        if not participant.has_vote or colleges[participant.pk] != participant.college_id:
+            for proxy in participant.held_proxies.filter(ended_at=None):
+                notify_vote_activity(proxy.giver, None, f"{occasion}:held", changed_member=participant)
     notify_of_renamed_holders(meeting)
     return added
 
 
 def _get_voting_right(participant: Participant) -> tuple[int, int | None] | None:
-    return (participant.voices, participant.college_id) if participant.votes else None
+    return (participant.vote_weight, participant.college_id) if participant.has_vote else None

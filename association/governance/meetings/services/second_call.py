@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 
 #: The fields that a second meeting copies from the first.
-COPIED_MEETING_FIELDS = ("mode", "place", "link", "called_by", "requesters")
+COPIED_MEETING_FIELDS = ("mode", "place", "link", "called_by", "requester_count")
 
 
 @transaction.atomic

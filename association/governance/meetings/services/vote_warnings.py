@@ -27,7 +27,7 @@ from cms.core import merged_records
 from cms.mail.services import queue_email
 
 EMPTY_EVENT_CONTEXT = dict.fromkeys(
-    ("given", "reworded", "ends", "sits", "withdraws_from", "right_of", "renamed", "called")
+    ("given", "reworded", "ends", "sits", "withdraws_from", "changed_member", "renamed", "called")
 )
 #: Events that reveal the debates. A former representative is only told that the vote was used.
 CONFIDENTIAL_EVENTS = {"withdraws_from", "called"}
@@ -43,9 +43,9 @@ def hash_participant_name(participant: Participant) -> str:
 def notify_of_renamed_holders(meeting: Meeting) -> None:
     """Notify, once, each giver whose proxy holder has been renamed or replaced since the proxy was given."""
     participants = meeting.participants.with_names().in_bulk()
-    for proxy in Proxy.objects.filter(holder__meeting=meeting, ended_at=None).exclude(holder_print=""):
+    for proxy in Proxy.objects.filter(holder__meeting=meeting, ended_at=None).exclude(holder_name_hash=""):
         holder = participants[proxy.holder_id]
-        if (current_hash := hash_participant_name(holder)) != proxy.holder_print:
+        if (current_hash := hash_participant_name(holder)) != proxy.holder_name_hash:
             occasion = f"renamed{proxy.pk}:{current_hash}"
             notify_vote_activity(
                 participants[proxy.giver_id], None, occasion, renamed=format_participant(holder)
@@ -61,8 +61,8 @@ def notify_vote_activity(participant: Participant, by: Person | None, occasion: 
         occasion: Identifies the event, so that each address gets one e-mail about it.
         what: One of these: the proxy that is `given`, is `reworded` or `ends`; the name of the person who
             `sits`; the agenda item that the participant `withdraws_from`; the participant whose right to vote
-            changed (`right_of`); the new name of a `renamed` proxy holder; the roll-call answer (`called`),
-            as {resolution, member, answer, corrected}.
+            changed (`changed_member`); the new name of a `renamed` proxy holder; the roll-call answer
+            (`called`), as {resolution, member, answer, corrected}.
     """
     insider_ids = _get_insider_ids(participant) if what.keys() & CONFIDENTIAL_EVENTS else None
     for email, person in _get_emails_to_notify(participant, but=by.pk if by else None).items():

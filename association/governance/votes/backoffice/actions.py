@@ -25,7 +25,7 @@ class ElectionActionView(ResolutionActionView):
     def possible(cls, resolution):
         meeting = resolution.item.meeting
         return (
-            resolution.elects
+            resolution.is_election
             and resolution.state == State.PREPARED
             and is_action_allowed(meeting, MeetingAction.PREPARE_VOTE)
         )
@@ -143,15 +143,15 @@ class PrepareVoteView(TransitionView):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "lacking": self.lacking,
+            "lacking": self.missing_item_message,
             "agenda_url": reverse("meeting:ordre-du-jour", args=[self.object.pk]),
         }
 
     def consequences(self):
-        return [] if self.lacking else super().consequences()
+        return [] if self.missing_item_message else super().consequences()
 
     @cached_property
-    def lacking(self) -> str:
+    def missing_item_message(self) -> str:
         """Return why no vote can be prepared if the agenda has no item of this kind, else ""."""
         if self.object.items.filter(kind=self.item_kind).exists():
             return ""

@@ -46,4 +46,4 @@ class RecountScriptView(DecisionDownloadView):
 def get_result_sheet_or_404(pk: int) -> dict:
     """Return the result sheet of a finished ballot, plus `redone`: why it was held again, if it was."""
     ballot = get_object_or_404(Ballot, pk=pk, state__in=[Ballot.State.CLOSED, Ballot.State.REDONE])
-    return ballot.sheet | {"redone": ballot.void_because}
+    return ballot.result_sheet | {"redone": ballot.void_reason}

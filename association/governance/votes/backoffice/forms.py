@@ -53,7 +53,8 @@ class ElectionForm(forms.Form):
             pk__in=[status.seat.pk for _, group in groups for status in group]
         )
         field.choices = [
-            (heading, [(status.seat.pk, self.named(status)) for status in group]) for heading, group in groups
+            (heading, [(status.seat.pk, self.get_seat_label(status)) for status in group])
+            for heading, group in groups
         ]
         field.help_text = "Pour se présenter à un siège réservé à un collège, il faut en faire partie."
         self.fields["voters"].help_text = (
@@ -67,9 +68,9 @@ class ElectionForm(forms.Form):
             field.help_text = format_html('{} <a href="?tous">{}</a>', field.help_text, more)
 
     @staticmethod
-    def named(place):
+    def get_seat_label(place):
         """Return a label such as « Siège 3 (vacant, depuis le 12 mars 2026) »."""
-        return f"{place.seat.label} ({place.standing.label.lower()}, {place.why})"
+        return f"{place.seat.label} ({place.status.label.lower()}, {place.explanation})"
 
 
 class CandidateForm(forms.Form):

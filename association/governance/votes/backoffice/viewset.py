@@ -13,7 +13,7 @@ from wagtail.admin.widgets.button import HeaderButton
 from association.governance.models import Ballot, Body, Resolution
 from association.governance.votes.backoffice import documents
 from association.governance.votes.backoffice.actions import PASSED_STATES, TRANSITIONS
-from association.governance.votes.result_sheet import are_figures_withheld, get_sheet_totals
+from association.governance.votes.result_sheet import are_figures_withheld, get_weighted_totals
 from association.governance.votes.result_wording import (
     describe_ballot_result,
     describe_count_steps,
@@ -73,7 +73,7 @@ def describe_status(resolution: Resolution) -> str:
 
 class ResolutionInspectView(RecordInspectView):
     def get_header_title(self):
-        return "Élection" if self.object.elects else "Résolution"
+        return "Élection" if self.object.is_election else "Résolution"
 
     def get_summary(self):
         row = self.object
@@ -88,7 +88,7 @@ class ResolutionInspectView(RecordInspectView):
 
     def get_notices(self):
         resolution = self.object
-        if resolution.elects and resolution.state == State.PREPARED:
+        if resolution.is_election and resolution.state == State.PREPARED:
             candidates = resolution.candidates.filter(withdrawn=False).select_related(
                 "person", "organisation"
             )
@@ -96,12 +96,12 @@ class ResolutionInspectView(RecordInspectView):
                 return [Notice("Personne n’est encore candidat.")]
             return [
                 Notice(
-                    f"La fiche de {candidate} dit aujourd’hui « {candidate.renamed} ». Les bulletins "
+                    f"La fiche de {candidate} dit aujourd’hui « {candidate.changed_names} ». Les bulletins "
                     "gardent les noms de la candidature : avant le vote, retirez-la puis ajoutez-la "
                     "pour les corriger."
                 )
                 for candidate in candidates
-                if candidate.renamed
+                if candidate.changed_names
             ]
         return (
             [Notice(f"À faire pour le {french_date(resolution.due_on)}.")] if is_overdue(resolution) else []
@@ -115,7 +115,7 @@ class ResolutionInspectView(RecordInspectView):
                 "Ce qui est mis aux voix",
                 [("Texte", self.whole_text), ("Sièges", self.seats), ("Qui vote", self.voters)],
             ),
-            *([self.candidates(ballots)] if resolution.elects else []),
+            *([self.candidates(ballots)] if resolution.is_election else []),
             *(self.ballot(ballot) for ballot in ballots),
             FieldsSection(
                 "D’où elle vient",
@@ -135,44 +135,47 @@ class ResolutionInspectView(RecordInspectView):
 
     @staticmethod
     def voters(row):
-        return row.voters_display if row.elects else ""
+        return row.voters_display if row.is_election else ""
 
     def candidates(self, ballots: list[Ballot]) -> TableSection:
         """Return the table of the candidates, with their votes in each round."""
-        rounds = [one for one in ballots if one.sheet]
+        rounds = [ballot for ballot in ballots if ballot.result_sheet]
         round_results = [
-            ({} if are_figures_withheld(one.sheet) else one.sheet["options"], get_sheet_totals(one.sheet))
-            for one in rounds
+            (
+                {} if are_figures_withheld(ballot.result_sheet) else ballot.result_sheet["options"],
+                get_weighted_totals(ballot.result_sheet),
+            )
+            for ballot in rounds
         ]
         candidates = list(self.object.candidates.select_related("person", "organisation", "deputy"))
-        lists = ["Liste"] if any(one.list_name for one in candidates) else []
-        posts = ["Poste visé"] if any(one.post_name for one in candidates) else []
+        lists = ["Liste"] if any(candidate.list_name for candidate in candidates) else []
+        posts = ["Poste visé"] if any(candidate.post_name for candidate in candidates) else []
         cells = [
             [
-                link_to_record(one.person),
-                link_to_record(one.organisation) if one.organisation else "",
-                link_to_record(one.deputy) if one.deputy else "",
-                *(one.post_name for _ in posts),
-                *(one.list_name for _ in lists),
+                link_to_record(candidate.person),
+                link_to_record(candidate.organisation) if candidate.organisation else "",
+                link_to_record(candidate.deputy) if candidate.deputy else "",
+                *(candidate.post_name for _ in posts),
+                *(candidate.list_name for _ in lists),
                 *(
-                    votes.of(str(one.pk)) if str(one.pk) in options else ""
+                    votes.get_votes(str(candidate.pk)) if str(candidate.pk) in options else ""
                     for options, votes in round_results
                 ),
-                "Élu" if one.elected else "Retiré" if one.withdrawn else "",
+                "Élu" if candidate.elected else "Retiré" if candidate.withdrawn else "",
             ]
-            for one in candidates
+            for candidate in candidates
         ]
-        round_headings = [f"Tour {one.round}" for one in rounds]
+        round_headings = [f"Tour {ballot.round}" for ballot in rounds]
         headings = ["Candidat", "Au titre de", "Suppléant", *posts, *lists, *round_headings, "Issue"]
         return TableSection("Candidatures", headings, cells, "Personne pour l’instant.")
 
     def ballot(self, ballot: Ballot) -> FieldsSection:
         """Return the section for a ballot: its result, the calculation and the downloads for a recount."""
-        heading = f"Tour {ballot.round}" if self.object.elects else "Le vote"
+        heading = f"Tour {ballot.round}" if self.object.is_election else "Le vote"
         rows = [("Comment", describe_voting_method(ballot).capitalize())]
         if ballot.state == Ballot.State.VOID:
-            return FieldsSection(heading, [*rows, ("Annulé", ballot.void_because)])
-        if not ballot.sheet:
+            return FieldsSection(heading, [*rows, ("Annulé", ballot.void_reason)])
+        if not ballot.result_sheet:
             return FieldsSection(heading, [*rows, ("État", ballot.get_state_display())])
         links = (
             (reverse("resolution:sheet", args=[ballot.pk]), "Feuille de résultat (PDF)"),
@@ -186,11 +189,13 @@ class ResolutionInspectView(RecordInspectView):
                 *rows,
                 (
                     "Résultat",
-                    Outcome(ballot.outcome).label if self.object.elects else describe_ballot_result(ballot),
+                    Outcome(ballot.outcome).label
+                    if self.object.is_election
+                    else describe_ballot_result(ballot),
                 ),
-                ("Refait", ballot.void_because),
+                ("Refait", ballot.void_reason),
                 ("Compte corrigé", self.corrections(ballot)),
-                ("Calcul", display_value("\n".join(describe_count_steps(ballot.sheet)))),
+                ("Calcul", display_value("\n".join(describe_count_steps(ballot.result_sheet)))),
                 ("Quorum", ballot.quorum),
                 ("Pour refaire le compte", format_html('<ul class="bo-links">{}</ul>', link_items)),
             ],

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 class BallotConsoleView(ConsoleFormView):
     """The base view for a console form about one ballot, whose ID is in the `scrutin` query parameter."""
 
-    missing = "Ce vote n’est pas de cette séance."
+    not_found_message = "Ce vote n’est pas de cette séance."
 
     @cached_property
     def subject(self):
@@ -45,7 +45,7 @@ class BallotConsoleView(ConsoleFormView):
 
 
 class EnterCountView(BallotConsoleView):
-    """The form for entering a count, per urn.
+    """The form for entering a count, per ballot box.
 
     For a show of hands, votes against and abstentions are enough: the rest are in favour. Paper ballots are
     counted by two people, neither of whom sees the other's figures.
@@ -63,8 +63,8 @@ class EnterCountView(BallotConsoleView):
     def get_context_data(self, **kwargs):
         ballot = self.subject
         return super().get_context_data(**kwargs) | {
-            "urns": self.typed.urns,
-            "hands": self.typed.hands,
+            "boxes": self.typed.boxes,
+            "hands": self.typed.is_show_of_hands,
             "read_back": self.read_back,
             "assessors": get_other_eligible_assessors(self.meeting, besides=self.request.user),
             "proxies": ballot.electors.exclude(caster=F("participant")).count(),
@@ -90,25 +90,27 @@ class EnterCountView(BallotConsoleView):
             names_by_college.setdefault(elector.participant.college, []).append(str(elector))
         return names_by_college
 
-    def live(self, said, tone):
+    def render_fragment(self, message, level):
         """Redisplay the form, not the console, when the figures await confirmation."""
         if not self.read_back:
-            return super().live(said, tone)
-        response = self.page(said, tone)
+            return super().render_fragment(message, level)
+        response = self.respond_with_page(message, level)
         response.headers["HX-Retarget"] = "#console-desk"
         return response
 
-    def do(self):
+    def perform(self):
         if "unanimite" in self.request.POST:
-            return self.typed.said(counting.adopt_unanimously(ballot=self.subject, user=self.request.user))
+            return self.typed.get_success_message(
+                counting.adopt_unanimously(ballot=self.subject, user=self.request.user)
+            )
         tallies = self.typed.tallies()
         if not self.subject.secret and self.meeting.state == Meeting.State.OPEN:
             self.require_confirmation(tallies)
-        return self.typed.said(self.enter(tallies))
+        return self.typed.get_success_message(self.enter(tallies))
 
     def require_confirmation(self, tallies: list[Tally]) -> None:
         """Make the user confirm the result of a show of hands, because saving displays it to the room."""
-        result = self.typed.said(counting.dry_run_count(lambda: self.enter(tallies)))
+        result = self.typed.get_success_message(counting.dry_run_count(lambda: self.enter(tallies)))
         if self.request.POST.get("relu") != result:
             self.read_back = result
             raise BusinessRuleError(
@@ -132,7 +134,7 @@ class CorrectCountView(EnterCountView):
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "objection": corrections.get_recount_error(self.subject),
-            "result": describe_ballot_result(self.subject) if self.subject.sheet else "",
+            "result": describe_ballot_result(self.subject) if self.subject.result_sheet else "",
             "because": self.because,
         }
 
@@ -140,9 +142,9 @@ class CorrectCountView(EnterCountView):
     def because(self):
         return normalize_text(self.request.POST.get("motif", ""))
 
-    def do(self):
-        if self.typed.hands:
-            return super().do()
+    def perform(self):
+        if self.typed.is_show_of_hands:
+            return super().perform()
         corrections.reopen_count(ballot=self.subject, because=self.because, user=self.request.user)
         form = "sitting:roll_call" if self.subject.by_name else "sitting:count"
         self.next_form = reverse(form, args=[self.meeting.pk], query={"scrutin": self.subject.pk})

@@ -27,8 +27,8 @@ class PrintedCodesView(BaseConsolePageView):
     def post(self, request, pk):
         try:
             codes = voting_codes.issue_codes_for_printing(meeting=self.meeting, user=request.user)
-        except BusinessRuleError as refusal:
-            messages.error(request, str(refusal))
+        except BusinessRuleError as error:
+            messages.error(request, str(error))
             return redirect(request.path)
         return generated_file_response(
             render_code_tickets_pdf(self.meeting, codes), f"codes-de-vote-{slugify(self.meeting.title)}.pdf"

@@ -15,9 +15,9 @@ from cms.core.primary_keys import parse_pk
 
 class CancelBallotView(BallotConsoleView):
     page_title = "Annuler ce vote"
-    form_template = "backoffice/governance/console/take_back.html"
+    form_template = "backoffice/governance/console/cancel_ballot.html"
 
-    def do(self):
+    def perform(self):
         because = normalize_text(self.request.POST.get("motif", ""))
         ballots.cancel_ballot(ballot=self.subject, because=because, user=self.request.user)
         return "Ce vote est annulé : rien n’en est lu. Il peut se refaire."
@@ -27,11 +27,11 @@ class BreakTieView(BallotConsoleView):
     """The form for choosing among candidates tied for the last seats, under the statutes or by lot."""
 
     page_title = "Départager"
-    form_template = "backoffice/governance/console/equals.html"
+    form_template = "backoffice/governance/console/break_tie.html"
 
     @cached_property
     def tied(self):
-        keys = self.subject.sheet.get("tied", [])
+        keys = self.subject.result_sheet.get("tied", [])
         return list(self.subject.resolution.candidates.filter(pk__in=keys).select_related("person"))
 
     def get_context_data(self, **kwargs):
@@ -42,7 +42,7 @@ class BreakTieView(BallotConsoleView):
             "because": typed.get("motif", ""),
         }
 
-    def do(self):
+    def perform(self):
         data = self.request.POST
         chosen = next(
             (candidate for candidate in self.tied if str(candidate.pk) == data.get("candidat")), None
@@ -53,7 +53,7 @@ class BreakTieView(BallotConsoleView):
         counting.choose_among_tied(
             ballot=self.subject, candidate=chosen, because=reason, user=self.request.user
         )
-        return f"{capfirst(chosen.stands_as)} : siège obtenu ({reason.strip()})."
+        return f"{capfirst(chosen.ballot_label)} : siège obtenu ({reason.strip()})."
 
 
 class ProclaimView(ConsoleFormView):
@@ -61,7 +61,7 @@ class ProclaimView(ConsoleFormView):
 
     page_title = "Proclamer l’élection"
     form_template = "backoffice/governance/console/proclaim.html"
-    missing = "Cette élection n’est pas de cette séance."
+    not_found_message = "Cette élection n’est pas de cette séance."
 
     @cached_property
     def subject(self):
@@ -74,6 +74,6 @@ class ProclaimView(ConsoleFormView):
             "places": elections.preview_proclamation(self.subject),
         }
 
-    def do(self):
+    def perform(self):
         mandates = elections.proclaim(resolution=self.subject, user=self.request.user)
         return f"L’élection est proclamée : {format_count(len(mandates), 'mandat')} à partir d’aujourd’hui."

@@ -69,12 +69,12 @@ class RollCallView(BallotConsoleView):
                 else "",
                 "answer": get_elector_answer(elector),
                 "by_phone": elector.pk in by_phone,
-                "gone": elector.pk in departed,
+                "has_left": elector.pk in departed,
             }
             for elector in rows
         ]
 
-    def do(self):
+    def perform(self):
         data, user = self.request.POST, self.request.user
         if "fin" in data:
             ballot = roll_call.end_roll_call(ballot=self.subject, user=user)
@@ -91,16 +91,16 @@ class RollCallView(BallotConsoleView):
                 return "C’est noté."
         raise BusinessRuleError("Rien n’a été demandé : rien n’a changé.")
 
-    def live(self, said, tone):
+    def render_fragment(self, message, level):
         """Redisplay the list for the next name, or the console once the vote is closed."""
         if self.ended:
-            response = super().live(said, tone)
+            response = super().render_fragment(message, level)
             response.headers["HX-Retarget"] = "#console-live"
             return response
-        self.error = said if tone == "error" else ""
+        self.error = message if level == "error" else ""
         return TemplateResponse(self.request, self.get_template_names(), self.get_context_data())
 
-    def page(self, said, tone):
-        if self.ended or tone == "error":
-            return super().page(said, tone)
+    def respond_with_page(self, message, level):
+        if self.ended or level == "error":
+            return super().respond_with_page(message, level)
         return HttpResponseRedirect(self.request.get_full_path())

@@ -30,9 +30,9 @@ class VoteActionsView(ConsoleActionView):
     Interest ID; of "pour" and "contre", the ID of a tied ballot that the chair decides.
     """
 
-    clears_desk = True
+    clears_side_panel = True
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data, user = self.request.POST, self.request.user
         if "unanimite" in data:
             ballot = counting.adopt_unanimously(
@@ -67,7 +67,7 @@ class VoteActionsView(ConsoleActionView):
     def close(ballot: Ballot, user: User) -> str:
         """End phone voting, close the ballot if nobody remains to be counted, and return a message."""
         ballot = ballots.close_phone_voting(ballot=ballot, user=user)
-        if remaining := ballot.electors.filter(voted=False, declines=False).count():
+        if remaining := ballot.electors.filter(voted=False, has_declined=False).count():
             return (
                 f"Plus personne ne vote depuis un téléphone. {format_count(remaining, 'votant')} "
                 f"{'restent' if remaining > 1 else 'reste'} : "

@@ -20,7 +20,7 @@ from cms.core.primary_keys import get_submitted_record, parse_pk
 class CurrentItemFormView(ConsoleFormView):
     """Base class for console forms about the agenda item under discussion."""
 
-    missing = "Abordez d’abord un point de l’ordre du jour."
+    not_found_message = "Abordez d’abord un point de l’ordre du jour."
 
     @cached_property
     def subject(self) -> AgendaItem | None:
@@ -41,7 +41,7 @@ class ResolutionTextView(CurrentItemFormView):
         item = self.meeting.current_item
         return item if item and item.kind == ItemKind.DECISION else None
 
-    missing = "Abordez d’abord un point qui annonce une décision."
+    not_found_message = "Abordez d’abord un point qui annonce une décision."
 
     @cached_property
     def resolution(self) -> Resolution | None:
@@ -53,7 +53,7 @@ class ResolutionTextView(CurrentItemFormView):
             text = self.resolution.text if self.resolution else ""
         return super().get_context_data(**kwargs) | {"resolution": self.resolution, "words": text}
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data, user = self.request.POST, self.request.user
         if "retirer" in data and self.resolution:
             resolutions.withdraw(resolution=self.resolution, user=user)
@@ -78,7 +78,7 @@ class AllowVoteView(CurrentItemFormView):
             "because": self.request.POST.get("motif", ""),
         }
 
-    def do(self) -> str:
+    def perform(self) -> str:
         reason = normalize_text(self.request.POST.get("motif", ""))
         resolutions.allow_vote(item=self.subject, because=reason, user=self.request.user)
         return "Ce point se vote. Écrivez maintenant le texte à mettre aux voix."
@@ -91,7 +91,7 @@ class ConflictOfInterestView(CurrentItemFormView):
     form_template = "backoffice/governance/console/interest.html"
 
     def get_context_data(self, **kwargs):
-        lines = [line for line in LiveMeeting(self.meeting).roll.lines if line.participant.votes]
+        lines = [line for line in LiveMeeting(self.meeting).roll.lines if line.participant.has_vote]
         typed = self.request.POST
         return super().get_context_data(**kwargs) | {
             "lines": lines,
@@ -99,9 +99,9 @@ class ConflictOfInterestView(CurrentItemFormView):
             "reason": typed.get("raison", ""),
         }
 
-    def do(self) -> str:
+    def perform(self) -> str:
         data, user = self.request.POST, self.request.user
-        members = self.meeting.participants.filter(guest=False)
+        members = self.meeting.participants.filter(is_guest=False)
         participant = get_submitted_record(members, data.get("membre"), "Choisissez le membre concerné.")
         interest = interests.declare_interest(
             item=self.subject,
@@ -121,7 +121,7 @@ class OpenBallotView(ConsoleFormView):
 
     page_title = "Mettre aux voix"
     form_template = "backoffice/governance/console/open_vote.html"
-    missing = "Ce texte n’est pas à l’ordre du jour de cette séance."
+    not_found_message = "Ce texte n’est pas à l’ordre du jour de cette séance."
     #: Maps each voting method to (secret, by_phone).
     WAYS = {
         "mains": (False, False),
@@ -148,7 +148,7 @@ class OpenBallotView(ConsoleFormView):
 
     def get_context_data(self, **kwargs):
         rules = self.meeting.rule_set
-        must_be_secret = self.subject.elects and rules.secret_for_people
+        must_be_secret = self.subject.is_election and rules.has_secret_elections
         return super().get_context_data(**kwargs) | {
             "resolution": self.subject,
             "must_be_secret": must_be_secret,
@@ -160,7 +160,7 @@ class OpenBallotView(ConsoleFormView):
             "because": self.request.POST.get("motif", ""),
         }
 
-    def do(self) -> str:
+    def perform(self) -> str:
         method = self.WAYS.get(self.request.POST.get("comment"))
         if method is None:
             raise BusinessRuleError("Choisissez comment on vote.")
@@ -177,7 +177,7 @@ class OpenBallotView(ConsoleFormView):
         else:
             self.next_form = reverse("sitting:count", args=[self.meeting.pk], query={"scrutin": ballot.pk})
             message += ". Comptez, puis saisissez le compte."
-        return f"{message} {get_secrecy_warning(ballot.of)}".strip() if secret else message
+        return f"{message} {get_secrecy_warning(ballot.boxes)}".strip() if secret else message
 
 
 class IssueVotingCodeView(ConsoleFormView):
@@ -185,17 +185,17 @@ class IssueVotingCodeView(ConsoleFormView):
 
     page_title = "Code de vote"
     form_template = "backoffice/governance/console/code.html"
-    missing = "Cherchez d’abord le membre dans la salle."
+    not_found_message = "Cherchez d’abord le membre dans la salle."
 
     @cached_property
     def subject(self) -> Participant | None:
         participants = self.meeting.participants.with_names()
-        return participants.filter(pk=parse_pk(self.request.GET.get("membre")), guest=False).first()
+        return participants.filter(pk=parse_pk(self.request.GET.get("membre")), is_guest=False).first()
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {"line": self.subject}
 
-    def do(self) -> str:
+    def perform(self) -> str:
         code = voting_codes.issue_code(participant=self.subject, user=self.request.user)
         return (
             f"Code de vote de {self.subject} : {format_code_in_groups(code)}. "

@@ -34,7 +34,7 @@ def count_cast_votes(meeting: Meeting) -> int:
 
 
 @dataclass(frozen=True)
-class Question:
+class ResolutionStatus:
     """The voting status of one text or election, whose ballots are prefetched with their turnout."""
 
     resolution: Resolution
@@ -49,14 +49,14 @@ class Question:
         return next((ballot for ballot in self.ballots if ballot.running), None)
 
     @property
-    def way(self) -> str:
+    def voting_method(self) -> str:
         """The French label of the voting method of the ballot in progress."""
         return describe_voting_method(self.running)
 
     @property
     def results(self) -> list[tuple[Ballot, str]]:
         """Each counted ballot with its result in French, oldest first. The last one is the one in force."""
-        return [(ballot, describe_ballot_result(ballot)) for ballot in self.ballots if ballot.sheet]
+        return [(ballot, describe_ballot_result(ballot)) for ballot in self.ballots if ballot.result_sheet]
 
     @property
     def last_result(self) -> list[str]:
@@ -100,22 +100,22 @@ class Question:
         return get_chair_with_casting_vote(self.last)
 
     @property
-    def equals(self) -> bool:
+    def has_tied_candidates(self) -> bool:
         """Whether candidates are tied for the last seats."""
-        return bool(self.last and self.last.sheet.get("tied")) and self.waits
+        return bool(self.last and self.last.result_sheet.get("tied")) and self.is_awaiting_vote
 
     @property
-    def waits(self) -> bool:
+    def is_awaiting_vote(self) -> bool:
         """Whether the resolution awaits a first vote or another round."""
         return self.resolution.state == State.PREPARED and not self.running and not self.tied
 
     @property
     def votable(self) -> bool:
         """Whether a ballot can be opened. An election needs an open seat and a candidate not yet elected."""
-        if not self.resolution.elects:
-            return self.waits
+        if not self.resolution.is_election:
+            return self.is_awaiting_vote
         open_seats = self.resolution.seats.count() - len(self.elected)
-        return self.waits and open_seats > 0 and len(self.candidates) > len(self.elected)
+        return self.is_awaiting_vote and open_seats > 0 and len(self.candidates) > len(self.elected)
 
 
 class ItemVotes:
@@ -125,16 +125,16 @@ class ItemVotes:
         self.item = item
 
     @cached_property
-    def questions(self) -> list[Question]:
+    def questions(self) -> list[ResolutionStatus]:
         resolutions = self.item.resolutions.exclude(state=State.WITHDRAWN).prefetch_related(
             Prefetch("ballots", Ballot.objects.with_turnout().order_by("pk")),
             "candidates__person",
             "candidates__organisation",
         )
-        return [Question(resolution) for resolution in resolutions.select_related("college")]
+        return [ResolutionStatus(resolution) for resolution in resolutions.select_related("college")]
 
     @property
-    def shown(self) -> Question | None:
+    def displayed_resolution(self) -> ResolutionStatus | None:
         """The resolution to display: the one being voted on, or else the most recently decided one."""
         voted = [question for question in self.questions if question.ballots]
         running = next((question for question in voted if question.running), None)
@@ -151,15 +151,15 @@ class ItemVotes:
         return list(self.item.interests.select_related(*related))
 
     @property
-    def elects(self) -> bool:
+    def is_election(self) -> bool:
         return self.item.kind == ItemKind.ELECTION
 
     @property
-    def decides(self) -> bool:
+    def is_decision(self) -> bool:
         """Whether the agenda announced a decision."""
         return self.item.kind in ItemKind.deciding()
 
     @property
-    def objection(self) -> str | None:
+    def unannounced_vote_error(self) -> str | None:
         """The French reason why an item not announced as a decision cannot be voted on, or None."""
         return get_unannounced_vote_error(self.item)

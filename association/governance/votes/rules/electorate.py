@@ -20,7 +20,7 @@ def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[int]) 
 
     As a result, the proxies that a withdrawn member gave or holds do not count either.
     """
-    return [replace(member, voices=0) if member.key in withdrawn else member for member in members]
+    return [replace(member, vote_weight=0) if member.key in withdrawn else member for member in members]
 
 
 def get_electorate(
@@ -49,5 +49,5 @@ def get_electorate(
     return [
         Vote(member, casters[member.key])
         for member in members_by_key.values()
-        if member.votes and member.key in casters and (colleges is None or member.college in colleges)
+        if member.has_vote and member.key in casters and (colleges is None or member.college in colleges)
     ]

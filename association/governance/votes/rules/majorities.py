@@ -31,19 +31,19 @@ class MajorityRule:
             MajorityBase.PRESENT: "des voix présentes et représentées",
             MajorityBase.MEMBERS: "des voix de tous les membres, présents ou non",
         }[MajorityBase(self.base)]
-        return f"{self.part} {base_label}"
+        return f"{self.fraction_label} {base_label}"
 
     @property
-    def part(self) -> str:
+    def fraction_label(self) -> str:
         """The share in French, to be followed by « de »: « deux tiers », « plus de la moitié »."""
-        part = self.share.part
+        part = self.share.fraction_label
         if not self.share.strict:
             return part
         return f"plus d’{part}" if part.startswith("un ") else f"plus de {part}"
 
     def needed(self, base_votes: int) -> int:
         """Return the number of votes in favour required out of the counted votes. It is at least 1."""
-        return max(self.share.least(base_votes), 1)
+        return max(self.share.get_minimum(base_votes), 1)
 
 
 def count_base_votes(rule: MajorityRule, *, for_: int, against: int, blank: int = 0, present: int = 0) -> int:

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 
 from association.governance.votes.rules.electorate import Vote
-from association.governance.votes.rules.tallies import Tally, Urn, sum_tallies
+from association.governance.votes.rules.tallies import BallotBox, Tally, sum_tallies
 from cms.core.french import format_list
 
 #: The result of a ballot box with fewer electors would reveal too much about each one's vote.
@@ -14,7 +14,7 @@ ALL_VOTERS_LABEL = "Ensemble des votants"
 
 def group_into_ballot_boxes(
     votes: Sequence[Vote], college_names: Mapping[Hashable, str], *, secret: bool
-) -> tuple[list[Urn], list[int]]:
+) -> tuple[list[BallotBox], list[int]]:
     """Group the votes into ballot boxes and return (boxes, index of the box of each vote).
 
     There is a single box if all electors have the same weight. Otherwise there is one box per college and
@@ -22,47 +22,49 @@ def group_into_ballot_boxes(
     separates the colleges only if every group is large enough, and otherwise groups by weight alone: what is
     not recorded cannot leak.
     """
-    group_sizes = Counter((vote.member.voices, vote.member.college) for vote in votes)
-    has_equal_weights = len({voices for voices, _ in group_sizes}) == 1
+    group_sizes = Counter((vote.member.vote_weight, vote.member.college) for vote in votes)
+    has_equal_weights = len({weight for weight, _ in group_sizes}) == 1
     keys: list[tuple[int, Hashable]]
     if has_equal_weights or (secret and min(group_sizes.values(), default=0) < MIN_VOTERS_FOR_SECRECY):
-        keys = [(vote.member.voices, None) for vote in votes]
+        keys = [(vote.member.vote_weight, None) for vote in votes]
         labels = dict.fromkeys(keys, ALL_VOTERS_LABEL)
     else:
-        keys = [(vote.member.voices, vote.member.college) for vote in votes]
+        keys = [(vote.member.vote_weight, vote.member.college) for vote in votes]
         labels = {key: college_names[key[1]] for key in keys}
-    heads = Counter(keys)
-    indexes = {key: index for index, key in enumerate(heads)}
-    label_counts = Counter(labels[key] for key in heads)
-    urns = [
-        Urn(
+    elector_counts = Counter(keys)
+    indexes = {key: index for index, key in enumerate(elector_counts)}
+    label_counts = Counter(labels[key] for key in elector_counts)
+    boxes = [
+        BallotBox(
             labels[key] if label_counts[labels[key]] == 1 else f"{labels[key]}, {key[0]} voix chacun",
             key[0],
             number,
         )
-        for key, number in heads.items()
+        for key, number in elector_counts.items()
     ]
-    return urns, [indexes[key] for key in keys]
+    return boxes, [indexes[key] for key in keys]
 
 
-def get_secrecy_warning(urns: Sequence[Urn]) -> str:
+def get_secrecy_warning(boxes: Sequence[BallotBox]) -> str:
     """Return the French warning to give before a secret ballot in which too few electors share a weight.
 
     Returns an empty string if no warning is needed.
     """
-    rare_weights = _get_rare_weights(_count_by_weight((urn.voices, urn.heads) for urn in urns))
+    rare_weights = _get_rare_weights(_count_by_weight((box.vote_weight, box.elector_count) for box in boxes))
     if not rare_weights:
         return ""
-    if 2 * max(rare_weights) > sum(urn.voices * urn.heads for urn in urns):
+    if 2 * max(rare_weights) > sum(box.vote_weight * box.elector_count for box in boxes):
         return "Un membre a plus de voix que tous les autres ensemble : le résultat dira ce qu’il a voté."
-    numbers = format_list([str(voices) for voices in rare_weights])
+    numbers = format_list([str(weight) for weight in rare_weights])
     return (
         "Seul le résultat sera publié, sans les voix : trop peu de membres en ont "
         f"{numbers}, et leur total dirait ce qu’ils ont voté."
     )
 
 
-def get_publishable_tallies(urns: Sequence[Urn], tallies: Sequence[Tally]) -> list[tuple[Urn, Tally]]:
+def get_publishable_tallies(
+    boxes: Sequence[BallotBox], tallies: Sequence[Tally]
+) -> list[tuple[BallotBox, Tally]]:
     """Return the figures of a secret ballot that may be shown: per ballot box if possible, else in total.
 
     The list is empty if there are several weights and fewer than MIN_VOTERS_FOR_SECRECY people of one weight
@@ -72,33 +74,42 @@ def get_publishable_tallies(urns: Sequence[Urn], tallies: Sequence[Tally]) -> li
     """
     if _get_rare_weights(
         _count_by_weight(
-            (urn.voices, urn_tally.ballots) for urn, urn_tally in zip(urns, tallies, strict=True)
+            (box.vote_weight, box_tally.ballots) for box, box_tally in zip(boxes, tallies, strict=True)
         )
     ):
         return []
-    if len(urns) == 1 or can_publish_per_ballot_box(tallies):
-        return list(zip(urns, tallies, strict=True))
-    ballots, votes = sum_tallies(urns, tallies)
-    weights = {urn.voices for urn in urns}
+    if len(boxes) == 1 or can_publish_per_ballot_box(tallies):
+        return list(zip(boxes, tallies, strict=True))
+    ballots, votes = sum_tallies(boxes, tallies)
+    weights = {box.vote_weight for box in boxes}
     if len(weights) == 1:
-        return [(Urn(ALL_VOTERS_LABEL, weights.pop(), sum(urn.heads for urn in urns)), ballots)]
+        return [
+            (BallotBox(ALL_VOTERS_LABEL, weights.pop(), sum(box.elector_count for box in boxes)), ballots)
+        ]
     # The total is given in weighted votes, because ballots of different weights cannot be told apart.
-    return [(Urn(f"{ALL_VOTERS_LABEL}, en voix", 1, sum(urn.voices * urn.heads for urn in urns)), votes)]
+    return [
+        (
+            BallotBox(
+                f"{ALL_VOTERS_LABEL}, en voix", 1, sum(box.vote_weight * box.elector_count for box in boxes)
+            ),
+            votes,
+        )
+    ]
 
 
 def _count_by_weight(pairs: Iterable[tuple[int, int]]) -> Counter[int]:
     """Add up (weight, number of people) pairs by weight."""
     people_by_weight: Counter[int] = Counter()
-    for voices, number in pairs:
-        people_by_weight[voices] += number
+    for weight, number in pairs:
+        people_by_weight[weight] += number
     return people_by_weight
 
 
 def _get_rare_weights(people: Mapping[int, int]) -> list[int]:
     """Return the weights that too few people have, or an empty list if everybody has the same weight."""
-    people = {voices: number for voices, number in people.items() if number}
+    people = {weight: number for weight, number in people.items() if number}
     return (
-        sorted(voices for voices, number in people.items() if number < MIN_VOTERS_FOR_SECRECY)
+        sorted(weight for weight, number in people.items() if number < MIN_VOTERS_FOR_SECRECY)
         if len(people) > 1
         else []
     )
@@ -111,9 +122,9 @@ def can_publish_per_ballot_box(tallies: Iterable[Tally]) -> bool:
     Each box needs MIN_VOTERS_FOR_SECRECY ballots, of which at least two differ from any given choice: a lone
     dissenter would learn how all the others voted.
     """
-    return all(_preserves_secrecy(urn_tally) for urn_tally in tallies)
+    return all(_preserves_secrecy(box_tally) for box_tally in tallies)
 
 
-def _preserves_secrecy(urn_tally: Tally) -> bool:
-    choice_counts = [urn_tally.blank, urn_tally.void, *urn_tally.votes.values()]
-    return urn_tally.ballots >= MIN_VOTERS_FOR_SECRECY and max(choice_counts) <= urn_tally.ballots - 2
+def _preserves_secrecy(box_tally: Tally) -> bool:
+    choice_counts = [box_tally.blank, box_tally.void, *box_tally.votes.values()]
+    return box_tally.ballots >= MIN_VOTERS_FOR_SECRECY and max(choice_counts) <= box_tally.ballots - 2

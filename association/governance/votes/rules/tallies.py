@@ -13,17 +13,17 @@ FOR, AGAINST = "for", "against"
 
 
 @dataclass(frozen=True)
-class Urn:
+class BallotBox:
     """A ballot box: a group of electors of equal weight whose ballots are counted together.
 
     Attributes:
-        voices: The number of votes that each elector has.
-        heads: The number of electors.
+        vote_weight: The number of votes that each elector has.
+        elector_count: The number of electors.
     """
 
     name: str
-    voices: int
-    heads: int
+    vote_weight: int
+    elector_count: int
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ class Tally:
         """The number of ballots that are neither blank nor void."""
         return self.ballots - self.blank - self.void
 
-    def of(self, option: str) -> int:
+    def get_votes(self, option: str) -> int:
         """Return the number of votes for an option."""
         return self.votes.get(option, 0)
 
@@ -56,10 +56,10 @@ class Tally:
             self.ballots + other.ballots, self.blank + other.blank, self.void + other.void, dict(votes)
         )
 
-    def apply_weight(self, voices: int) -> Tally:
-        """Convert this tally from ballots to weighted votes, each ballot being worth `voices` votes."""
-        votes = {option: number * voices for option, number in self.votes.items()}
-        return Tally(self.ballots * voices, self.blank * voices, self.void * voices, votes)
+    def apply_weight(self, weight: int) -> Tally:
+        """Convert this tally from ballots to weighted votes, each ballot being worth `vote_weight` votes."""
+        votes = {option: number * weight for option, number in self.votes.items()}
+        return Tally(self.ballots * weight, self.blank * weight, self.void * weight, votes)
 
 
 def tally_choices(choices: Iterable[Collection[str]]) -> Tally:
@@ -69,16 +69,16 @@ def tally_choices(choices: Iterable[Collection[str]]) -> Tally:
     return Tally(len(choices), sum(not choice for choice in choices), 0, dict(votes))
 
 
-def sum_tallies(urns: Iterable[Urn], tallies: Iterable[Tally]) -> tuple[Tally, Tally]:
+def sum_tallies(boxes: Iterable[BallotBox], tallies: Iterable[Tally]) -> tuple[Tally, Tally]:
     """Add up the tallies of all ballot boxes and return (total in ballots, total in weighted votes).
 
     Args:
-        tallies: One per ballot box, in the order of `urns`.
+        tallies: One per ballot box, in the order of `boxes`.
     """
     ballots, votes = Tally(), Tally()
-    for urn, urn_tally in zip(urns, tallies, strict=True):
-        ballots += urn_tally
-        votes += urn_tally.apply_weight(urn.voices)
+    for box, box_tally in zip(boxes, tallies, strict=True):
+        ballots += box_tally
+        votes += box_tally.apply_weight(box.vote_weight)
     return ballots, votes
 
 

@@ -77,25 +77,25 @@ def open_ballot(
         raise BusinessRuleError(f"Aucun membre{college_suffix} ne peut voter en ce moment.")
     options, max_choices = _get_options(current)
     college_names = get_college_names(College.objects.all())
-    urns, urn_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
+    boxes, box_indexes = group_into_ballot_boxes(votes, college_names, secret=secret)
     notify_of_renamed_holders(meeting)
     record_quorum_locked(meeting, item=current.item, user=user)
     ballot = Ballot.objects.create(
         resolution=current,
-        round=current.ballots.standing().count() + 1,
+        round=current.ballots.valid().count() + 1,
         secret=secret,
         by_phone=by_phone,
         state=State.OPEN if by_phone else State.COUNTING,
-        urns=[[urn.name, urn.voices, urn.heads] for urn in urns],
+        box_data=[[box.name, box.vote_weight, box.elector_count] for box in boxes],
         options=options,
-        most=max_choices,
+        max_choices=max_choices,
         quorum=quorum,
         opened_by=user,
         opened_at=timezone.now(),
     )
     Elector.objects.bulk_create(
-        Elector(ballot=ballot, participant_id=vote.member.key, caster_id=vote.caster, urn=urn_index)
-        for vote, urn_index in zip(votes, urn_indexes, strict=True)
+        Elector(ballot=ballot, participant_id=vote.member.key, caster_id=vote.caster, box_index=box_index)
+        for vote, box_index in zip(votes, box_indexes, strict=True)
     )
     log_meeting_action(
         meeting, "governance.open_ballot", user, data={"ballot": ballot.pk, "electors": len(votes)}
@@ -153,7 +153,7 @@ def reopen_phone_voting(*, ballot: Ballot, user: User | None = None) -> Ballot:
         BusinessRuleError: The ballot is not a phone vote awaiting its count, or a count has been entered.
     """
     locked_ballot = lock_ballot(ballot)
-    if not locked_ballot.may_reopen:
+    if not locked_ballot.can_reopen:
         raise BusinessRuleError("Ce vote ne se rouvre plus : on a commencé à compter.")
     locked_ballot.state = State.OPEN
     locked_ballot.save(update_fields=["state"])
@@ -184,19 +184,19 @@ def cancel_ballot(*, ballot: Ballot, because: str, user: User | None = None) -> 
     locked_ballot.secret_votes.all().delete()
     locked_ballot.counts.all().delete()
     locked_ballot.electors.update(choice=None)
-    locked_ballot.state, locked_ballot.void_because, locked_ballot.closed_at = (
+    locked_ballot.state, locked_ballot.void_reason, locked_ballot.closed_at = (
         State.VOID,
         because.strip()[:300],
         timezone.now(),
     )
-    locked_ballot.save(update_fields=["state", "void_because", "closed_at"])
+    locked_ballot.save(update_fields=["state", "void_reason", "closed_at"])
     if (
         former := locked_ballot.resolution.ballots.filter(state=State.REDONE, round=locked_ballot.round)
         .order_by("pk")
         .last()
     ):
-        former.state, former.void_because = State.CLOSED, ""
-        former.save(update_fields=["state", "void_because"])
+        former.state, former.void_reason = State.CLOSED, ""
+        former.save(update_fields=["state", "void_reason"])
         apply_result(former)
     log_meeting_action(
         locked_ballot.resolution.item.meeting,
@@ -233,11 +233,11 @@ def _check_can_open(meeting: Meeting, resolution: Resolution, secret: bool) -> N
         raise BusinessRuleError("Ce vote est déjà ouvert.")
     if (
         resolution.state != Resolution.State.PREPARED
-        or resolution.ballots.standing().filter(outcome="tied").exists()
+        or resolution.ballots.valid().filter(outcome="tied").exists()
     ):
         raise BusinessRuleError("Ce texte a déjà son résultat.")
     rules = meeting.rule_set
-    if resolution.elects and rules.secret_for_people and not secret:
+    if resolution.is_election and rules.has_secret_elections and not secret:
         article = format_article_reference(rules.secret_article)
         raise BusinessRuleError(f"Les statuts veulent un scrutin secret pour élire des personnes{article}.")
     pending_interests = resolution.item.interests.filter(withdraws=None).select_related(
@@ -261,11 +261,11 @@ def _require_quorum(meeting: Meeting, resolution: Resolution, attendance: Attend
 
 def _get_options(resolution: Resolution) -> tuple[list[str], int]:
     """Return (options offered, maximum number of options per ballot paper), after checking the candidates."""
-    if not resolution.elects:
+    if not resolution.is_election:
         return [FOR, AGAINST], 1
     method = ElectionMethod(resolution.item.meeting.rule_set.election_method)
     choices = get_remaining_options(resolution)
-    open_seats = resolution.seats.count() - resolution.candidates.filter(elected=True).count()
+    open_seats = resolution.count_unfilled_seats()
     if not open_seats:
         raise BusinessRuleError("Tous les sièges ont leur élu : proclamez l’élection.")
     if not choices:

@@ -49,9 +49,9 @@ def get_recount_error(ballot: Ballot) -> str | None:
         return error
     if ballot.secret and ballot.by_phone:
         return "Les votes secrets des téléphones sont effacés une fois comptés : ce vote se refait."
-    if meeting.state != Meeting.State.OPEN and (ballot.resolution.elects or not ballot.by_hand):
+    if meeting.state != Meeting.State.OPEN and (ballot.resolution.is_election or not ballot.by_hand):
         return "La séance est levée : seul un compte de mains se corrige encore."
-    if ballot.resolution.elects and not _has_same_candidates(ballot):
+    if ballot.resolution.is_election and not _has_same_candidates(ballot):
         return "Les candidatures ont changé depuis : ce vote ne se recompte plus, il se refait."
     return None
 
@@ -61,7 +61,7 @@ def _has_same_candidates(ballot: Ballot) -> bool:
         candidate
         for candidate in ballot.resolution.candidates.all()
         if not candidate.withdrawn
-        and (not candidate.elected or candidate.pk in ballot.sheet.get("seated", ()))
+        and (not candidate.elected or candidate.pk in ballot.result_sheet.get("seated", ()))
     ]
     return {choice.key for choice in build_ballot_options(candidates)} == set(ballot.options)
 
@@ -85,13 +85,13 @@ def reopen_count(*, ballot: Ballot, because: str, user: User | None = None) -> B
         *locked_ballot.corrections,
         [describe_ballot_result(locked_ballot), because.strip()[:300]],
     ]
-    locked_ballot.state, locked_ballot.outcome, locked_ballot.sheet, locked_ballot.closed_at = (
+    locked_ballot.state, locked_ballot.outcome, locked_ballot.result_sheet, locked_ballot.closed_at = (
         State.COUNTING,
         "",
         {},
         None,
     )
-    locked_ballot.save(update_fields=["corrections", "state", "outcome", "sheet", "closed_at"])
+    locked_ballot.save(update_fields=["corrections", "state", "outcome", "result_sheet", "closed_at"])
     log_meeting_action(
         locked_ballot.resolution.item.meeting,
         "governance.count_again",
@@ -116,11 +116,11 @@ def correct_show_of_hands(
         BusinessRuleError: The figures are unchanged, or they give a tie that nobody can break because the
             meeting is closed. See also reopen_count() and enter_count().
     """
-    former_figures = ballot.sheet.get("urns")
+    former_figures = ballot.result_sheet.get("urns")
     recounted = enter_count(
         ballot=reopen_count(ballot=ballot, because=because, user=user), tallies=tallies, user=user
     )
-    if recounted.sheet["urns"] == former_figures:
+    if recounted.result_sheet["urns"] == former_figures:
         raise BusinessRuleError("Ce sont les chiffres déjà comptés : rien ne change.")
     meeting = recounted.resolution.item.meeting
     if meeting.state != Meeting.State.OPEN and recounted.outcome == Outcome.TIED:
@@ -148,8 +148,8 @@ def repeat_vote(
         raise BusinessRuleError(error)
     if not because.strip():
         raise BusinessRuleError("Dites pourquoi ce vote est refait : le procès-verbal le dira.")
-    locked_ballot.state, locked_ballot.void_because = State.REDONE, because.strip()[:300]
-    locked_ballot.save(update_fields=["state", "void_because"])
+    locked_ballot.state, locked_ballot.void_reason = State.REDONE, because.strip()[:300]
+    locked_ballot.save(update_fields=["state", "void_reason"])
     revert_result(locked_ballot)
     log_meeting_action(
         locked_ballot.resolution.item.meeting,

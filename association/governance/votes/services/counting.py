@@ -9,13 +9,13 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Count as Number
+from django.db.models import Count
 from django.utils import timezone
 
 from association.governance.meetings.rules.meetings import MeetingAction
 from association.governance.meetings.services.meeting_state import log_meeting_action
 from association.governance.meetings.services.officers import get_current_chair, get_vote_counter_name
-from association.governance.models import Ballot, Candidate, Count, Officer, Resolution
+from association.governance.models import Ballot, Candidate, Officer, Resolution, TellerCount
 from association.governance.votes.choices import get_remaining_options
 from association.governance.votes.posts import count_open_seats, fit_open_seats, group_by_post
 from association.governance.votes.result_sheet import (
@@ -29,15 +29,15 @@ from association.governance.votes.rules.seat_allocation import ElectionMethod, a
 from association.governance.votes.rules.secrecy import MIN_VOTERS_FOR_SECRECY
 from association.governance.votes.rules.tallies import (
     FOR,
+    BallotBox,
     Tally,
-    Urn,
     get_tally_error,
     sum_tallies,
     tally_choices,
 )
 from association.governance.votes.services.ballots import get_attendees_since_opening, lock_ballot
 from association.governance.votes.services.results import apply_result
-from association.governance.votes.services.roll_call_answers import tell_noted_answers
+from association.governance.votes.services.roll_call_answers import notify_proxy_givers
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
@@ -67,16 +67,16 @@ def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) 
     if locked_ballot.by_name:
         raise BusinessRuleError("Ce vote est nominatif : appelez ceux qui n’ont pas voté, un par un.")
     remaining = count_remaining_electors(locked_ballot)
-    for urn, urn_tally, number in zip(locked_ballot.of, tallies, remaining, strict=True):
+    for box, box_tally, number in zip(locked_ballot.boxes, tallies, remaining, strict=True):
         if error := get_tally_error(
-            urn_tally, remaining_electors=number, max_choices=locked_ballot.most
-        ) or _describe_excess_votes(locked_ballot, urn_tally):
-            raise BusinessRuleError(f"{urn.name} : {error}" if len(remaining) > 1 else error)
+            box_tally, remaining_electors=number, max_choices=locked_ballot.max_choices
+        ) or _describe_excess_votes(locked_ballot, box_tally):
+            raise BusinessRuleError(f"{box.name} : {error}" if len(remaining) > 1 else error)
     if not locked_ballot.secret:
         return _close_ballot(locked_ballot, tallies, user)
     _refuse_second_candidate(locked_ballot, user)
     figures = [[count.ballots, count.blank, count.void, dict(count.votes)] for count in tallies]
-    Count.objects.update_or_create(ballot=locked_ballot, entered_by=user, defaults={"figures": figures})
+    TellerCount.objects.update_or_create(ballot=locked_ballot, entered_by=user, defaults={"figures": figures})
     meeting = locked_ballot.resolution.item.meeting
     agree: list[str] = []
     differ: list[str] = []
@@ -94,7 +94,7 @@ def enter_count(*, ballot: Ballot, tallies: Sequence[Tally], user: User | None) 
 
 def _describe_excess_votes(ballot: Ballot, count: Tally) -> str | None:
     """Return a French message if the candidates for one post got more votes than the ballots can hold."""
-    if ballot.most == 1:
+    if ballot.max_choices == 1:
         return None
     candidates_by_key = {choice.key: choice.candidates for choice in get_remaining_options(ballot.resolution)}
     for seats, keys in _get_contests(ballot.resolution, candidates_by_key):
@@ -138,7 +138,7 @@ def adopt_unanimously(*, ballot: Ballot, user: User | None = None) -> Ballot:
     Raises:
         BusinessRuleError: The vote is not a show of hands on a text.
     """
-    if ballot.secret or ballot.resolution.elects:
+    if ballot.secret or ballot.resolution.is_election:
         raise BusinessRuleError("Seul un texte voté à main levée s’adopte ainsi.")
     tallies = [Tally(number, 0, 0, {FOR: number}) for number in count_remaining_electors(ballot)]
     return enter_count(ballot=ballot, tallies=tallies, user=user)
@@ -155,7 +155,7 @@ def close_without_manual_count(*, ballot: Ballot, user: User | None = None) -> B
     locked_ballot = _lock_for_counting(ballot)
     if not locked_ballot.by_phone or not locked_ballot.electors.filter(voted=True).exists():
         raise BusinessRuleError("Personne n’a voté : comptez les voix, ou annulez ce vote.")
-    if locked_ballot.has_papers:
+    if locked_ballot.has_paper_ballots:
         raise BusinessRuleError(
             "Des bulletins de papier sont déjà comptés : une autre personne les compte à son tour, et "
             "le vote se termine. S’il n’y en a pas, saisissez 0 partout."
@@ -165,7 +165,7 @@ def close_without_manual_count(*, ballot: Ballot, user: User | None = None) -> B
             "Si peu de personnes ont voté que le résultat dirait leur vote : rouvrez les téléphones, "
             "comptez les bulletins de papier, ou annulez ce vote."
         )
-    return _close_ballot(locked_ballot, [Tally() for _ in locked_ballot.urns], user)
+    return _close_ballot(locked_ballot, [Tally() for _ in locked_ballot.box_data], user)
 
 
 def _is_cut_short(ballot: Ballot) -> bool:
@@ -177,13 +177,13 @@ def _is_cut_short(ballot: Ballot) -> bool:
     return people < MIN_VOTERS_FOR_SECRECY and casters.count() - voted >= MIN_NON_VOTERS_IF_CUT_SHORT
 
 
-def get_count_discrepancies(ballot: Ballot) -> list[tuple[Urn, Tally, Tally]]:
+def get_count_discrepancies(ballot: Ballot) -> list[tuple[BallotBox, Tally, Tally]]:
     """Return (ballot box, first tally, second tally) for each box on which the last two tellers disagree."""
     counts = list(ballot.counts.order_by("pk"))[-2:]
     if len(counts) < 2:
         return []
     first, second = ([Tally(*figures) for figures in count.figures] for count in counts)
-    return [(urn, a, b) for urn, a, b in zip(ballot.of, first, second, strict=True) if a != b]
+    return [(box, a, b) for box, a, b in zip(ballot.boxes, first, second, strict=True) if a != b]
 
 
 @transaction.atomic
@@ -203,12 +203,12 @@ def cast_deciding_vote(*, ballot: Ballot, in_favour: bool, user: User | None = N
         raise BusinessRuleError("Personne n’a de voix prépondérante : dites d’abord qui préside.")
     locked_ballot.outcome = Outcome.ADOPTED if in_favour else Outcome.REJECTED
     cast, name = "for" if in_favour else "against", chair.name if chair else ""
-    locked_ballot.sheet |= {
+    locked_ballot.result_sheet |= {
         "outcome": locked_ballot.outcome,
         "casting_vote": cast if chair else "nobody",
         "chair": name,
     }
-    locked_ballot.save(update_fields=["outcome", "sheet"])
+    locked_ballot.save(update_fields=["outcome", "result_sheet"])
     apply_result(locked_ballot)
     meeting = locked_ballot.resolution.item.meeting
     log_meeting_action(
@@ -242,9 +242,9 @@ def _lock_for_counting(ballot: Ballot) -> Ballot:
 
 def count_remaining_electors(ballot: Ballot) -> list[int]:
     """Return, for each ballot box, how many electors have not voted and remain to be counted manually."""
-    rows = ballot.electors.filter(voted=True).order_by().values_list("urn").annotate(number=Number("pk"))
+    rows = ballot.electors.filter(voted=True).order_by().values_list("box_index").annotate(number=Count("pk"))
     voted = dict(rows)
-    return [urn.heads - voted.get(index, 0) for index, urn in enumerate(ballot.of)]
+    return [box.elector_count - voted.get(index, 0) for index, box in enumerate(ballot.boxes)]
 
 
 def _close_ballot(
@@ -263,24 +263,24 @@ def _close_ballot(
     tallies = [
         by_phone + manual for by_phone, manual in zip(_tally_phone_votes(ballot), manual_tallies, strict=True)
     ]
-    ballots, votes = sum_tallies(ballot.of, tallies)
+    ballots, votes = sum_tallies(ballot.boxes, tallies)
     ballot.state, ballot.closed_at = Ballot.State.CLOSED, timezone.now()
-    ballot.sheet = build_result_sheet(
+    ballot.result_sheet = build_result_sheet(
         ballot, tallies, manual_tallies, list(assessors)
     ) | compute_ballot_result(ballot, votes)
     if dissenters:
-        ballot.sheet["dissenters"] = list(dissenters)
-    if are_figures_withheld(ballot.sheet):
-        ballot.sheet["needed"] = None  # The majority required would reveal the number of votes cast.
-    ballot.outcome = ballot.sheet["outcome"]
-    ballot.save(update_fields=["outcome", "state", "closed_at", "sheet"])
+        ballot.result_sheet["dissenters"] = list(dissenters)
+    if are_figures_withheld(ballot.result_sheet):
+        ballot.result_sheet["needed"] = None  # The majority required would reveal the number of votes cast.
+    ballot.outcome = ballot.result_sheet["outcome"]
+    ballot.save(update_fields=["outcome", "state", "closed_at", "result_sheet"])
     if ballot.secret:
-        # The result is now in `Ballot.sheet`. A vote that is the only one of its weight, or a teller's own
-        # count, could reveal how somebody voted.
+        # The result is now in `Ballot.result_sheet`. A vote that is the only one of its weight, or a teller's
+        # own count, could reveal how somebody voted.
         ballot.secret_votes.all().delete()
         ballot.counts.all().delete()
     if ballot.by_name:
-        tell_noted_answers.enqueue(ballot.pk)
+        notify_proxy_givers.enqueue(ballot.pk)
     apply_result(ballot)
     # The audit log records only the turnout and the outcome, which is safe for a secret ballot too.
     data = {"ballot": ballot.pk, "ballots": ballots.ballots, "outcome": ballot.outcome}
@@ -290,17 +290,17 @@ def _close_ballot(
 
 def _tally_phone_votes(ballot: Ballot) -> list[Tally]:
     cast = ballot.secret_votes if ballot.secret else ballot.electors.filter(voted=True)
-    choices: list[list] = [[] for _ in ballot.urns]
-    for urn, choice in cast.values_list("urn", "choice"):
-        choices[urn].append(choice)
-    return [tally_choices(urn_choices) for urn_choices in choices]
+    choices: list[list] = [[] for _ in ballot.box_data]
+    for box, choice in cast.values_list("box_index", "choice"):
+        choices[box].append(choice)
+    return [tally_choices(box_choices) for box_choices in choices]
 
 
 def compute_ballot_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
-    """Apply the statutes to the weighted votes, and return the result as entries for `Ballot.sheet`."""
+    """Apply the statutes to the weighted votes, and return the entries for `Ballot.result_sheet`."""
     return (
         _compute_election_result(ballot, votes)
-        if ballot.resolution.elects
+        if ballot.resolution.is_election
         else _compute_text_result(ballot, votes)
     )
 
@@ -320,9 +320,9 @@ def _compute_election_result(ballot: Ballot, votes: Tally) -> dict[str, object]:
     absolute = (
         rules.first_round_absolute and ballot.round == 1 and method not in ElectionMethod.proportional()
     )
-    seats = ballot.resolution.seats.count() - ballot.resolution.candidates.filter(elected=True).count()
+    seats = ballot.resolution.count_unfilled_seats()
     needed = absolute_majority(votes.valid) if absolute else 1
-    cast = {option: votes.of(option) for option in ballot.options}
+    cast = {option: votes.get_votes(option) for option in ballot.options}
     candidates_by_key = {
         candidate.key: candidate.candidates for candidate in get_remaining_options(ballot.resolution)
     }
@@ -391,7 +391,7 @@ def choose_among_tied(
         BusinessRuleError: The reason is blank, or the candidate is not tied in the latest round.
     """
     locked_ballot = lock_ballot(ballot)
-    tied = locked_ballot.sheet.get("tied", [])
+    tied = locked_ballot.result_sheet.get("tied", [])
     later_ballots = locked_ballot.resolution.ballots.filter(pk__gt=locked_ballot.pk).exclude(
         state=Ballot.State.VOID
     )
@@ -400,25 +400,22 @@ def choose_among_tied(
     if not because.strip():
         raise BusinessRuleError("Dites ce qui les départage : l’âge, le tirage au sort…")
     seated = _elect_tied_candidate(locked_ballot, candidate)
-    all_seats_filled = (
-        locked_ballot.resolution.seats.count()
-        == locked_ballot.resolution.candidates.filter(elected=True).count()
-    )
-    if locked_ballot.sheet.get("contests"):  # The post may be filled while another one is not.
+    all_seats_filled = locked_ballot.resolution.count_unfilled_seats() == 0
+    if locked_ballot.result_sheet.get("contests"):  # The post may be filled while another one is not.
         remaining_keys = {choice.key for choice in get_remaining_options(locked_ballot.resolution)}
         tied = [key for key in tied if key in remaining_keys]
-    settled = all_seats_filled or locked_ballot.sheet.get("method") == ElectionMethod.WINNER
-    locked_ballot.sheet |= {
+    settled = all_seats_filled or locked_ballot.result_sheet.get("method") == ElectionMethod.WINNER
+    locked_ballot.result_sheet |= {
         "tied": [] if settled else [key for key in tied if key != str(candidate.pk)],
-        "chosen": [*locked_ballot.sheet.get("chosen", []), [str(candidate.pk), because.strip()[:200]]],
-        "seated": [*locked_ballot.sheet["seated"], *(winner.pk for winner in seated)],
+        "chosen": [*locked_ballot.result_sheet.get("chosen", []), [str(candidate.pk), because.strip()[:200]]],
+        "seated": [*locked_ballot.result_sheet["seated"], *(winner.pk for winner in seated)],
         "outcome": Outcome.FILLED if all_seats_filled else Outcome.LEFT,
     }
     if candidate.list_name:
-        sitting = locked_ballot.sheet["sitting"]
+        sitting = locked_ballot.result_sheet["sitting"]
         sitting[str(candidate.pk)] = [*sitting.get(str(candidate.pk), []), *map(str, seated)]
-    locked_ballot.outcome = locked_ballot.sheet["outcome"]
-    locked_ballot.save(update_fields=["sheet", "outcome"])
+    locked_ballot.outcome = locked_ballot.result_sheet["outcome"]
+    locked_ballot.save(update_fields=["result_sheet", "outcome"])
     log_meeting_action(
         locked_ballot.resolution.item.meeting,
         "governance.choose_among_tied",
@@ -439,6 +436,6 @@ def _elect_tied_candidate(ballot: Ballot, candidate: Candidate) -> list[Candidat
         seated = fit_open_seats(resolution, list(remaining.filter(list_name=candidate.list_name)))
         seated = seated if winner_takes_all else seated[:1]
     if not seated:
-        raise BusinessRuleError(f"{candidate.stands_as} n’a plus personne à élire.")
+        raise BusinessRuleError(f"{candidate.ballot_label} n’a plus personne à élire.")
     Candidate.objects.filter(pk__in=[winner.pk for winner in seated]).update(elected=True)
     return seated

@@ -59,7 +59,7 @@ def settle_interest(*, interest: Interest, withdraws: bool, user: User | None = 
     entry = log_meeting_action(
         meeting, "governance.settle_interest", user, data={"interest": current.pk}, changes=changes
     )
-    if withdraws and not before and current.participant.votes:
+    if withdraws and not before and current.participant.has_vote:
         notify_vote_activity(current.participant, None, f"interest{entry.pk}", withdraws_from=current.item)
     return current
 

@@ -59,7 +59,7 @@ def allow_vote(*, item: AgendaItem, because: str, user: User | None = None) -> A
     announced_kind, current.kind = current.get_kind_display(), ItemKind.DECISION
     current.save(update_fields=["kind"])
     message = f"Annoncé comme « {announced_kind} », ce point est mis aux voix : {because.strip()}"
-    save_item_notes(item=current, said=f"{current.said}\n\n{message}", user=user)
+    save_item_notes(item=current, notes=f"{current.notes}\n\n{message}", user=user)
     log_meeting_action(meeting, "governance.allow_vote", user, data={"item": current.pk})
     return current
 
@@ -202,7 +202,7 @@ def add_candidate(
     if was_voted := election.ballots.exclude(state=Ballot.State.VOID).exists():
         _check_after_a_round(election, former, organisation, deputy, list_name.strip())
     if not (was_voted and former):
-        values |= {"entered_name": str(person), "entered_for": str(organisation or "")}
+        values |= {"entered_name": str(person), "entered_organisation": str(organisation or "")}
     candidate, _ = Candidate.objects.update_or_create(resolution=election, person=person, defaults=values)
     _log(election, "governance.stand", user, election.item.meeting, candidate=[None, str(person)])
     return candidate
@@ -282,7 +282,7 @@ def copy_unvoted_resolutions(item: AgendaItem, target_item: AgendaItem) -> None:
                 deputy=candidate.deputy,
                 list_name=candidate.list_name,
                 entered_name=candidate.entered_name,
-                entered_for=candidate.entered_for,
+                entered_organisation=candidate.entered_organisation,
                 seat_id=candidate.seat_id,
                 post_name=candidate.post_name,
             )
@@ -348,7 +348,7 @@ def _lock_open_election(resolution: Resolution) -> Resolution:
     election = Resolution.objects.select_related("item__meeting", "college").get(pk=resolution.pk)
     lock_meeting(election.item.meeting, MeetingAction.PREPARE_VOTE)
     election.refresh_from_db(fields=["state"])
-    if election.state != State.PREPARED or not election.elects:
+    if election.state != State.PREPARED or not election.is_election:
         raise BusinessRuleError("Cette élection est terminée.")
     if election.ballots.running().exists():
         raise BusinessRuleError("On vote en ce moment : les candidatures ne changent pas.")

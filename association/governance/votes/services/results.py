@@ -1,6 +1,6 @@
 """Services that apply the result of a closed ballot to its resolution, or revert it.
 
-For an election, `Ballot.sheet["seated"]` holds the IDs of the candidates who won a seat in that ballot.
+For an election, `Ballot.result_sheet["seated"]` holds the IDs of the candidates who won in that ballot.
 """
 
 from association.governance.models import Ballot, Resolution
@@ -12,7 +12,9 @@ STATE_BY_OUTCOME: dict[str, str] = {Outcome.ADOPTED: State.ADOPTED, Outcome.REJE
 
 def apply_result(ballot: Ballot) -> None:
     """Mark the winners as elected, or the text as adopted or rejected. A tie leaves the text undecided."""
-    seated = ballot.resolution.candidates.filter(pk__in=ballot.sheet.get("seated", ()), withdrawn=False)
+    seated = ballot.resolution.candidates.filter(
+        pk__in=ballot.result_sheet.get("seated", ()), withdrawn=False
+    )
     seated.update(elected=True)
     if state := STATE_BY_OUTCOME.get(ballot.outcome):
         Resolution.objects.filter(pk=ballot.resolution_id).update(state=state, decided_at=ballot.closed_at)
@@ -20,5 +22,5 @@ def apply_result(ballot: Ballot) -> None:
 
 def revert_result(ballot: Ballot) -> None:
     """Undo apply_result(), so that the resolution awaits a vote again."""
-    ballot.resolution.candidates.filter(pk__in=ballot.sheet.get("seated", ())).update(elected=False)
+    ballot.resolution.candidates.filter(pk__in=ballot.result_sheet.get("seated", ())).update(elected=False)
     Resolution.objects.filter(pk=ballot.resolution_id).update(state=State.PREPARED, decided_at=None)

@@ -25,12 +25,12 @@ if TYPE_CHECKING:
 
 def get_phone_voters(ballot: Ballot) -> QuerySet[Elector]:
     """Return the electors who voted by phone. Nobody else may change their vote."""
-    return ballot.electors.filter(ballot__by_phone=True, voted=True, by_call=False)
+    return ballot.electors.filter(ballot__by_phone=True, voted=True, by_roll_call=False)
 
 
 def get_electors_to_call(ballot: Ballot) -> QuerySet[Elector]:
     """Return the electors who have not answered yet and are present or represented by somebody present."""
-    return ballot.electors.filter(voted=False, declines=False, caster__in=get_present_participant_ids())
+    return ballot.electors.filter(voted=False, has_declined=False, caster__in=get_present_participant_ids())
 
 
 def get_departed_electors(ballot: Ballot) -> QuerySet[Elector]:
@@ -68,7 +68,7 @@ def record_roll_call_answer(
         data["instead_of"] = get_elector_answer(replaced)
     changed = _get_electors_to_notify(locked_ballot, electors, answer)
     updated_count = electors.update(
-        voted=choice is not None, declines=choice is None, choice=choice, by_call=True
+        voted=choice is not None, has_declined=choice is None, choice=choice, by_roll_call=True
     )
     if not updated_count:
         raise BusinessRuleError("Il n’y a plus personne à appeler : rien ne change.")

@@ -16,7 +16,7 @@ def get_elector_answer(elector: Elector) -> str | None:
     """Return the elector's spoken or phone answer as a key of ROLL_CALL_ANSWERS, or None if there is none."""
     if elector.voted:
         return next(answer for answer, choice in ROLL_CALL_ANSWERS.items() if choice == elector.choice)
-    return "absent" if elector.declines else None
+    return "absent" if elector.has_declined else None
 
 
 def notify_recorded_answer(
@@ -34,13 +34,13 @@ def notify_recorded_answer(
 
 @resumable
 @task(backend="background")
-def tell_noted_answers(key: int) -> None:
+def notify_proxy_givers(key: int) -> None:
     """Notify the members who gave a proxy of what their proxy holder answered in a closed roll call.
 
     Args:
         key: The primary key of the ballot.
     """
-    electors = Elector.objects.filter(ballot=key).exclude(voted=True, by_call=False)
+    electors = Elector.objects.filter(ballot=key).exclude(voted=True, by_roll_call=False)
     for elector in electors.exclude(caster=F("participant")).select_related(
         "participant", "ballot__resolution__item"
     ):

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, TypedDict
 from collections.abc import Collection, Iterable, Sequence
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
 from django.db.models import OuterRef, QuerySet, Subquery
@@ -32,7 +32,7 @@ def cast_phone_vote(
     casters: Iterable[Participant | int],
     electors: Iterable[int],
     choice: Collection[str],
-    sending: str = "",
+    idempotency_token: str = "",
     by_code: bool = False,
 ) -> list[str]:
     """Cast the same vote for several electors, either for all of them or for none.
@@ -48,7 +48,7 @@ def cast_phone_vote(
         casters: The participants whom the voter represents in person.
         electors: The IDs of the Elector rows to vote for: the voter's own and those of their proxies.
         choice: The chosen options. Empty for a blank vote.
-        sending: A random idempotency token from the form. A phone that got no response resubmits the form,
+        idempotency_token: A random token from the form. A phone that got no response resubmits the form,
             even after the ballot closes; a vote already received is then neither counted twice nor refused.
         by_code: Whether the voter used a voting code. The names of such voters are shown to the meeting.
 
@@ -68,9 +68,9 @@ def cast_phone_vote(
         is_open = Ballot.objects.filter(pk=ballot.pk, state=Ballot.State.OPEN).exists()
         raise BusinessRuleError("Dites pour qui vous votez." if is_open else BALLOT_CLOSED_MESSAGE)
     current_ballot = locked_electors[0].ballot
-    keys = {elector.pk: make_secret_vote_key(sending, elector.pk) for elector in locked_electors}
+    keys = {elector.pk: make_secret_vote_key(idempotency_token, elector.pk) for elector in locked_electors}
     receipts = [make_vote_receipt(key) for key in keys.values()] if current_ballot.secret else []
-    if all(elector.voted and not elector.by_call for elector in locked_electors):
+    if all(elector.voted and not elector.by_roll_call for elector in locked_electors):
         current_ballot.refresh_from_db()
         if _is_resubmission(current_ballot, locked_electors, receipts, choice):
             return receipts
@@ -81,19 +81,21 @@ def cast_phone_vote(
             "Ce vote est déjà enregistré : secret, il compte une fois, et ne se change pas."
         )
     if by_code and any(
-        elector.voted and not (elector.by_code or elector.by_call) for elector in locked_electors
+        elector.voted and not (elector.by_code or elector.by_roll_call) for elector in locked_electors
     ):
         raise BusinessRuleError("Ce vote a été donné depuis Mon espace : il ne se change pas avec un code.")
     options = _clean_choice(current_ballot, choice)
     _check_presence(current_ballot, locked_electors)
     open_electors = Elector.objects.filter(pk__in=elector_ids, ballot__state=Ballot.State.OPEN)
     if not open_electors.update(
-        voted=True, by_code=by_code, by_call=False, choice=None if current_ballot.secret else options
+        voted=True, by_code=by_code, by_roll_call=False, choice=None if current_ballot.secret else options
     ):
         raise BusinessRuleError(BALLOT_CLOSED_MESSAGE)
     if current_ballot.secret:
         SecretVote.objects.bulk_create(
-            SecretVote(key=keys[elector.pk], ballot=current_ballot, urn=elector.urn, choice=options)
+            SecretVote(
+                key=keys[elector.pk], ballot=current_ballot, box_index=elector.box_index, choice=options
+            )
             for elector in locked_electors
         )
     return receipts
@@ -119,8 +121,8 @@ def _clean_choice(ballot: Ballot, choice: Collection[str]) -> list[str]:
     """Return the chosen options in ballot order, or raise BusinessRuleError if the choice is invalid."""
     if not set(choice) <= set(ballot.options):
         raise BusinessRuleError("Ce choix n’est pas proposé à ce vote.")
-    if len(set(choice)) > ballot.most:
-        limit_label = "un nom" if ballot.most == 1 else f"{ballot.most} noms"
+    if len(set(choice)) > ballot.max_choices:
+        limit_label = "un nom" if ballot.max_choices == 1 else f"{ballot.max_choices} noms"
         raise BusinessRuleError(f"Choisissez {limit_label} au plus : rien n’est enregistré.")
     if len(set(choice)) > 1:
         _check_posts(ballot, choice)

@@ -37,7 +37,7 @@ def valid_codes() -> QuerySet[VotingCode]:
 
 def get_members_needing_code(meeting: Meeting) -> QuerySet[Participant]:
     """Return the voting members whose representative has no account and has not used a code yet."""
-    voting = meeting.participants.with_names().filter(guest=False, voices__gt=0, no_vote_because="")
+    voting = meeting.participants.with_names().voting()
     return voting.filter(person__user=None).exclude(voting_codes__used=True)
 
 
@@ -52,7 +52,7 @@ def issue_code(*, participant: Participant, user: User | None = None) -> str:
         BusinessRuleError: The member has no vote or is not present.
     """
     meeting = lock_meeting(participant.meeting, MeetingAction.CHECK_IN)
-    if not participant.votes:
+    if not participant.has_vote:
         raise BusinessRuleError(f"{participant} ne vote pas à cette séance.")
     if not participant.presences.filter(left_at=None).exists():
         raise BusinessRuleError(f"Notez d’abord l’arrivée de {participant}.")
@@ -109,13 +109,13 @@ def redeem_code(entered_code: str, telephone: str, user: User | None = None) -> 
             "Ce code n’ouvre aucun vote. Vérifiez-le, ou demandez-en un autre à l’accueil."
         )
     telephone = make_signatures("governance.telephone", telephone)[0]
-    if voting_code.used and voting_code.telephone != telephone:
+    if voting_code.used and voting_code.device_hash != telephone:
         raise BusinessRuleError(
             "Ce code a déjà servi sur un autre téléphone. Dites-le, et demandez-en un autre à l’accueil."
         )
     if not voting_code.used:
-        voting_code.used, voting_code.telephone = True, telephone
-        voting_code.save(update_fields=["used", "telephone"])
+        voting_code.used, voting_code.device_hash = True, telephone
+        voting_code.save(update_fields=["used", "device_hash"])
         data = {"participant": voting_code.participant_id}
         log_meeting_action(voting_code.participant.meeting, "governance.use_voting_code", user, data=data)
     return voting_code

@@ -121,12 +121,17 @@ def test_archive_excludes_votes_of_open_secret_ballot(house):
     rules = saved(RuleSet, body=body, version=1)
     meeting = saved(Meeting, body=body, rule_set=rules, starts_at=timezone.now(), ends_at=timezone.now())
     resolution = saved(Resolution, item=saved(AgendaItem, meeting=meeting, title="Vote"), text="Adopté")
-    ballot_fields = {"resolution": resolution, "urns": [], "options": ["for"], "opened_at": timezone.now()}
+    ballot_fields = {
+        "resolution": resolution,
+        "box_data": [],
+        "options": ["for"],
+        "opened_at": timezone.now(),
+    }
     secret_ballot, public_ballot = (
         saved(Ballot, secret=is_secret, round=number, state="open", **ballot_fields)
         for number, is_secret in enumerate((True, False), 1)
     )
-    saved(SecretVote, ballot=secret_ballot, urn=0, choice=["for"])
+    saved(SecretVote, ballot=secret_ballot, box_index=0, choice=["for"])
     archive = house.back_up()
     code, output = house.restore(archive, "--force")
     assert code == 0, output
@@ -136,7 +141,7 @@ def test_archive_excludes_votes_of_open_secret_ballot(house):
         "void",
         "open",
     ]
-    assert "à refaire" in restored_ballots[secret_ballot.pk].void_because
+    assert "à refaire" in restored_ballots[secret_ballot.pk].void_reason
 
 
 def test_encrypted_archive_is_restored_only_with_its_private_key(house):
