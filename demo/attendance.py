@@ -90,7 +90,7 @@ class Attendance:
         for row in self.presences.values():
             row.left_at = min(row.left_at or at, at)
 
-    def present_of(self, college):
+    def get_present_in_college(self, college):
         """Return the attending participants of a college, given by its slug, in list order."""
         wanted = College.objects.get(slug=college).pk
         return [line for pk, line in self.lines.items() if line.college_id == wanted and pk in self.presences]

@@ -217,7 +217,7 @@ def _hold(meeting, attendance, before):
         stamps += _build_quorum_records(meeting, attendance, at + timedelta(minutes=40))
         at += timedelta(minutes=45)
     else:
-        patients = attendance.present_of("usagers")
+        patients = attendance.get_present_in_college("usagers")
         rng = seeded_random(f"said {meeting.title}")
         last = f"du {french_date(before.day)}" if before else "précédente"
         for item in items:

@@ -37,7 +37,7 @@ class Subject:
     """An item that a meeting decided in addition to its usual agenda."""
 
     title: str
-    said: str
+    notes: str
     text: Text
     regime: str = Regime.ORDINARY
     audience: str = Audience.EVERYONE

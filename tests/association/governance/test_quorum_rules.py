@@ -109,7 +109,7 @@ def test_explanation_figures_add_up():
             "1 sur 1 membre qui vote (1 présent, 0 représenté) · il en faut 1 (au moins un quart de 1)",
         ),
         (
-            meeting(4, voices=3),
+            meeting(4, vote_weight=3),
             ["H0"],
             QuorumRule(Share(1, 2), by_weight=True),
             "3 voix sur 12 (3 présentes, 0 représentée)"
@@ -138,7 +138,7 @@ def test_explanation_figures_add_up():
             " · sur seconde convocation, aucun minimum n’est exigé, mais il faut quelqu’un qui vote",
         ),
         ([], [], QUARTER, "personne n’a le droit de vote"),
-        (meeting(3, voices=0), ["H0"], QUARTER, "personne n’a le droit de vote"),
+        (meeting(3, vote_weight=0), ["H0"], QUARTER, "personne n’a le droit de vote"),
     ],
 )
 def test_explanation_wording_for_each_kind_of_quorum_rule(members, present, rule, expected):

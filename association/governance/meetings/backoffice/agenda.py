@@ -128,7 +128,7 @@ class AgendaView(MeetingActionView):
 
     #: The submitted form that failed validation, by prefix.
     invalid_forms = {}
-    error_message = ""
+    rule_error = ""
 
     def post(self, request, *args, **kwargs):
         handler = {
@@ -147,7 +147,7 @@ class AgendaView(MeetingActionView):
         try:
             anchor = handler() if handler else ""
         except BusinessRuleError as error:
-            self.error_message, anchor = str(error), None
+            self.rule_error, anchor = str(error), None
         if anchor is None:
             return self.render_to_response(self.get_context_data())
         return redirect(f"{request.path}#{anchor}")
@@ -299,7 +299,7 @@ class AgendaView(MeetingActionView):
             "meeting": meeting,
             "parts": parts,
             "editable": self.editable,
-            "error_message": self.error_message,
+            "rule_error": self.rule_error,
             "removed": self.removed.annotate(document_count=Count("documents")) if self.editable else [],
             "new": self.invalid_forms.get("new") or ItemForm(prefix="new", parts=self.regimes),
             "planned": format_agenda_duration(planned),

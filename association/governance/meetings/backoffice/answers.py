@@ -27,9 +27,9 @@ class RecordAnswerForm(forms.Form):
         label="Pouvoir donné à", queryset=None, required=False, help_text="Seulement pour un pouvoir."
     )
 
-    def __init__(self, *args, participant: Participant, speakers: HolderAndDeputies, **kwargs) -> None:
+    def __init__(self, *args, participant: Participant, representatives: HolderAndDeputies, **kwargs) -> None:
         super().__init__(*args, **kwargs)
-        meeting, deputies = participant.meeting, speakers.deputies
+        meeting, deputies = participant.meeting, representatives.deputies
         can_give_proxy = participant.has_vote and meeting.rule_set.proxy_cap > 0
         unavailable = set() if deputies and not participant.is_guest else {Kind.DEPUTY}
         unavailable |= set() if can_give_proxy else {Kind.PROXY}
@@ -80,7 +80,7 @@ class AnswerView(MeetingActionView):
         return get_holders_and_deputies(self.object, [self.participant])[0]
 
     def get_form_kwargs(self):
-        more = {"participant": self.participant, "speakers": self.representatives}
+        more = {"participant": self.participant, "representatives": self.representatives}
         return super().get_form_kwargs() | more
 
     def get_initial(self):
