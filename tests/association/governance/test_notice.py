@@ -83,5 +83,5 @@ def test_past_unopened_meeting_refuses_check_in_and_proxies():
     ):
         with pytest.raises(BusinessRuleError, match="Le jour de cette séance est passé"):
             action()
-    assert not first.presences.exists() and not first.given.exists()
+    assert not first.presences.exists() and not first.given_proxies.exists()
     assert create_draft_meeting(meeting.body).state == "draft"
