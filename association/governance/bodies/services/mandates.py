@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 EndReason = Mandate.EndReason
 
 
-class MandateService(TermService):
+class MandateService(TermService[Mandate, Seat]):
     """The term service for mandates on seats.
 
     A mandate's `organisation` is the one that the person represents, or None if they represent none.
@@ -57,8 +57,8 @@ class MandateService(TermService):
     def is_superseded_by(self, other: Mandate, row: Mandate) -> bool:
         return other.kind == row.kind
 
-    def warning(self, place: Seat) -> AbstractContextManager[None]:
-        return notify_on_mandate_change(place)
+    def warning(self, parent: Seat) -> AbstractContextManager[None]:
+        return notify_on_mandate_change(parent)
 
     def end_locked(self, row: Mandate, on: date, user: User | None, reason: str = EndReason.REPLACED) -> None:
         row.end_reason = reason

@@ -69,7 +69,7 @@ def get_expected_deputies(meeting: Meeting) -> list[Recipient]:
     return [Recipient(participant, people[participant.answer_deputy]) for participant in participants]
 
 
-class ConvocationLink(RevocableLink):
+class ConvocationLink(RevocableLink[Participant]):
     """The personal link of a participant's representative, valid until the meeting's last day.
 
     It is revoked for a whole meeting: `ConvocationLink.revoke(meeting, people)`.
