@@ -83,10 +83,10 @@ def one_round(port, meeting, phones):
     sent = zip(phones, answers, strict=True)
     accepted = Counter(phone.answers["choix"] for phone, (taken, _) in sent if taken)
     ballots.close_phone_voting(ballot=ballot)
-    urns = counting.close_without_manual_count(ballot=ballot).sheet["urns"]
-    counted = sum((Counter(urn["votes"] | {"blanc": urn["blank"]}) for urn in urns), Counter())
+    boxes = counting.close_without_manual_count(ballot=ballot).result_sheet["urns"]
+    counted = sum((Counter(box["votes"] | {"blanc": box["blank"]}) for box in boxes), Counter())
     return {
-        "counted": sum(urn["ballots"] for urn in urns),
+        "counted": sum(box["ballots"] for box in boxes),
         "lost": (accepted - counted).total(),
         "double": (counted - accepted).total(),
         "votes_per_s": round(len(phones) / spent, 1),

@@ -101,11 +101,14 @@ def merge_presences(sides: MergeSides) -> list:
     ]
     for row in given_an_account:
         meeting = row.participant.meeting
-        is_ongoing = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
-        if row.left_at is None and is_ongoing and not row.participant.guest:
+        if row.left_at is None and _is_ongoing(meeting) and not row.participant.is_guest:
             message = f"L’une des deux siège à « {meeting} » : fusionnez après la séance."
             return [Obstacle(message)]
     return move_all_rows(sides)
+
+
+def _is_ongoing(meeting: Meeting) -> bool:
+    return meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
 
 
 def _group_by_meeting(rows: Iterable[Participant]) -> dict[int, tuple[list[Participant], Participant | None]]:
@@ -113,7 +116,7 @@ def _group_by_meeting(rows: Iterable[Participant]) -> dict[int, tuple[list[Parti
     by_meeting = {}
     for row in rows:
         seats, guest = by_meeting.get(row.meeting_id, ([], None))
-        by_meeting[row.meeting_id] = (seats, row) if row.guest else ([*seats, row], guest)
+        by_meeting[row.meeting_id] = (seats, row) if row.is_guest else ([*seats, row], guest)
     return by_meeting
 
 
@@ -129,7 +132,7 @@ def merge_organisation_participants(sides: MergeSides) -> list:
 
 
 def _is_member_row(row: Participant) -> bool:
-    return not row.guest and row.seat_id is None
+    return not row.is_guest and row.seat_id is None
 
 
 def _merge_pairs_and_move_others(sides: MergeSides, pairs: Sequence[tuple[Participant, Participant]]) -> list:
@@ -156,8 +159,7 @@ def merge_candidacies(sides: MergeSides) -> list:
     survivor_election_ids = {row.resolution_id for row in sides.survivor_rows}
     for row in sides.absorbed_rows:
         election, meeting = row.resolution, row.resolution.item.meeting
-        is_ongoing = meeting.state != Meeting.State.CANCELLED and not is_over(meeting)
-        if is_ongoing and election.state == Resolution.State.PREPARED:
+        if _is_ongoing(meeting) and election.state == Resolution.State.PREPARED:
             changes_name = (
                 not row.withdrawn
                 and election.pk not in survivor_election_ids

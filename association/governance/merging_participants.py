@@ -22,7 +22,7 @@ from association.governance.models import (
 from association.merging.steps import Change, ConflictNotice, Drop, Obstacle
 
 #: If only the absorbed participant can vote, these fields are copied to the surviving one.
-VOTING_RIGHT_FIELDS = ("college_id", "voices", "no_vote_because")
+VOTING_RIGHT_FIELDS = ("college_id", "vote_weight", "no_vote_reason")
 
 
 def merge_participants(
@@ -70,7 +70,7 @@ def _get_obstacles(
     voting = Elector.objects.filter(participant__in=both, ballot__state__in=Ballot.State.running())
     used = any(row.participant_id in both and row.left_at is None for row in presences) or voting.exists()
     if (
-        (survivor.guest and absorbed.guest)
+        (survivor.is_guest and absorbed.is_guest)
         or _is_over(survivor)
         or not (used or _get_active_proxies_to_others(both, proxies))
     ):
@@ -115,7 +115,7 @@ def _move_given_proxies(
         if row.holder_id in both:
             values["holder_id"] = None
         if row.ended_at is None and row not in last:
-            values |= {"ended_at": timezone.now(), "end": Proxy.End.REPLACED}
+            values |= {"ended_at": timezone.now(), "end_reason": Proxy.EndReason.REPLACED}
         if values:
             steps.append(Change.only(row, **values))
     return steps
@@ -157,7 +157,7 @@ def _get_active_proxies_to_others(both: Collection[int], proxies: Iterable[Proxy
 
 def _get_inherited_fields(survivor: Participant, absorbed: Participant) -> dict:
     values = {}
-    if not survivor.votes and absorbed.votes:
+    if not survivor.has_vote and absorbed.has_vote:
         values |= {name: getattr(absorbed, name) for name in VOTING_RIGHT_FIELDS}
     for name in ("person_id", "invited_at"):
         if getattr(survivor, name) is None and getattr(absorbed, name) is not None:

@@ -6,6 +6,8 @@ a college, each represents a member of that college.
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from contextlib import AbstractContextManager
 from datetime import date
 from typing import TYPE_CHECKING
 
@@ -29,7 +31,7 @@ if TYPE_CHECKING:
 EndReason = Mandate.EndReason
 
 
-class MandateService(TermService):
+class MandateService(TermService[Mandate, Seat]):
     """The term service for mandates on seats.
 
     A mandate's `organisation` is the one that the person represents, or None if they represent none.
@@ -38,8 +40,8 @@ class MandateService(TermService):
     model = Mandate
     parent_field = "seat"
     conflict_rules = {
-        TermConflict.TAKEN: lambda one, other: one.role == other.role,
-        TermConflict.TWICE: lambda one, other: one.person == other.person,
+        TermConflict.TAKEN: lambda term, other: term.role == other.role,
+        TermConflict.TWICE: lambda term, other: term.person == other.person,
     }
     designate_action = "governance.seat_somebody"
     end_action = "governance.end_mandate"
@@ -56,8 +58,8 @@ class MandateService(TermService):
     def is_superseded_by(self, other: Mandate, row: Mandate) -> bool:
         return other.kind == row.kind
 
-    def notify_changes(self, place):
-        return notify_on_mandate_change(place)
+    def notify_changes(self, parent: Seat) -> AbstractContextManager[None]:
+        return notify_on_mandate_change(parent)
 
     def end_locked(self, row: Mandate, on: date, user: User | None, reason: str = EndReason.REPLACED) -> None:
         row.end_reason = reason
@@ -85,7 +87,7 @@ class MandateService(TermService):
         audit.record(seat, "governance.close_seat", user=user, changes={"end_on": [before, on]})
         return seat
 
-    def _validate(self, row, changed):
+    def _validate(self, row: Mandate, changed: Collection[str]) -> None:
         validate_seat_dates(row.seat, row.start_on, row.end_on)
         if row.pk is None or "organisation" in changed:
             validate_seat_college(row.seat, row.organisation, row.start_on)

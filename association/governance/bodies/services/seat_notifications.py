@@ -53,7 +53,9 @@ def notify_office_changed(seat: Seat) -> None:
 
 def _notify_lookalikes(people: Iterable[Person], seat: Seat) -> None:
     for person in people:
-        _notify(_get_lookalike_mandates(person, seat), "governance/alike_seated", seat=seat, newcomer=person)
+        _notify(
+            _get_lookalike_mandates(person, seat), "governance/lookalike_seated", seat=seat, newcomer=person
+        )
 
 
 def _get_lookalike_mandates(person: Person, seat: Seat) -> QuerySet[Mandate]:
@@ -75,7 +77,7 @@ def notify_voting_right_changed(seat: Seat) -> None:
     _notify(_get_unexpired_mandates(seat), "governance/seat_vote_changed", seat=seat)
 
 
-def _notify(mandates: Iterable[Mandate], template: str, **context) -> None:
+def _notify(mandates: Iterable[Mandate], template: str, **context: object) -> None:
     for person in dict.fromkeys(mandate.person for mandate in mandates if mandate.person.preferred_email):
         queue_email(
             kind="governance.seat_changed",

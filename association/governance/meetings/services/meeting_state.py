@@ -38,13 +38,13 @@ def lock_meeting(meeting: Meeting, action: MeetingAction | None = None) -> Meeti
 
 def check_action_allowed(meeting: Meeting, action: MeetingAction) -> None:
     """Raise BusinessRuleError if the state of the meeting does not allow an action."""
-    if error := get_action_error(action, meeting.state, over=is_over(meeting)):
+    if error := get_action_error(action, meeting.state, is_day_past=is_over(meeting)):
         raise BusinessRuleError(error)
 
 
 def is_action_allowed(meeting: Meeting, action: MeetingAction) -> bool:
     """Return whether an action is allowed now. It makes no query, so listings can call it for each row."""
-    return get_action_error(action, meeting.state, over=is_over(meeting)) is None
+    return get_action_error(action, meeting.state, is_day_past=is_over(meeting)) is None
 
 
 def is_over(meeting: Meeting) -> bool:
@@ -62,20 +62,20 @@ def is_left_open(meeting: Meeting) -> bool:
 
 
 def change_state(
-    meeting: Meeting, act: MeetingAction, action: str, *, user: User | None = None, **values
+    meeting: Meeting, action: MeetingAction, log_action: str, *, user: User | None = None, **values: object
 ) -> Meeting:
     """Check, save and log a transition. The caller must have locked the meeting.
 
     Args:
-        action: The name of the audit log action.
+        log_action: The name of the audit log action.
         **values: Other fields to save with the new state.
     """
-    check_action_allowed(meeting, act)
-    before, meeting.state = meeting.state, TARGET_STATES[act]
+    check_action_allowed(meeting, action)
+    before, meeting.state = meeting.state, TARGET_STATES[action]
     for name, value in values.items():
         setattr(meeting, name, value)
     meeting.save(update_fields=["state", "updated_at", *values])
-    log_meeting_action(meeting, action, user, changes={"state": [before, meeting.state]})
+    log_meeting_action(meeting, log_action, user, changes={"state": [before, meeting.state]})
     return meeting
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Hashable, Iterable
 from dataclasses import dataclass, replace
+from typing import cast
 
 from association.governance.meetings.rules.proxies import GivenProxy, Member, ProxyRule, partition_proxies
 
@@ -11,24 +12,24 @@ class Vote:
     """A member's right to vote, and who casts the vote: the member or their proxy holder."""
 
     member: Member
-    caster: Hashable
+    caster: int
 
 
-def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[Hashable]) -> list[Member]:
+def remove_voting_rights(members: Iterable[Member], withdrawn: Collection[int]) -> list[Member]:
     """Return the members with the withdrawn ones' votes set to zero.
 
     As a result, the proxies that a withdrawn member gave or holds do not count either.
     """
-    return [replace(member, voices=0) if member.key in withdrawn else member for member in members]
+    return [replace(member, vote_weight=0) if member.key in withdrawn else member for member in members]
 
 
 def get_electorate(
     members: Iterable[Member],
-    present: Iterable[Hashable],
+    present: Iterable[int],
     given: Iterable[GivenProxy],
     *,
     proxies: ProxyRule,
-    withdrawn: Collection[Hashable] = (),
+    withdrawn: Collection[int] = (),
     colleges: Collection[Hashable] | None = None,
 ) -> list[Vote]:
     """Return the votes that can be cast in a ballot opened now, in the order of `members`.
@@ -42,9 +43,11 @@ def get_electorate(
     members_by_key = {member.key: member for member in remove_voting_rights(members, withdrawn)}
     present = set(present)
     valid_proxies, _ = partition_proxies(members_by_key, present, given, proxies)
-    casters = {proxy.giver: proxy.holder for proxy in valid_proxies} | {key: key for key in present}
+    casters = {proxy.giver: cast(int, proxy.holder) for proxy in valid_proxies} | {
+        key: key for key in present
+    }
     return [
         Vote(member, casters[member.key])
         for member in members_by_key.values()
-        if member.votes and member.key in casters and (colleges is None or member.college in colleges)
+        if member.has_vote and member.key in casters and (colleges is None or member.college in colleges)
     ]

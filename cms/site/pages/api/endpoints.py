@@ -135,10 +135,10 @@ class PublicPagesViewSet(PublicAPIViewSet, PagesAPIViewSet):
         """Return the requested slice as specific pages, with a fixed number of queries per page type."""
         page_ids = [page.pk for page in PagesAPIViewSet.paginate_queryset(self, queryset)]
         pages = Page.objects.filter(pk__in=page_ids).specific().in_bulk()
-        get_votes_by_type = defaultdict(list)
+        pages_by_type = defaultdict(list)
         for page in pages.values():
-            get_votes_by_type[type(page)].append(page)
-        for model, typed_pages in get_votes_by_type.items():
+            pages_by_type[type(page)].append(page)
+        for model, typed_pages in pages_by_type.items():
             model.prefetch_for_api(typed_pages)
         prefetch_theme_names(pages.values())
         related = prefetch_api_relations(list(pages.values())) if "fields" in self.request.GET else []

@@ -37,12 +37,12 @@ class ThemesField(OptionalAttributeField):
 
 def prefetch_theme_names(pages: Iterable[Page]) -> None:
     """Set `theme_names` on each page, with one query per themed page type."""
-    get_votes_by_type = defaultdict(dict)
+    pages_by_type = defaultdict(dict)
     for page in pages:
         page.theme_names = []
         if isinstance(page, ThemedPage):
-            get_votes_by_type[type(page)][page.pk] = page
-    for model, pages_by_id in get_votes_by_type.items():
+            pages_by_type[type(page)][page.pk] = page
+    for model, pages_by_id in pages_by_type.items():
         through = model._meta.get_field("themes").remote_field.through
         page_field = model._meta.model_name
         rows = through.objects.filter(**{f"{page_field}__in": list(pages_by_id)}).order_by("theme")
@@ -58,10 +58,10 @@ def prefetch_api_relations(pages: list[Page]) -> list[Model]:
     """
     prefetch_related_objects(pages, "locale", "alias_of")
     related = []
-    get_votes_by_type = defaultdict(list)
+    pages_by_type = defaultdict(list)
     for page in pages:
-        get_votes_by_type[type(page)].append(page)
-    for model, typed_pages in get_votes_by_type.items():
+        pages_by_type[type(page)].append(page)
+    for model, typed_pages in pages_by_type.items():
         exposed_fields = {getattr(field, "name", field) for field in getattr(model, "api_fields", ())}
         for field in model._meta.fields:
             if field.many_to_one and field.name in exposed_fields:
