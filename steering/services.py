@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar, cast
 
 from django.db import transaction
 from django.db.models import Model
@@ -11,15 +11,19 @@ from django.db.models import Model
 from cms.backoffice.changes import format_child_row
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from steering.models import Paper
+from steering.models import Paper, Participant, Partner, Phase, Step
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-def lock_record(record):
+ModelT = TypeVar("ModelT", bound=Model)
+ChildRow = Paper | Participant | Partner | Phase | Step
+
+
+def lock_record(record: ModelT) -> ModelT:
     """Return a fresh copy of a model instance, with its row locked until the end of the transaction."""
-    return type(record).objects.select_for_update(of=("self",)).get(pk=record.pk)
+    return type(record)._default_manager.select_for_update(of=("self",)).get(pk=record.pk)
 
 
 def _describe_row(line: Model | None) -> str:
@@ -27,7 +31,7 @@ def _describe_row(line: Model | None) -> str:
 
 
 @transaction.atomic
-def save_child_row(*, record: Model, line: Model, user: User | None = None) -> None:
+def save_child_row(*, record: Model, line: ChildRow, user: User | None = None) -> None:
     """Save a child row and add the change to its parent record's audit log. A replaced file is deleted.
 
     Raises:
@@ -35,22 +39,22 @@ def save_child_row(*, record: Model, line: Model, user: User | None = None) -> N
             happens when a form is submitted twice.
     """
     lock_record(record)
-    lines = type(line).objects.filter(**{record._meta.model_name: record})
+    lines = type(line).objects.filter(**{str(record._meta.model_name): record})
     if lines.exclude(pk=line.pk).filter(**{name: getattr(line, name) for name in line.SAME}).exists():
         raise BusinessRuleError(f"« {line} » y figure déjà.")
     before = lines.filter(pk=line.pk).first()
     line.save()
-    if isinstance(before, Paper) and before.file.name != line.file.name:
-        transaction.on_commit(partial(before.file.storage.delete, before.file.name))
+    if isinstance(before, Paper) and isinstance(line, Paper) and before.file.name != line.file.name:
+        transaction.on_commit(partial(before.file.storage.delete, cast(str, before.file.name)))
     changes = {str(line._meta.verbose_name): [_describe_row(before), _describe_row(line)]}
     audit.record(record, "steering.write_line", user=user, changes=changes)
 
 
 @transaction.atomic
-def delete_child_row(*, record: Model, line: Model, user: User | None = None) -> None:
+def delete_child_row(*, record: Model, line: ChildRow, user: User | None = None) -> None:
     """Delete a child row. The parent record's audit log keeps its values, but not its file."""
     lock_record(record)
-    if line := type(line).objects.filter(pk=line.pk).first():
-        changes = {str(line._meta.verbose_name): [_describe_row(line), ""]}
+    if stored := type(line).objects.filter(pk=line.pk).first():
+        changes = {str(stored._meta.verbose_name): [_describe_row(stored), ""]}
         audit.record(record, "steering.remove_line", user=user, changes=changes)
-        line.delete()
+        stored.delete()

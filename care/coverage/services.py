@@ -45,6 +45,7 @@ def get_requester_email(need: RegionalNeed) -> str:
         requester
         and requester.is_active
         and requester.email
+        and need.organisation_id
         and get_requesting_organisations(requester).filter(pk=need.organisation_id).exists()
     ):
         return requester.email
@@ -96,8 +97,8 @@ def answer_need(*, need: RegionalNeed, state: str, outcome: str, user: User | No
 
 @transaction.atomic
 def withdraw_need(*, need: RegionalNeed, user: User) -> None:
-    if need := RegionalNeed.objects.select_for_update().filter(pk=need.pk, closed_on=None).first():
-        _set_state(need, RegionalNeed.State.WITHDRAWN, need.outcome, user)
+    if open_need := RegionalNeed.objects.select_for_update().filter(pk=need.pk, closed_on=None).first():
+        _set_state(open_need, RegionalNeed.State.WITHDRAWN, open_need.outcome, user)
 
 
 @transaction.atomic

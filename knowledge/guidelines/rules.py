@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 from typing import Self
@@ -59,10 +59,10 @@ class ContentSummary:
     derivation: str = ""
     source_text: bool = False
     text: bool = False
-    levels: tuple = ()
+    levels: tuple[str, ...] = ()
     method: bool = False
-    trees: tuple = ()
-    declarations: tuple = field(default=())
+    trees: tuple[tuple[str, str], ...] = ()
+    declarations: tuple[tuple[str, str], ...] = ()
 
 
 #: Derivations for which the guideline must cite the text it is based on.
@@ -270,7 +270,7 @@ class Author:
     @property
     def represented_practices(self) -> set[Practice]:
         """Return the practices implied by the workplaces, or else the one entered in the guideline."""
-        known = {post.practice for post in self.posts} - {None}
+        known = {post.practice for post in self.posts if post.practice}
         return known or ({Practice(self.said)} if self.said in set(Practice) else set())
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.core.files.base import File
 from django.db import transaction
@@ -66,7 +66,8 @@ def archive_current_file(
 
 def get_next_version_number(document: AbstractDocument) -> int:
     """Return the version number that the document's current file will get when it is archived."""
-    return (document.versions.aggregate(last=Max("number"))["last"] or 0) + 1
+    versions = DocumentVersion.objects.filter(document=document.pk)
+    return (versions.aggregate(last=Max("number"))["last"] or 0) + 1
 
 
 def get_replacement_file_name(document: AbstractDocument, filename: str) -> str:
@@ -83,7 +84,7 @@ def get_replacement_file_name(document: AbstractDocument, filename: str) -> str:
 
 def delete_file_on_commit(file: FieldFile) -> None:
     """Delete a replaced file from storage once the transaction commits."""
-    transaction.on_commit(partial(file.storage.delete, file.name))
+    transaction.on_commit(partial(file.storage.delete, cast(str, file.name)))
 
 
 @transaction.atomic

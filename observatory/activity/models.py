@@ -12,10 +12,9 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from observatory.activity import rules
 from observatory.activity.rules import describe_total, format_percent_change
+from observatory.indicators.rules import MIN_PUBLISHED_PATIENTS
 
-#: Case counts below this are not published.
-MIN_PUBLISHED_CASES = 5
-TOO_FEW_CASES_MESSAGE = f"Moins de {MIN_PUBLISHED_CASES} dossiers."
+TOO_FEW_CASES_MESSAGE = f"Moins de {MIN_PUBLISHED_PATIENTS} dossiers."
 
 
 class ExcludedPeriod(models.Model):

@@ -238,12 +238,12 @@ class Comparison:
 
     fortnight: int
     reference: int
-    boards: tuple
+    boards: tuple[int, ...]
     total: int
     total_before: int
     same: int
     same_before: int
-    missing: tuple
+    missing: tuple[int, ...]
     missed: int
     same_boards: int
     #: The department code of each board that is in both fortnights.
@@ -318,7 +318,8 @@ def assess_fortnights(
         settled_until: The last fortnight that is not provisional.
         excluded: The fortnights that are not used to measure growth.
     """
-    assessments, history = [], []
+    assessments: list[Assessment] = []
+    history: list[tuple[int, float]] = []
     for comparison in comparisons:
         days = comparison.working_days
         ratios = [
@@ -412,7 +413,7 @@ def describe_working_days(comparison: Comparison) -> str:
 def describe_assessment(assessment: Assessment) -> str:
     """Describe for staff the deviation from the expected count, or why the fortnight is not assessed."""
     gap, comparison = assessment.gap, assessment.comparison
-    if assessment.level in (Level.NORMAL, Level.WATCH, Level.ALERT):
+    if gap and assessment.level in (Level.NORMAL, Level.WATCH, Level.ALERT):
         message = (
             f"{assessment.level.label} : {format_figure(comparison.same)} "
             f"pour {format_figure(gap.expected)} attendus "

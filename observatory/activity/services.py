@@ -8,7 +8,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Count, Q, QuerySet, Sum
+from django.db.models import Count, Q, Sum
 
 from care.entries.services.contacts import group_entries_by_contact
 from care.models import TumorBoard
@@ -17,7 +17,6 @@ from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.mail.services import queue_email
 from observatory.activity import rules
-from observatory.activity.models import MIN_PUBLISHED_CASES
 from observatory.activity.rules import MIN_COVERAGE, Comparison, Level
 from observatory.activity.series import (
     MEASURE_UNITS,
@@ -27,11 +26,13 @@ from observatory.activity.series import (
     get_latest_submitted_fortnight,
     get_submitter,
 )
+from observatory.indicators.rules import is_too_small_to_publish
 from observatory.models import Alert, Bulletin, ObservatorySettings, SeenTotal
 from observatory.notifications import notify_observatory_team
 
 if TYPE_CHECKING:
     from association.people.models import User
+    from care.boards.querysets import BoardQuerySet
 
 
 # Alerts are raised automatically from the counts, then explained by staff.
@@ -80,7 +81,11 @@ def _find_drops(series: Series) -> dict[tuple[str, int], dict]:
             continue
         for assessment in series.verdicts(scope):
             comparison = assessment.comparison
-            if assessment.level == Level.ALERT and (REGION, comparison.fortnight) not in drops:
+            if (
+                assessment.gap
+                and assessment.level == Level.ALERT
+                and (REGION, comparison.fortnight) not in drops
+            ):
                 figures = {"observed": comparison.same, "expected": round(assessment.gap.expected)}
                 drops[scope.key, comparison.fortnight] = figures | {"label": scope.label}
     return drops
@@ -143,7 +148,7 @@ def _describe_fortnight(series: Series, compared: Comparison) -> dict:
 def _describe_public_evolution(compared: Comparison) -> dict | None:
     now, before = compared.same, compared.same_before
     if any(
-        0 < count < MIN_PUBLISHED_CASES
+        is_too_small_to_publish(count)
         for count in (now, before, compared.total - now, compared.total_before - before)
     ):
         return None
@@ -192,7 +197,7 @@ def _get_publishable_total(row: dict, name: str) -> int | None:
     total = row[f"sum_{name}"]
     if not row["boards"] or row[f"with_{name}"] < MIN_COVERAGE * row["boards"]:
         return None
-    return None if name != "meetings" and 0 < total < MIN_PUBLISHED_CASES else total
+    return None if name != "meetings" and is_too_small_to_publish(total) else total
 
 
 def _mean(total: int | None, number: int | None) -> float | None:
@@ -271,7 +276,7 @@ def get_due_fortnight(on: date | None = None) -> int:
     return rules.get_last_ended_fortnight(on or today(), ObservatorySettings.current().delivery_days + 1)
 
 
-def get_late_boards(fortnight: int, boards: QuerySet[TumorBoard] | None = None) -> list[TumorBoard]:
+def get_late_boards(fortnight: int, boards: BoardQuerySet | None = None) -> list[TumorBoard]:
     """Return the running boards that submitted an earlier fortnight, however long ago, but not this one."""
     delivered = SeenTotal.objects.delivered()
     earlier = delivered.filter(fortnight__lt=fortnight).values("board")
@@ -283,7 +288,7 @@ def get_late_boards(fortnight: int, boards: QuerySet[TumorBoard] | None = None) 
     return [board for board in late if not board.is_paused(rules.last_day(fortnight))]
 
 
-def get_submission_status(fortnight: int, boards: QuerySet) -> dict[TumorBoard, bool]:
+def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBoard, bool]:
     """Map each running board, even one that never submitted counts, to whether it submitted a fortnight."""
     delivered = set(SeenTotal.objects.delivered().filter(fortnight=fortnight).values_list("board", flat=True))
     day = rules.last_day(fortnight)

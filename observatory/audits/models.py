@@ -12,7 +12,12 @@ from wagtail.models import Orderable
 
 from cms.backoffice.fields import validate_plausible_date
 from knowledge.models import GuidelinePage
-from observatory.indicators.rules import MIN_PUBLISHED_PATIENTS, Unit, format_indicator_value
+from observatory.indicators.rules import (
+    MIN_PUBLISHED_PATIENTS,
+    Unit,
+    format_indicator_value,
+    is_too_small_to_publish,
+)
 from observatory.texts import without_patient
 
 RATE = re.compile(r"\s*(?:≥|>=?|au moins)?\s*(\d{1,3}(?:[.,]\d+)?)\s*%\s*")
@@ -86,9 +91,7 @@ class PracticeMeasure(Orderable):
         """The result to publish, without the sample size if it would reveal a group of one to four cases."""
         if self.sample < MIN_PUBLISHED_PATIENTS:
             return "Trop peu de dossiers"
-        is_identifying = any(
-            0 < count < MIN_PUBLISHED_PATIENTS for count in (self.met, self.sample - self.met)
-        )
+        is_identifying = any(is_too_small_to_publish(count) for count in (self.met, self.sample - self.met))
         return f"{round(100 * self.met / self.sample)} %" if is_identifying else self.result
 
     @property

@@ -33,8 +33,9 @@ def forward(
         BusinessRuleError: The alert is unexplained, or the alert or difficulty has been deleted meanwhile.
     """
     subject = alert or difficulty
-    subject = type(subject).objects.select_for_update(of=("self",)).filter(pk=subject.pk).first()
-    if subject is None or (alert and not subject.cause):
+    if subject:
+        subject = type(subject).objects.select_for_update(of=("self",)).filter(pk=subject.pk).first()
+    if subject is None or (isinstance(subject, Alert) and not subject.cause):
         raise BusinessRuleError("Cela ne peut plus être transmis : rouvrez la fiche.")
     fields = {
         "alert": alert,

@@ -11,7 +11,7 @@ from django.db.models import TextChoices
 
 # Values and their formatting. A ratio keeps its numerator and denominator, so that ratios can be pooled.
 
-#: Patient counts below this are not published, and a median needs at least this many values.
+#: Counts of patients or cases below this are not published, and a median needs at least this many values.
 MIN_PUBLISHED_PATIENTS = MIN_MEDIAN_VALUES = 5
 #: A larger relative change since last year requires an explanation.
 LARGE_CHANGE_RATIO = Decimal("0.3")
@@ -26,7 +26,7 @@ class Unit(TextChoices):
 
 
 RATIO_UNITS = {Unit.PERCENT, Unit.MEAN, Unit.DAYS}
-UNIT_SUFFIXES = {Unit.PERCENT: " %", Unit.DAYS: " jours", Unit.EUROS: " €"}
+UNIT_SUFFIXES: dict[str, str] = {Unit.PERCENT: " %", Unit.DAYS: " jours", Unit.EUROS: " €"}
 
 
 class Value(NamedTuple):
@@ -53,10 +53,9 @@ def pool_values(values: Collection[Value]) -> Value | None:
     """Sum numerators and denominators: 9/10 and 100/200 give 109/210. Return None for no values."""
     if not values:
         return None
-    denominators = [value.denominator for value in values]
-    return Value(
-        sum(value.numerator for value in values), None if None in denominators else sum(denominators)
-    )
+    numerator = sum((value.numerator for value in values), Decimal(0))
+    denominators = [value.denominator for value in values if value.denominator is not None]
+    return Value(numerator, sum(denominators, Decimal(0)) if len(denominators) == len(values) else None)
 
 
 def round_value(number: Decimal | float, unit: str) -> Decimal:
@@ -105,9 +104,14 @@ def format_indicator_change(change: Decimal | None, unit: str) -> str:
     return f"{change:+f}".replace("-", "−").replace(".", ",") + suffix
 
 
+def is_too_small_to_publish(count: Decimal | int) -> bool:
+    """Return whether a count of patients or cases could identify somebody. Zero can be published."""
+    return 0 < count < MIN_PUBLISHED_PATIENTS
+
+
 def is_large_change(now: Decimal | None, before: Decimal | None) -> bool:
     """Return whether a number differs from last year's by more than 30%."""
-    return None not in (now, before) and abs(now - before) > LARGE_CHANGE_RATIO * abs(before)
+    return now is not None and before is not None and abs(now - before) > LARGE_CHANGE_RATIO * abs(before)
 
 
 def anonymous_median(numbers: Collection[Decimal]) -> Decimal | None:
@@ -121,7 +125,7 @@ def get_suppressed_cells(counts: Mapping[int | None, int]) -> set[int | None]:
     Counts from 1 to 4 are masked. So that they cannot be deduced from the total, the next smallest are masked
     too, until at least two are masked and they add up to at least five.
     """
-    hidden = {key for key, count in counts.items() if 0 < count < MIN_PUBLISHED_PATIENTS}
+    hidden = {key for key, count in counts.items() if is_too_small_to_publish(count)}
     others = sorted(
         (key for key in counts if key not in hidden), key=lambda key: (not counts[key], counts[key])
     )
@@ -161,7 +165,11 @@ def compare_parts(now: Parts, before: Parts, ended: Collection[int]) -> Comparis
     for place in now.keys() & before.keys():
         if periods := now[place].keys() & before[place].keys() & set(ended):
             matched[place] = {WHOLE_YEAR} if WHOLE_YEAR in periods else periods
-    if not matched:
+    total_now, total_before = (
+        pool_values([parts[place][period] for place, periods in matched.items() for period in periods])
+        for parts in (now, before)
+    )
+    if total_now is None or total_before is None:
         return None
     basis = []
     if not matched.keys() == now.keys() == before.keys():
@@ -170,11 +178,7 @@ def compare_parts(now: Parts, before: Parts, ended: Collection[int]) -> Comparis
         )
     if any(WHOLE_YEAR not in periods for periods in matched.values()):
         basis.append("sur les mêmes trimestres")
-    totals = (
-        pool_values([parts[place][period] for place, periods in matched.items() for period in periods])
-        for parts in (now, before)
-    )
-    return Comparison(*totals, ", ".join(basis))
+    return Comparison(total_now, total_before, ", ".join(basis))
 
 
 # Coverage: how much of the expected data a total is based on.

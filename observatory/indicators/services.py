@@ -51,7 +51,7 @@ def _lock(indicator: Indicator) -> None:
 
 
 @transaction.atomic
-def add_definition(*, indicator: Indicator, user: User | None = None, **fields) -> None:
+def add_definition(*, indicator: Indicator, user: User | None = None, **fields: object) -> None:
     """Add a new version of an indicator's definition.
 
     Raises:
@@ -108,7 +108,7 @@ def record_value(
 
 @transaction.atomic
 def set_target(
-    *, indicator: Indicator, year: int, number: Decimal | None, user: User | None = None, **fields
+    *, indicator: Indicator, year: int, number: Decimal | None, user: User | None = None, **fields: object
 ) -> None:
     """Set the target of a year, or delete it if `number` is None.
 

@@ -13,7 +13,7 @@ from cms.core.french import french_date
 from observatory.indicators import rules
 from observatory.indicators.figures import Figure, Figures
 from observatory.indicators.models import Indicator, Topic
-from observatory.indicators.rules import MIN_PUBLISHED_PATIENTS, Unit, Value
+from observatory.indicators.rules import Unit, Value, is_too_small_to_publish
 from observatory.indicators.sources import CHAPTER_TABLES
 from observatory.indicators.value_fields import format_plain_number, is_mean
 from observatory.models import Edition, Highlight, Lesson, Report
@@ -37,7 +37,7 @@ def is_small_patient_count(indicator: Indicator, value: Value | None) -> bool:
     if not (indicator.of_patients and value):
         return False
     numbers = value[1:] if is_mean(indicator) else value
-    return any(0 < number < MIN_PUBLISHED_PATIENTS for number in numbers if number is not None)
+    return any(is_too_small_to_publish(number) for number in numbers if number is not None)
 
 
 def _subtract(total: Value, part: Value) -> Value:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from decimal import Decimal
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 PLACEHOLDER_PATTERN = re.compile(r"\[\[\s{0,9}([^\[\]]{0,80}?)\s{0,9}\]\]")
 #: Maps the suffix that may follow an indicator code in a placeholder to a key of the figure.
@@ -65,14 +65,16 @@ def fill_placeholders(text: str, figures: dict[str, dict]) -> str:
     """
     text = SENTENCE_PATTERN.sub(lambda sentence: _add_coverage(sentence[0], figures), text)
 
-    def fill(match):
+    def fill(match: re.Match[str]) -> str:
         figure, name = _resolve_placeholder(match[1], figures)
         replacement = (figure and figure[name]) or match[0]
         if name != "change" or not (figure and figure["compared"]):
             return replacement
         # In « en baisse de 4 % » the word already gives the direction, so the sign is dropped.
         word = TREND_THEN_DE_PATTERN.search(text, max(match.start() - 30, 0), match.start())
-        replacement = replacement[1:] if word and replacement[0] == "+− "[word.lastindex - 1] else replacement
+        replacement = (
+            replacement[1:] if word and replacement[0] == "+− "[_get_group_index(word)] else replacement
+        )
         ends_parenthesis = text.startswith(")", match.end())
         return (
             f"{replacement}, soit {figure['compared']}"
@@ -127,6 +129,11 @@ def find_hardcoded_numbers(text: str) -> list[str]:
     return LARGE_NUMBER_PATTERN.findall(PLACEHOLDER_PATTERN.sub("", text))
 
 
+def _get_group_index(match: re.Match[str]) -> int:
+    """Return the index, from 0, of the group that matched in a pattern made of alternative groups."""
+    return cast(int, match.lastindex) - 1
+
+
 def _find_changes(clause: str, figures: dict[str, dict]) -> list[tuple[int, Decimal, str]]:
     """Return the changes that a clause mentions, as (position, signed amount, display text).
 
@@ -137,13 +144,13 @@ def _find_changes(clause: str, figures: dict[str, dict]) -> list[tuple[int, Deci
         (item.start(), Decimal(item[2].replace(",", ".")) * (1 if item[1] == "+" else -1), item[0])
         for item in TYPED_CHANGE_PATTERN.finditer(clause)
     ]
-    placeholders = [
+    resolved = [
         (item.start(), *_resolve_placeholder(item[1], figures))
         for item in PLACEHOLDER_PATTERN.finditer(clause)
     ]
     placeholders = [
         (position, figure, name)
-        for position, figure, name in placeholders
+        for position, figure, name in resolved
         if figure and figure["move"] is not None
     ]
     chosen = [item for item in placeholders if item[2] == "change"] or (
@@ -158,7 +165,7 @@ def _find_contradictions(clause: str, figures: dict[str, dict]) -> Iterator[Text
     for word in TREND_PATTERN.finditer(clause) if changes else ():
         if NEGATION_PATTERN.search(clause[max(word.start() - 40, 0) : word.start()]):
             continue
-        direction = list(TREND_WORDS)[word.lastindex - 1]
+        direction = list(TREND_WORDS)[_get_group_index(word)]
         # A number more often follows its trend word than precedes it, so distances backwards count triple.
         _, amount, change_text = min(
             changes,

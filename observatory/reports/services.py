@@ -7,11 +7,11 @@ import json
 import uuid
 from collections.abc import Iterable
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.core.files.base import ContentFile
 from django.db import transaction
-from django.db.models import Model, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django_tasks import task
 
@@ -52,7 +52,7 @@ from observatory.reports.models import compute_edition_checksum
 if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
 
-    from association.people.models import User
+    from association.people.models import Person, User
 
 
 # Editions: freezing, approval, publication and integrity checks.
@@ -191,17 +191,17 @@ class MemberReportLink(PersonalLink):
     url_name = "own_page"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Sending]:
         sendings = Sending.objects.filter(to=To.MEMBER, edition__published_on__isnull=False)
         return sendings.select_related("edition", "organisation").defer("edition__content")
 
-    def get_allowed_recipients(self):
+    def get_allowed_recipients(self) -> Iterable[Person | str]:
         return get_link_recipients(self.target.organisation)
 
 
-def _get_link_recipient(sending: Sending) -> Model | str:
+def _get_link_recipient(sending: Sending) -> Person | str:
     """Return the owner of a delivery's e-mail address, or the address if it is no longer the member's."""
-    recipient = get_organisation_recipient(sending.organisation)
+    recipient = get_organisation_recipient(sending.organisation) if sending.organisation else None
     return recipient.reader if recipient and recipient.address == sending.address else sending.address
 
 
@@ -284,7 +284,9 @@ def queue_pending_edition_emails(edition_id: int) -> None:
     """Queue the e-mails of an edition that are not queued yet, one transaction and one PDF at a time."""
     pending = Sending.objects.filter(edition=edition_id, written=False).exclude(address="")
     edition, page_url = Edition.objects.defer("content").get(pk=edition_id), ObservatoryPage.address()
-    for sending_id in list(pending.values_list("pk", flat=True)) if page_url and edition.published_on else ():
+    if not (page_url and edition.published_on):
+        return
+    for sending_id in list(pending.values_list("pk", flat=True)):
         with transaction.atomic():
             if (
                 sending := pending.select_for_update(of=("self",))
@@ -334,7 +336,8 @@ def request_edition(*, edition: Edition, address: str, name: str) -> None:
     """E-mail an edition to a visitor who requested it and record the delivery, once per address and day."""
     lookup = {"edition": edition, "to": To.REQUEST, "address": address.lower(), "asked_on": today()}
     if not Sending.objects.filter(**lookup).exists():
-        _queue_edition_email(Sending.objects.create(name=name, **lookup), ObservatoryPage.address())
+        page_url = cast(str, ObservatoryPage.address())  # Visitors reach the request form from that page.
+        _queue_edition_email(Sending.objects.create(name=name, **lookup), page_url)
 
 
 def update_edition_deliveries() -> None:
@@ -367,9 +370,11 @@ def open_report(*, year: int, user: User | None = None) -> Report:
         year=year, defaults={"legal_basis": previous.legal_basis} if previous else {}
     )
     if is_new:
-        assigned_chapters = previous.chapters.exclude(owner=None).select_related("owner") if previous else ()
+        previous_chapters = previous.chapters.select_related("owner") if previous else ()
         owners = {
-            source.topic: source.owner_id for source in assigned_chapters if source.owner.works_in_back_office
+            source.topic: source.owner_id
+            for source in previous_chapters
+            if source.owner and source.owner.works_in_back_office
         }
         Chapter.objects.bulk_create(
             Chapter(report=report, topic=topic, owner_id=owners.get(topic)) for topic in Topic.values
@@ -462,7 +467,7 @@ def detach_annex(*, annex: Annex, user: User | None = None) -> None:
 def save_highlight(*, highlight: Highlight) -> None:
     """Save a highlight under the year of its date, unless it is new and duplicates an existing one."""
     ObservatorySettings.locked()
-    duplicate_lookup = (
+    duplicate_lookup: dict[str, str | date] = (
         {"starred": highlight.starred}
         if highlight.starred
         else {"title": highlight.title, "on": highlight.on}

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -31,7 +31,7 @@ from observatory.models import Collection, Indicator, IndicatorValue, Observator
 from observatory.returns.lines import get_submission_lines
 
 if TYPE_CHECKING:
-    from association.people.models import User
+    from association.people.models import Person, User
 
 
 # The submission link, and the e-mails to the people who fill in the form.
@@ -45,10 +45,10 @@ class SubmissionLink(RevocableLink):
     max_age = timedelta(days=400)  # The link must last until the next year's link has arrived.
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Return]:
         return Return.objects.select_related("collection", "organisation")
 
-    def get_allowed_recipients(self):
+    def get_allowed_recipients(self) -> Iterator[Person | str]:
         """Yield the address staff chose, then the contacts and representatives of the site or its parent."""
         submission = self.target
         if submission.address:
@@ -93,7 +93,7 @@ def send_submission_emails(submissions: Sequence[Return], occasion: str, once: s
         for recipient in (
             [Recipient(submission.address, "", submission.organisation)]
             if submission.address
-            else usual_recipients.get(submission.organisation_id, ())
+            else usual_recipients.get(submission.organisation_id, [])
         ):
             queue_email(
                 kind="observatory.return",
@@ -151,7 +151,8 @@ def open_collection(
         (Indicator.AskedOf.FACILITIES, "board__organisation"),
     ):
         if indicator_ids := [record.pk for record in indicators if record.asked_of == kind]:
-            weights = boards.get_grouped_totals(previous_year, "cases", group_by)
+            # Only ratios are pairs: a total of cases is a single number.
+            weights = cast(dict[int, int], boards.get_grouped_totals(previous_year, "cases", group_by))
             submissions += [
                 Return(
                     collection=collection,

@@ -14,7 +14,10 @@ from cms.core.french import format_count, format_list
 # The schedule of a cycle, counted from its opening: reminder, telephone calls and deadline.
 
 REMINDER, CALLS, CLOSING = timedelta(days=4), timedelta(days=7), timedelta(days=9)
-INTERVALS = {"fortnightly": timedelta(days=15), "monthly": relativedelta(months=1)}
+INTERVALS: dict[str, timedelta | relativedelta] = {
+    "fortnightly": timedelta(days=15),
+    "monthly": relativedelta(months=1),
+}
 
 
 def compute_next_opening_date(last_on: date | None, cadence: str, today: date) -> date | None:

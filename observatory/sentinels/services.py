@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from association.records.names import normalize_for_search
@@ -37,10 +37,10 @@ class SentinelLink(PersonalLink):
     max_age = timedelta(days=60)
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Sentinel]:
         return Sentinel.objects.serving().select_related("person", "organisation")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person:
         return self.target.person
 
 
@@ -111,7 +111,7 @@ def send_survey_emails(cycle: Cycle, on: date) -> None:
     reminding = on >= cycle.opened_on + rules.REMINDER
     for answer in cycle.answers.filter(answered_at=None):
         # If both sentinels share an e-mail address, only the correspondent is e-mailed.
-        sentinel_by_email = {}
+        sentinel_by_email: dict[str, Sentinel] = {}
         for one in sentinels.get(answer.organisation_id, ()):
             sentinel_by_email.setdefault(one.person.preferred_email, one)
         recipients = [one for address, one in sentinel_by_email.items() if address]

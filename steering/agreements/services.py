@@ -92,7 +92,7 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
 
 def send_agreement_renewal_reminders() -> None:
     for agreement in Agreement.objects.to_renew():
-        if agreement.ends_on >= today():
+        if agreement.ends_on and agreement.ends_on >= today():
             outcome = "se reconduit pour un an après le" if agreement.tacit else "prend fin le"
             sentence = (
                 f"« {agreement} » {outcome} {french_date(agreement.ends_on)}. "

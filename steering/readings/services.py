@@ -24,6 +24,7 @@ from steering.services import lock_record
 
 if TYPE_CHECKING:
     from association.membership.models import FoundingText
+    from association.people.models import Person
     from knowledge.models import GuidelineVersion
 
 
@@ -40,13 +41,13 @@ class ReadingLink(PersonalLink):
     ends_with_unverified_email = False
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Reading]:
         return Reading.objects.select_related("round", "person", "account")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person | None:
         return self.target.person
 
-    def is_valid(self):
+    def is_valid(self) -> bool:
         column, audience_ids = get_round_audience(self.target.round)
         return getattr(self.target, column) in audience_ids
 
@@ -56,7 +57,7 @@ def get_round_audience(round: ReadingRound) -> tuple[str, set[int]]:
     if round.bound == Bound.STAFF:
         staff = User.objects.filter(is_active=True, groups__permissions__codename="access_admin")
         return "account_id", set(staff.values_list("pk", flat=True))
-    roles = Representative.objects.speaking()
+    roles: QuerySet[Representative] | QuerySet[GroupRole] = Representative.objects.speaking()
     if round.bound == Bound.GROUP:
         roles = GroupRole.objects.active().filter(group=round.group).exclude(role=GroupRole.Role.GUEST)
     return "person_id", set(roles.filter(person__gone_on=None).values_list("person", flat=True))

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from datetime import date
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.utils.html import format_html
@@ -36,10 +37,8 @@ def send_publication_reminders() -> None:
             if routine.last_on
             else "Rien n’a encore paru."
         )
-        key = (
-            f"routine:{routine.pk}:{routine.due_on}:"
-            f"{get_reminder_number(routine.due_on, today(), every_days=7)}"
-        )
+        due_on = cast(date, routine.due_on)  # A routine that is due has a due date.
+        key = f"routine:{routine.pk}:{due_on}:{get_reminder_number(due_on, today(), every_days=7)}"
         remind_owner(
             routine,
             f"À publier : {routine}",
@@ -103,11 +102,10 @@ def add_to_newsletter_issue(*, item: WatchItem, issue: IssuePage, user: User) ->
     Page.objects.select_for_update().get(pk=issue.pk)
     if item.issue_id:
         raise BusinessRuleError("Elle est déjà dans une lettre.")
-    issue = next(
-        (candidate for candidate in get_editable_draft_issues(user) if candidate.pk == issue.pk), None
-    )
-    if issue is None:
+    editable_issues = {candidate.pk: candidate for candidate in get_editable_draft_issues(user)}
+    if issue.pk not in editable_issues:
         raise BusinessRuleError("Ce numéro est paru, est en relecture, ou votre rôle n’y écrit pas.")
+    issue = editable_issues[issue.pk]
     draft = issue.get_latest_revision_as_object()
     blocks = list(draft.body.raw_data)
     section = next(

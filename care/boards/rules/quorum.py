@@ -52,8 +52,8 @@ def get_quorum_error(quorum: Iterable[Sequence[str | int]], required: Iterable[s
 def format_quorum(quorum: Iterable[Sequence[str | int]]) -> str:
     """Format a quorum in French, such as « chirurgie (2), radiothérapie, radiologie (avis écrit) »."""
     return ", ".join(
-        Specialty(specialty).label
-        + (" (avis écrit)" if mode == WRITTEN else f" ({count})" if count > 1 else "")
+        Specialty(str(specialty)).label
+        + (" (avis écrit)" if mode == WRITTEN else f" ({count})" if int(count) > 1 else "")
         for specialty, count, mode in quorum
     )
 
@@ -76,7 +76,7 @@ def parse_quorum(text: str) -> list[list[str | int]]:
         ValueError: A specialty or its suffix is not recognised. The message is in French.
     """
     names = {slugify(name): member.value for member in Specialty for name in (member.label, member.value)}
-    slots = {}
+    slots: dict[str, list[str | int]] = {}
     for part in filter(str.strip, re.split(r"[,;\n]", text)):
         name, _, suffix = part.partition("(")
         suffix = slugify(suffix)

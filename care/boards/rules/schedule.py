@@ -70,12 +70,12 @@ class ScheduleClause:
         fortnightly: Every 14 days from `first`, regardless of week numbers.
     """
 
-    weekdays: tuple
+    weekdays: tuple[int, ...]
     begins: time
     ends: time | None = None
-    ranks: tuple = ()
+    ranks: tuple[int, ...] = ()
     parity: int | None = None
-    off: tuple = ()
+    off: tuple[int, ...] = ()
     first: date | None = None
     last: date | None = None
     fortnightly: bool = False
@@ -87,7 +87,7 @@ class ScheduleClause:
             return False
         if self.parity is not None and day.isocalendar().week % 2 != self.parity:
             return False
-        if self.fortnightly and ((day - self.first).days + self.first.weekday()) // 7 % 2:
+        if self.fortnightly and self.first and ((day - self.first).days + self.first.weekday()) // 7 % 2:
             return False
         is_last = (day + timedelta(days=7)).month != day.month
         return not self.ranks or (day.day + 6) // 7 in self.ranks or (is_last and LAST_IN_MONTH in self.ranks)
@@ -214,7 +214,7 @@ def _parse_dated_clause(text: str) -> ScheduleClause:
         raise ValueError("Écrivez une date entière : « à partir du 01/09/2027 ».")
     if bounds.get("last", date.max) < bounds.get("first", date.min):
         raise ValueError("Le dernier jour d’un rythme vient après le premier.")
-    return replace(_parse_days_and_times(rest), **bounds)
+    return replace(_parse_days_and_times(rest), first=bounds.get("first"), last=bounds.get("last"))
 
 
 def _parse_date(day: str, month: str, year: str) -> date:
@@ -259,8 +259,9 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
     if len(hours) == 2 and hours[1] <= hours[0]:
         raise ValueError("L’heure de fin vient après celle du début.")
     return ScheduleClause(
-        tuple(sorted(weekdays)),
-        *hours,
+        weekdays=tuple(sorted(weekdays)),
+        begins=hours[0],
+        ends=hours[1] if len(hours) == 2 else None,
         ranks=tuple(sorted(ranks, key=lambda rank: rank % 7)),
         parity=parities.pop() if parities else None,
         off=_parse_months(excluded),

@@ -36,7 +36,9 @@ def ask_for_reviews() -> None:
         BusinessRuleError: There is nobody to write to.
     """
     boards = filter_unreviewed(TumorBoard.objects.select_related("organisation"))
-    if not email_entry_contacts(boards, "review", lambda entries: {"year": reviewed_year()}, key=today()):
+    if not email_entry_contacts(
+        list(boards), "review", lambda entries: {"year": reviewed_year()}, key=today()
+    ):
         raise BusinessRuleError("Aucun bilan ne manque, ou personne n’a d’adresse à laquelle le demander.")
 
 

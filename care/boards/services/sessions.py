@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -102,9 +102,9 @@ def plan_all_sessions(organisation: Organisation | None = None) -> None:
         return
     announced = BoardSession.objects.held().filter(starts_at__gt=timezone.now())
     to_plan = Q(pk__in=TumorBoard.objects.running().values("pk")) | Q(pk__in=announced.values("board"))
-    boards = list(boards.filter(to_plan).select_related("organisation"))
-    for first in range(0, len(boards), PLANNING_BATCH_SIZE):
-        plan_sessions(boards[first : first + PLANNING_BATCH_SIZE])
+    boards_to_plan = list(boards.filter(to_plan).select_related("organisation"))
+    for first in range(0, len(boards_to_plan), PLANNING_BATCH_SIZE):
+        plan_sessions(boards_to_plan[first : first + PLANNING_BATCH_SIZE])
 
 
 def _get_planned_day(session: BoardSession, clauses: Sequence[ScheduleClause]) -> date | None:
@@ -120,14 +120,14 @@ def _set_computed_fields(
 ) -> BoardSession:
     if not session.by_hand:
         department = board.organisation.department_id if board.organisation else None
-        _apply_clause(session, days[session.planned_on], department)
+        day = cast(date, session.planned_on)  # Only a session added manually has no planned day.
+        _apply_clause(session, day, days[day], department)
     session.closes_at = timezone.localtime(session.starts_at) - timedelta(hours=board.cutoff_hours)
     session.paused = board.is_paused(session.day)
     return session
 
 
-def _apply_clause(session: BoardSession, clause: ScheduleClause, department: str | None) -> None:
-    day = session.planned_on
+def _apply_clause(session: BoardSession, day: date, clause: ScheduleClause, department: str | None) -> None:
     session.starts_at = make_local_datetime(day, clause.begins)
     session.ends_at = (
         make_local_datetime(day, clause.ends) if clause.ends else session.starts_at + DEFAULT_SESSION_DURATION
@@ -242,17 +242,21 @@ def restore_sessions(*, session: BoardSession, until: date | None = None, user: 
     end = make_local_datetime((until or session.day) + timedelta(days=1))
     following = board.sessions.filter(by_hand=True, starts_at__gt=session.starts_at, starts_at__lt=end)
     sessions = [session, *(following if until else ())]
-    for substitute in {restored.taken_by for restored in sessions} - {None}:
-        context = {
-            "board": board,
-            "sessions": [restored for restored in sessions if restored.taken_by == substitute],
-        }
-        key = f"{context['sessions'][0].pk}:{context['sessions'][-1].pk}:{today()}"
-        email_entry_contacts([substitute], "taken_back", lambda entries, context=context: context, key=key)
+    for substitute in {restored.taken_by for restored in sessions if restored.taken_by}:
+        taken_back = [restored for restored in sessions if restored.taken_by == substitute]
+        _notify_sessions_taken_back(substitute, board, taken_back)
     for restored in sessions:
         _restore(board, restored, sessions, user)
     plan_sessions([board])
     return len(sessions)
+
+
+def _notify_sessions_taken_back(
+    substitute: TumorBoard, board: TumorBoard, sessions: list[BoardSession]
+) -> None:
+    context = {"board": board, "sessions": sessions}
+    key = f"{sessions[0].pk}:{sessions[-1].pk}:{today()}"
+    email_entry_contacts([substitute], "taken_back", lambda entries: context, key=key)
 
 
 def _restore(board: TumorBoard, session: BoardSession, batch: list[BoardSession], user: User | None) -> None:

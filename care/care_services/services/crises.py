@@ -49,9 +49,9 @@ def open_directory(
     if crisis is None:
         raise BusinessRuleError(NO_CRISIS)
     CrisisDirectory.objects.update_or_create(crisis=crisis, kind=kind, defaults={"note": note})
-    services = [changes.lock_entry(one) for one in sorted(services, key=lambda one: one.pk)]
+    services = [changes.lock_entry(service) for service in sorted(services, key=lambda service: service.pk)]
     eligible_ids = set(get_eligible_services(kind).values_list("pk", flat=True))
-    services = [one for one in services if one.pk in eligible_ids]
+    services = [service for service in services if service.pk in eligible_ids]
     for service in services:
         if service.validated_on is None:
             service.validated_on, service.provisional = today(), True

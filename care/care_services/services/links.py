@@ -2,6 +2,8 @@
 
 from datetime import timedelta
 
+from django.db.models import QuerySet
+
 from care.models import KeeperLink
 from cms.core.dated import today
 from cms.links.tokens import PersonalLink
@@ -23,10 +25,10 @@ class DirectoryContactLink(PersonalLink):
     max_age = CONTACT_LINK_MAX_AGE
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[KeeperLink]:
         return KeeperLink.objects.all()
 
-    def get_recipient(self):
+    def get_recipient(self) -> str:
         return self.target.address
 
 

@@ -99,7 +99,7 @@ def ask_to_join(*, values: dict[str, object]) -> None:
     )
     if is_under_limits and not any(candidate | values == candidate for candidate in waiting):
         changes.create_entry(model=CareService, values=values, checked=False)
-    _send_link_email(email, "join")
+    _send_link_email(str(email), "join")
 
 
 @transaction.atomic

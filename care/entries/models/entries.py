@@ -1,6 +1,7 @@
 """The base model of directory entries, their confirmations, and the directory settings."""
 
 from datetime import date
+from typing import TypeVar
 
 from django.db import models
 from django.urls import reverse
@@ -92,6 +93,9 @@ class Entry(models.Model):
     provisional = models.BooleanField("publiée en urgence", default=False, editable=False)
     updated_at = models.DateTimeField(auto_now=True)
 
+    #: Annotated by EntryQuerySet.with_last_confirmation().
+    known_on: date
+
     objects = EntryQuerySet.as_manager()
 
     class Meta:
@@ -178,6 +182,9 @@ class Entry(models.Model):
 
     def get_backoffice_url(self):
         return reverse(f"{self.directory}:inspect", args=[self.pk])
+
+
+EntryT = TypeVar("EntryT", bound=Entry)
 
 
 class EntryConfirmation(models.Model):

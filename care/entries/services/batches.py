@@ -41,10 +41,10 @@ class ValidationLink(RevocableLink):
     url_name = "care_validation"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[ValidationBatch]:
         return ValidationBatch.objects.filter(sent_on__gte=today() - VALIDATION_LINK_MAX_AGE)
 
-    def get_recipient(self):
+    def get_recipient(self) -> str:
         return self.target.sent_to
 
 

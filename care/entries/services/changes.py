@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.utils.crypto import get_random_string
@@ -17,6 +17,7 @@ from django.utils.crypto import get_random_string
 from association.organisations.models import Organisation
 from association.records.names import slug_for
 from care.boards.services.sessions import plan_sessions
+from care.entries.models.entries import EntryT
 from care.entries.services.contacts import notify_refused_changes
 from care.entries.values import (
     format_entry_value,
@@ -40,9 +41,9 @@ STALE_CHANGES_MESSAGE = "Ces modifications ont changé depuis que vous avez ouve
 MAX_DRAFTS_PER_FACILITY = 100
 
 
-def lock_entry(entry: Entry) -> Entry:
+def lock_entry(entry: EntryT) -> EntryT:
     """Lock an entry until the end of the transaction and return it reloaded, as its subclass."""
-    return Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=entry.pk).specific
+    return cast(EntryT, Entry.objects.select_for_update(of=("self",), no_key=True).get(pk=entry.pk).specific)
 
 
 def make_entry_slug(title: str, organisation: Organisation | None) -> str:
@@ -82,8 +83,10 @@ def create_entry(
     if organisation and namesakes.exists():
         raise BusinessRuleError(f"« {values['title']} » existe déjà pour {organisation}.")
     if not checked:
-        _check_draft_limit(model, values["organisation"])
-    entry = model(directory=model._meta.model_name, slug=make_entry_slug(values["title"], organisation))
+        _check_draft_limit(model, organisation.pk if organisation else None)
+    entry = model(
+        directory=str(model._meta.model_name), slug=make_entry_slug(str(values["title"]), organisation)
+    )
     _save_entry(entry, values)
     audit.record(entry, "care.open", user=user)
     request_opening(entry, checked, user)
@@ -129,7 +132,7 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
     if not values:
         return entry
     if entry.validated_on is None and not checked:
-        _check_draft_limit(type(entry), values.get("organisation"))
+        _check_draft_limit(type(entry), cast(int | None, values.get("organisation")))
     # Anyone can get a link to a draft of their own and could flood the audit log with its text, so those
     # values are not logged.
     audit.record(
@@ -176,7 +179,7 @@ def cancel_change(*, entry: Entry, key: int | None, user: User | None = None) ->
         BusinessRuleError: The change is already decided, is with the authority, or was requested by staff.
     """
     entry = lock_entry(entry)
-    requested_change = entry.changes.filter(pk=key).first()
+    requested_change = entry.changes.filter(pk=key).first() if key else None
     if not (requested_change and requested_change.can_be_cancelled):
         raise BusinessRuleError("Cette demande a déjà été traitée, ou soumise à l’autorité.")
     names = entry.SUSPENSION if requested_change.field in entry.SUSPENSION else [requested_change.field]
@@ -207,7 +210,8 @@ def check_proposals(
     changes = list(entry.changes.filter(state=State.PROPOSED))
     if not changes or {change.pk for change in changes} != set(read):
         raise BusinessRuleError(STALE_CHANGES_MESSAGE)
-    sent, immediate_values = set(entry.changes.filter(state=State.SENT).values_list("field", flat=True)), {}
+    sent = set(entry.changes.filter(state=State.SENT).values_list("field", flat=True))
+    immediate_values: dict[str, object] = {}
     for change in changes:
         if reason := refusals.get(change.pk):
             change.state, change.reason, change.decided_on = State.REFUSED, reason, today()
@@ -289,7 +293,7 @@ def request_opening(entry: Entry, checked: bool, user: User | None) -> None:
 
 def _save_entry(entry: Entry, values: dict[str, object]) -> None:
     if entry.pk and entry.validated_on is None and "title" in values:
-        entry.slug = make_entry_slug(values["title"], entry.organisation)
+        entry.slug = make_entry_slug(str(values["title"]), entry.organisation)
     if values.keys() - set(entry.STAFF):
         entry.changed_on = today()
     save_values(entry, values)

@@ -2,30 +2,30 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
+from datetime import date
+from typing import cast
 
 from django.urls import reverse
 
 from association.membership.representatives.services import Recipient, get_organisation_recipients
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
+from care.entries.models.entries import EntryT
 from care.models import CareService, Change, Entry, Keeper
 from cms.core.dated import today
 from cms.mail.services import queue_email
 
 
-def group_entries_by_contact(entries: Iterable[Entry]) -> dict[str, tuple[Recipient, list[Entry]]]:
+def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recipient, list[EntryT]]]:
     """Return the contacts of these entries, as {e-mail address: (recipient, their entries)}.
 
     An entry with no named contact falls back on the default recipients of its organisations. An entry with no
     recipient at all is left out.
     """
-    entries = [entry.specific for entry in entries]
+    entries = [cast(EntryT, entry.specific) for entry in entries]
     organisation_ids = set().union(*(entry.holders for entry in entries))
-    secretaries, default_recipients, by_email = (
-        defaultdict(list),
-        get_organisation_recipients(organisation_ids),
-        {},
-    )
+    secretaries, default_recipients = defaultdict(list), get_organisation_recipients(organisation_ids)
+    by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
     rows = Keeper.objects.active().filter(organisation__in=organisation_ids, person__gone_on=None)
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if email := row.person.preferred_email:
@@ -49,7 +49,7 @@ def email_entry_contacts(
     entries: Collection[Entry],
     name: str,
     context: Callable[[list[Entry]], dict] = lambda entries: {},
-    key: str | None = None,
+    key: str | int | date | None = None,
 ) -> int:
     """Send each contact one e-mail about all their entries, and return the number of recipients.
 
@@ -77,7 +77,7 @@ def email_entry_contacts(
                 context={"name": recipient.name, "entries": contact_entries, "by_link": by_link, "path": path}
                 | context(contact_entries),
                 recipient=recipient.record,
-                key=key and f"care.{name}:{key}:{to._meta.model_name}{to.pk}",
+                key=f"care.{name}:{key}:{to._meta.model_name}{to.pk}" if key else None,
             )
         count += len(by_email)
     return count
@@ -90,7 +90,7 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
         by: Who refused, in French, capitalized to start a sentence.
     """
 
-    def context(entries):
+    def context(entries: list[Entry]) -> dict[str, object]:
         keys = {entry.pk for entry in entries}
         return {
             "by": by,

@@ -34,7 +34,7 @@ def get_dispatch_messages(version: GuidelineVersion) -> QuerySet[Message]:
 
 def get_message_audience(message: Message) -> Circle:
     """Return the audience named in an announcement's key, or MEMBERS if the key names none."""
-    value = message.key.split(":")[2]
+    value = str(message.key).split(":")[2]
     return Circle(value) if value in Circle.values else Circle.MEMBERS
 
 
@@ -55,9 +55,9 @@ def dispatch(
             received this version or has no recipients.
     """
     standing = lock_guideline(standing)
-    if standing.state != State.PUBLISHED:
-        raise BusinessRuleError("Seul un référentiel publié se diffuse.")
     version = standing.current
+    if standing.state != State.PUBLISHED or version is None:
+        raise BusinessRuleError("Seul un référentiel publié se diffuse.")
     if not set(circles) <= set(get_remaining_audiences(version)):
         raise BusinessRuleError("Cette version leur a déjà été diffusée.")
     mailing, _ = GuidelineDispatch.objects.get_or_create(

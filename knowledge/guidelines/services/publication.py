@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.utils import timezone
@@ -78,7 +78,11 @@ def validate(
         raise BusinessRuleError("Ce référentiel ne peut pas être validé. " + " ".join(errors))
     standing.validated_on, standing.review_due = on, review_due
     standing.validating_body, standing.validated_revision = body.strip(), revision
-    changes = {"validated_on": [None, on], "validating_body": ["", body], "review_due": [None, review_due]}
+    changes: dict[str, list[str | date | None]] = {
+        "validated_on": [None, on],
+        "validating_body": ["", body],
+        "review_due": [None, review_due],
+    }
     return apply_guideline_action(standing, GuidelineAction.VALIDATE, user=user, changes=changes)
 
 
@@ -102,14 +106,16 @@ def publish(*, standing: GuidelineStanding, user: User | None = None) -> Guideli
         )
     if errors := get_validation_errors(revision.content):
         raise BusinessRuleError("Ce référentiel ne peut pas être publié. " + " ".join(errors))
-    revision.content["review_due"] = standing.review_due.isoformat()
+    # validate() sets both dates together with the revision.
+    validated_on, review_due = cast(date, standing.validated_on), cast(date, standing.review_due)
+    revision.content["review_due"] = review_due.isoformat()
     revision.save(update_fields=["content"])
     version = GuidelineVersion.objects.create(
         page=standing.page,
         number=standing.next_number,
-        validated_on=standing.validated_on,
+        validated_on=validated_on,
         validating_body=standing.validating_body,
-        review_due=standing.review_due,
+        review_due=review_due,
         published_at=timezone.now(),
         content=revision.content,
     )

@@ -69,7 +69,7 @@ def dispatch_recipients(circle: str) -> dict[str, Recipient]:
 
 
 def _get_person_recipients(people: QuerySet[Person]) -> dict[str, Recipient]:
-    by_email = {}
+    by_email: dict[str, Recipient] = {}
     for person in people.prefetch_related("emails").order_by("pk"):
         if email := person.preferred_email:
             by_email.setdefault(email.lower(), Recipient(email, person.formal_name, person))

@@ -9,6 +9,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from cms.core.dated import today
@@ -20,12 +21,16 @@ from knowledge.guidelines.rules import State
 from knowledge.models import GuidelineReview
 
 if TYPE_CHECKING:
+    from association.people.models import Person
     from knowledge.guidelines.models.versions import GuidelineStanding
 
 
 #: The lifetime is counted from the last e-mail sent to the reviewer.
 REVIEW_LINK_LIFETIME = timedelta(days=60)
-STAGE_BY_STATE = {State.INTERNAL_REVIEW: Stage.INTERNAL, State.EXTERNAL_REVIEW: Stage.EXTERNAL}
+STAGE_BY_STATE: dict[str, Stage] = {
+    State.INTERNAL_REVIEW: Stage.INTERNAL,
+    State.EXTERNAL_REVIEW: Stage.EXTERNAL,
+}
 
 
 class ReviewLink(RevocableLink):
@@ -35,25 +40,25 @@ class ReviewLink(RevocableLink):
     url_name = "guideline_review"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[GuidelineReview]:
         reviews = GuidelineReview.objects.filter(withdrawn_on=None, expires_on__gte=today())
         return reviews.select_related(
             "person", "page__standing__current", "page__standing__submitted_revision"
         )
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person:
         return self.target.person
 
-    def get_required_email(self):
+    def get_required_email(self) -> str:
         """Require the address that was e-mailed, even a verified one, because the draft is confidential."""
         return self.target.address
 
-    def is_valid(self):
+    def is_valid(self) -> bool:
         review = self.target
         return (
             bool(review.address)
             and is_review_open(review.page.standing, review)
-            and not self.person.has_departed()
+            and not review.person.has_departed()
         )
 
 

@@ -23,10 +23,10 @@ if TYPE_CHECKING:
 def _lock_pending_review(standing: GuidelineStanding, review: GuidelineReview) -> GuidelineReview:
     """Reload a review request with a row lock, or raise BusinessRuleError if it is no longer pending."""
     rows = standing.page.reviews.select_for_update(of=("self",)).select_related("person")
-    review = rows.filter(pk=review.pk, version=standing.next_number).first()
-    if review is None or review.answered_on or review.withdrawn_on:
+    locked = rows.filter(pk=review.pk, version=standing.next_number).first()
+    if locked is None or locked.answered_on or locked.withdrawn_on:
         raise BusinessRuleError("Cette demande n’attend plus de réponse.")
-    return review
+    return locked
 
 
 @transaction.atomic
@@ -45,7 +45,7 @@ def resend_review_link(
         raise BusinessRuleError(
             "Cette relecture n’est pas ouverte : le message partira quand elle commencera."
         )
-    same_email = review.address == review.person.preferred_email.lower()
+    same_email = review.address == (review.person.preferred_email or "").lower()
     if review.expires_on and same_email and timezone.localdate(review.sent_at) == today():
         raise BusinessRuleError("Un message lui est déjà parti aujourd’hui.")
     send_review_link(review, standing)

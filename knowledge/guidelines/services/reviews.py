@@ -103,14 +103,15 @@ def request_review(
         raise BusinessRuleError(
             f"{person} n’a pas d’adresse e-mail : notez-en une, ou ne lui écrivez pas d’ici."
         )
-    defaults = {"asked_on": on or today(), "by_mail": by_mail}
+    on = on or today()
+    defaults = {"asked_on": on, "by_mail": by_mail}
     review, created = GuidelineReview.objects.get_or_create(
         page=standing.page, version=standing.next_number, stage=stage, person=person, defaults=defaults
     )
     if not created:
         if review.withdrawn_on is None:
             raise BusinessRuleError(f"Cette relecture est déjà demandée à {person}.")
-        review.asked_on, review.by_mail, review.withdrawn_on = defaults["asked_on"], by_mail, None
+        review.asked_on, review.by_mail, review.withdrawn_on = on, by_mail, None
         review.save()
     audit.record(standing, "knowledge.ask_review", user=user, data={"person": person.pk, "review": review.pk})
     if by_mail and is_review_open(standing, review):
@@ -135,9 +136,10 @@ def record_review_answer(
             is before the request date or in the future.
     """
     standing, on = lock_guideline(standing), on or today()
-    review = standing.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
-    if review is None or review.version != standing.next_number:
+    locked = standing.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
+    if locked is None or locked.version != standing.next_number:
         raise BusinessRuleError("Cette relecture n’est pas celle de la version en préparation.")
+    review = locked
     if review.answered_on:
         raise BusinessRuleError("Cette réponse est déjà notée.")
     if review.withdrawn_on:

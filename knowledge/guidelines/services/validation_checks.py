@@ -16,7 +16,7 @@ from django.utils.html import strip_tags
 from wagtail.models import Revision
 
 from association.people.models import Person, Specialty
-from association.people.rules.declarations import get_declaration_status as declaration_standing
+from association.people.rules.declarations import get_declaration_status
 from association.people.services.declarations import annotate_latest_declaration
 from cms.core.dated import today
 from cms.site.pages.placeholders import get_placeholder_errors
@@ -69,7 +69,7 @@ def get_authors_with_status(
         Person.objects.filter(pk__in={pk for content in contents for pk in get_author_ids(content)}), on
     )
     return {
-        person.pk: (person, declaration_standing(person.declared_on, person.declared_until, on))
+        person.pk: (person, get_declaration_status(person.declared_on, person.declared_until, on))
         for person in people
     }
 
@@ -133,7 +133,7 @@ def get_blockers_by_guideline(
     rows = GuidelineReview.objects.filter(page__in=[guideline.page_id for guideline in in_preparation])
     for page, version, stage in rows.exclude(answered_on=None).values_list("page", "version", "stage"):
         answered[page, version].add(stage)
-    blockers = {standing.pk: [] for standing in standings}
+    blockers: dict[int, list[str]] = {standing.pk: [] for standing in standings}
     for guideline in in_preparation:
         errors = get_validation_errors(contents[guideline.pk], on, authors)
         blockers[guideline.pk] = errors + _get_remaining_steps(

@@ -87,8 +87,10 @@ def _split_words(texts: Iterable[str]) -> set[str]:
     return {word for text in texts for word in normalize_for_search(text).split()}
 
 
-def _is_code_or_year(word):
-    return CODED.fullmatch(word) or (len(word) == 4 and word.isdecimal() and FIRST_YEAR <= int(word) <= 2100)
+def _is_code_or_year(word: str) -> bool:
+    return bool(CODED.fullmatch(word)) or (
+        len(word) == 4 and word.isdecimal() and FIRST_YEAR <= int(word) <= 2100
+    )
 
 
 def build_rejection(text: str, rule: Rule, where: str) -> FileRejectedError:

@@ -48,7 +48,7 @@ def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[
     cases, recorded, discussed = (
         values.get(item) for item in (Measure.CASES, Measure.RECORDED, Measure.DISCUSSED)
     )
-    if None not in (recorded, discussed):
+    if recorded is not None and discussed is not None:
         if cases is None:
             cases = recorded + discussed
         elif recorded + discussed != cases:

@@ -52,7 +52,7 @@ class FileRejectedError(Exception):
         place = f" ({where})" if where else ""
         super().__init__(f"{rule.label}{place}. {REMEDIES.get(rule, USE_COUNTER_ADVICE)}".strip())
 
-    def __reduce__(self):
+    def __reduce__(self) -> tuple[type[FileRejectedError], tuple[Rule, str]]:
         """Support pickling, so that the error can be sent back by the subprocess that reads the file."""
         return FileRejectedError, (self.rule, self.where)
 

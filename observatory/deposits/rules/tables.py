@@ -7,7 +7,7 @@ columns.
 from __future__ import annotations
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -56,8 +56,8 @@ class Line(NamedTuple):
     """
 
     number: int
-    day: object
-    until: object
+    day: date
+    until: date | None
     label: str
     values: tuple
 
@@ -71,8 +71,8 @@ class Table:
         totals: The number of total rows that were skipped.
     """
 
-    columns: list
-    lines: list = field(default_factory=list)
+    columns: list[tuple[str, str]]
+    lines: list[Line] = field(default_factory=list)
     totals: int = 0
 
 
@@ -119,7 +119,7 @@ def _check_titles(titles: list[tuple[int, list[str]]], allow_list: WordAllowList
 class _RowParser:
     """A parser that validates the rows below the header and collects them in `table`."""
 
-    def __init__(self, names, number, vocabulary, today):
+    def __init__(self, names: list[str], number: int, vocabulary: WordAllowList, today: date) -> None:
         self.vocabulary, self.today = vocabulary, today
         self.meanings = [
             self._parse_heading(name, format_cell_position(number, index))
@@ -151,7 +151,9 @@ class _RowParser:
             if self.meanings.count(DATE) != 1:
                 raise FileRejectedError(Rule.NO_TABLE)
             self.table = Table([(names[index], str(self.meanings[index])) for index in self.kept])
-        self.above, self.sums, self.claimed = {}, Counter(), []
+        self.above: dict[int, str | date | None] = {}
+        self.sums: defaultdict[int, float] = defaultdict(int)
+        self.claimed: list[tuple[float, tuple[int, int]]] = []
 
     def _parse_heading(self, name: str, where: str) -> str | date:
         """Return a column's type or the date that heads it. "" means no heading: the column must be empty."""
@@ -165,7 +167,7 @@ class _RowParser:
             return meaning
         raise build_rejection(name, Rule.UNKNOWN_HEADING, where)
 
-    def _check_date_columns(self):
+    def _check_date_columns(self) -> None:
         if self.kept or DATE in self.meanings:
             raise FileRejectedError(Rule.NO_TABLE)
         if len(self.days) > 1 and all(day.day == 1 for day in self.days.values()):
@@ -204,7 +206,9 @@ class _RowParser:
         }
         return not named or (len(plain) < len({kind for kind, _ in named}) and not {DATE, BOARD} <= plain)
 
-    def _value(self, meaning, cell, is_total, place):
+    def _value(
+        self, meaning: str | date, cell: str, is_total: bool, place: tuple[int, int]
+    ) -> str | date | float | None:
         number, index = place
         if not cell:
             return None
@@ -219,23 +223,23 @@ class _RowParser:
         if not meaning:
             raise ValueError
         if is_total or meaning == TOTAL:
-            self.claimed.append((cells.parse_number_cell(cell, maximum=10**7, whole=False), place))
+            self.claimed.append((cells.parse_number_cell(cell, maximum=10**7, whole=False) or 0, place))
             return None
         if meaning in (HELD, QUORUM):
             return cells.parse_yes_no_cell(cell)
         value = cells.parse_number_cell(cell, whole=meaning != Measure.MEAN_PHYSICIANS)
-        self.sums[index] += value
+        self.sums[index] += value or 0
         return value
 
     def check_totals(self) -> None:
         """Reject a total that exceeds the sum of all counts, since it must be some other kind of number."""
-        maximum = max(cells.MAX_CELL_VALUE, self.sums.total())
+        maximum = max(cells.MAX_CELL_VALUE, sum(self.sums.values()))
         for value, (number, index) in self.claimed:
             if value > maximum:
                 raise FileRejectedError(Rule.WRONG_VALUE, format_cell_position(number, index + 1))
 
     def _keep(self, number: int, values: list) -> None:
-        named = {}
+        named: dict[str | date, list] = {}
         for index, meaning in enumerate(self.meanings):
             if meaning in KEY_COLUMNS:  # A blank cell repeats the value above it.
                 self.above[index] = values[index] or self.above.get(index)
