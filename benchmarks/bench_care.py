@@ -107,7 +107,7 @@ def fill(count):
 
     for number in range(TumorBoard.objects.count(), count):
         site = SITES[number % len(SITES) if number >= 10 else 0]
-        making.board(site=site, rhythm=f"{WEEKDAYS[number % 5]} {8 + number % 11} h")
+        making.board(site=site, schedule=f"{WEEKDAYS[number % 5]} {8 + number % 11} h")
     BoardSession.objects.filter(starts_at__gt=timezone.now() + timedelta(weeks=SESSIONS)).delete()
     measuring.vacuum()
 

@@ -75,10 +75,10 @@ def import_a_year(back):
     from association.people.models import User
     from cms.core.dated import today
     from observatory.activity import rules
-    from observatory.deposits import services
-    from observatory.deposits.directory import BoardDirectory
-    from observatory.deposits.forms import ImportOptionsForm
     from observatory.models import Extract, MeetingCount
+    from observatory.uploads import services
+    from observatory.uploads.directory import BoardDirectory
+    from observatory.uploads.forms import ImportOptionsForm
     from tests.observatory.files import as_csv
 
     directory = BoardDirectory(User.objects.first())

@@ -104,20 +104,20 @@ def _build_changes_panel(model: type[Entry], title: str) -> dashboard.DashboardP
 
 @dashboard.register(permission="care.change_leafletprint")
 def outdated_leaflets_panel(user: User) -> dashboard.DashboardPanel:
-    prints = list(LeafletPrint.objects.exclude(changes=""))
+    leaflet_prints = list(LeafletPrint.objects.exclude(changes=""))
     lines = [
         (f"{leaflet} ({leaflet.changes})", leaflet.get_backoffice_url())
-        for leaflet in prints[:MAX_PANEL_LINES]
+        for leaflet in leaflet_prints[:MAX_PANEL_LINES]
     ]
     return dashboard.DashboardPanel(
-        "Dépliants à réimprimer", len(prints), reverse("leafletprint:index"), lines
+        "Dépliants à réimprimer", len(leaflet_prints), reverse("leafletprint:index"), lines
     )
 
 
 @dashboard.register(permission="care.change_regionalneed")
 def pending_needs_panel(user: User) -> dashboard.DashboardPanel:
     """List the members' needs that are unanswered, and the needs not yet sent to the authority or INCa."""
-    to_send = Q(sent_on=None, topic__in=(*RegionalNeed.FOR_AUTHORITY, RegionalNeed.Topic.NATIONAL))
+    to_send = Q(sent_on=None, topic__in=(*RegionalNeed.AUTHORITY_TOPICS, RegionalNeed.Topic.NATIONAL))
     unanswered = Q(state=RegionalNeed.State.RECEIVED, organisation__isnull=False)
     needs = RegionalNeed.objects.filter(to_send | unanswered, closed_on=None)
     return dashboard.build_panel("Besoins à traiter ou à transmettre", needs, reverse("regionalneed:index"))
@@ -163,7 +163,7 @@ def organisation_boards_section(organisation: Organisation, user: User) -> Table
     boards = (
         TumorBoard.objects.involving(organisation).select_related("organisation").prefetch_related("changes")
     )
-    rows = [[link_to_record(board), board.rhythm, get_entry_status(board)] for board in boards]
+    rows = [[link_to_record(board), board.schedule, get_entry_status(board)] for board in boards]
     return TableSection("RCP", ["RCP", "Rythme", "État"], rows) if rows else None
 
 

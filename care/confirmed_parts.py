@@ -21,7 +21,9 @@ def get_organisation_boards(organisation: Organisation) -> QuerySet[TumorBoard]:
 
 
 def confirm_boards(organisation: Organisation) -> None:
-    confirm_entries(entries=get_organisation_boards(organisation).settled(), way=EntryConfirmation.Way.YEARLY)
+    confirm_entries(
+        entries=get_organisation_boards(organisation).confirmable(), method=EntryConfirmation.Method.YEARLY
+    )
 
 
 @register_confirmed_part(
@@ -38,7 +40,7 @@ def describe_boards(organisation: Organisation) -> list[str]:
                     str(board),
                     *map(str, board.announced_suspensions),
                     board.get_kind_display(),
-                    board.rhythm,
+                    board.schedule,
                     board.get_modality_display(),
                     board.place,
                     f"inscription : {format_cutoff(board.cutoff_hours).lower()}",
@@ -60,7 +62,7 @@ def get_organisation_services(organisation: Organisation) -> QuerySet[CareServic
     advice="Une offre se corrige par son lien (« Tenir ma fiche à jour », sur sa page), ou en "
     "écrivant au réseau.",
     confirmed=lambda organisation: confirm_entries(
-        entries=get_organisation_services(organisation).settled(), way=EntryConfirmation.Way.YEARLY
+        entries=get_organisation_services(organisation).confirmable(), method=EntryConfirmation.Method.YEARLY
     ),
 )
 def describe_services(organisation: Organisation) -> list[str]:

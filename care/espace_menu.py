@@ -17,7 +17,7 @@ from care.boards.services import reviews
 from care.entries import rules
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.services.confirmations import get_unconfirmed_entries
-from care.models import Keeper, TumorBoard
+from care.models import DirectoryContact, TumorBoard
 
 
 @cached_per_request
@@ -25,7 +25,7 @@ def can_manage_boards(request: HttpRequest) -> bool:
     """Return whether the user manages tumour boards, or may add some as a contact or a 3C representative."""
     same_person = {"person": OuterRef("pk")}
     is_manager = (
-        Q(Exists(Keeper.objects.active().filter(**same_person)))
+        Q(Exists(DirectoryContact.objects.active().filter(**same_person)))
         | Q(
             Exists(
                 Representative.objects.speaking().filter(

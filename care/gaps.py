@@ -42,7 +42,7 @@ class Gaps:
 
     def all(self) -> list[Gap]:
         return [
-            self.to_call(),
+            self.get_boards_to_call(),
             Gap(
                 "Établissements autorisés sans RCP",
                 [(record, record.town) for record in self.facilities_without_board()],
@@ -74,7 +74,9 @@ class Gaps:
     def get_service_gaps(self) -> list[Gap]:
         services = CareService.objects.running().with_last_confirmation().select_related("organisation")
         services = list(services.order_by("organisation__search_text", "title", "pk"))
-        pending_ids = set(Change.objects.filter(state__in=Change.WAITING).values_list("entry", flat=True))
+        pending_ids = set(
+            Change.objects.filter(state__in=Change.PENDING_STATES).values_list("entry", flat=True)
+        )
         calls = [
             (
                 service,
@@ -88,7 +90,7 @@ class Gaps:
         drafts = [
             service
             for service in services
-            if not (service.validated_on or service.awaits_proof or service.pk in pending_ids)
+            if not (service.validated_on or service.awaits_email_verification or service.pk in pending_ids)
         ]
         overdue = [service for service in services if service.review_on and service.review_on <= today()]
         return [
@@ -107,7 +109,7 @@ class Gaps:
         """Build the gap that lists the boards for which `get_detail` returns a non-empty text."""
         return Gap(title, [(board, detail) for board in self.boards if (detail := get_detail(board))])
 
-    def to_call(self) -> Gap:
+    def get_boards_to_call(self) -> Gap:
         """List the boards whose confirmation is overdue, grouped by 3C so that one phone call covers them."""
         due = [
             board
@@ -162,7 +164,7 @@ class Gaps:
             sites = frozenset(site.pk for site in board.sites.all())
             keys = [
                 (owner, board.organisation.city, normalize_for_search(board.title)),
-                (owner, board.kind, sites, board.rhythm),
+                (owner, board.kind, sites, board.schedule),
             ]
             duplicates = [
                 duplicate for key in keys if (duplicate := first_by_key.setdefault(key, board)) is not board
@@ -195,7 +197,9 @@ def _get_centre_name(board: TumorBoard) -> str:
 
 
 def _get_board_problems(board: TumorBoard) -> dict[str, str]:
-    return board.lacks({"kind": board.kind, "sites": board.sites.all(), "quorum": board.quorum}, board.code)
+    return board.get_publication_errors(
+        {"kind": board.kind, "sites": board.sites.all(), "quorum": board.quorum}, board.code
+    )
 
 
 def _describe_overdue_recourse(board: TumorBoard) -> str | bool | None:

@@ -7,7 +7,7 @@ register_ignored_tables(
     "care_errorreport",
     "care_yearlyreview",
     "care_declaredactivity",
-    "care_keeperlink",
+    "care_contactlink",
     "care_regionalneed",
     "care_leafletprint",
     "care_dccdeployment",

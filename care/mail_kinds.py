@@ -2,7 +2,7 @@
 
 from cms.mail import kinds
 
-kinds.register("care.keeper", "Accès aux RCP d’un 3C ou d’un établissement")
+kinds.register("care.contact_welcome", "Accès aux RCP d’un 3C ou d’un établissement")
 kinds.register("care.refused", "Modifications d’annuaire refusées")
 kinds.register("care.published", "Fiches d’annuaire publiées")
 kinds.register("care.reminder", "Fiches d’annuaire à confirmer")

@@ -50,7 +50,7 @@ def merge_declared_activities(sides: Sides) -> list:
 registry.register_relations(
     "people.Person",
     Relation("care.TumorBoard", "coordinator", singular="RCP coordonnée", plural="RCP coordonnées"),
-    Relation("care.Keeper", "person", **CONTACT_LABELS),
+    Relation("care.DirectoryContact", "person", **CONTACT_LABELS),
 )
 registry.register_relations(
     "organisations.Organisation",
@@ -66,7 +66,7 @@ registry.register_relations(
         **ATTACHMENT_LABELS,
     ),
     Relation("care.CentreAttachment", "centre", **ATTACHMENT_LABELS),
-    Relation("care.Keeper", "organisation", **CONTACT_LABELS),
+    Relation("care.DirectoryContact", "organisation", **CONTACT_LABELS),
     Relation(
         "care.DeclaredActivity",
         "organisation",

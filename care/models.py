@@ -2,11 +2,11 @@
 
 from care.boards.models import BoardCode, BoardSession, TumorBoard, YearlyReview
 from care.boards.public.pages import BoardsPage
-from care.care_services.models import CareService, CrisisDirectory, KeeperLink
+from care.care_services.models import CareService, ContactLink, CrisisDirectory
 from care.care_services.public.pages import HelpPage
 from care.coverage.models import RegionalNeed
 from care.entries.models.changes import Change, ValidationBatch
-from care.entries.models.contacts import CentreAttachment, Keeper
+from care.entries.models.contacts import CentreAttachment, DirectoryContact
 from care.entries.models.entries import DirectorySettings, Entry, EntryConfirmation
 from care.entries.models.error_reports import ErrorReport
 from care.facilities.models import AssociatedSite, DccDeployment, DeclaredActivity
@@ -30,8 +30,8 @@ __all__ = [
     "ErrorReport",
     "FacilitiesPage",
     "HelpPage",
-    "Keeper",
-    "KeeperLink",
+    "DirectoryContact",
+    "ContactLink",
     "LeafletPrint",
     "RegionalNeed",
     "TumorBoard",

@@ -3,7 +3,7 @@
 from cms.backoffice.roles import Role, grant
 
 MANAGED_MODELS = (
-    "tumorboard", "careservice", "associatedsite", "boardcode", "centreattachment", "keeper",
+    "tumorboard", "careservice", "associatedsite", "boardcode", "centreattachment", "directorycontact",
     "declaredactivity", "dccdeployment", "regionalneed", "leafletprint",
 )  # fmt: skip
 

@@ -51,7 +51,7 @@ declare_table(
     "RCP que la personne coordonne, ou qui la citent",
     **ENTRY_POLICY,
     person=("coordinator",),
-    texts=("papers", "secretariat", "charter_version"),
+    texts=("required_documents", "secretariat", "charter_version"),
     cleared={"coordinator": None},
     tie=active_until("closed_on"),
     describe={"RCP": "title", "Établissement": "organisation"},
@@ -64,7 +64,7 @@ SERVICE_TEXT_FIELDS = (
     "referral",
     "crisis_access",
     "techniques",
-    "delay",
+    "waiting_time",
     "criteria",
     "languages",
 )
@@ -76,10 +76,10 @@ def erase_from_services(rows: QuerySet[CareService], subject: Subject) -> None:
         Mentions(subject),
         rows.model.objects.filter(pk__in=list(rows.values_list("pk", flat=True))),
     )
-    managed = rows.filter(pk__in=mentions.rows(rows, "keeper_email", "rpps").values("pk"))
+    managed = rows.filter(pk__in=mentions.rows(rows, "contact_email", "rpps").values("pk"))
     for service in managed.filter(organisation=None):
         withdraw(service=service)
-    managed.update(keeper_email="", rpps="")
+    managed.update(contact_email="", rpps="")
     mentions.blank(rows, *SERVICE_TEXT_FIELDS)
 
 
@@ -87,18 +87,18 @@ declare_table(
     "care.CareService",
     "Offres de soins que la personne tient, ou qui la citent",
     **ENTRY_POLICY,
-    texts=(*SERVICE_TEXT_FIELDS, "keeper_email", "rpps"),
+    texts=(*SERVICE_TEXT_FIELDS, "contact_email", "rpps"),
     erase=erase_from_services,
     describe={
         "Offre": "title",
-        "Tenue par": "keeper_email",
+        "Tenue par": "contact_email",
         "RPPS": "rpps",
         "Rue": "street",
         "Commune": "city",
     },
 )
 declare_table(
-    "care.KeeperLink",
+    "care.ContactLink",
     "Lien par lequel la personne tient des fiches d’annuaire",
     why=PURPOSE,
     kept="Trois mois après son dernier envoi",
@@ -112,12 +112,12 @@ declare_table(
     why="Dire à l’autorité de tutelle ce qui manque à la région",
     kept="Sans limite : archives de l’association",
     erasure=Erasure.ANONYMISE,
-    account=("asked_by",),
+    account=("requested_by",),
     texts=("title", "description", "outcome"),
     describe={"Besoin": "title", "Précisions": "description"},
 )
 declare_table(
-    "care.Keeper",
+    "care.DirectoryContact",
     "3C et établissements dont la personne tient les RCP",
     why=PURPOSE,
     kept="Aussi longtemps que la fiche de la personne",
@@ -131,7 +131,7 @@ def erase_from_changes(rows: QuerySet[Change], subject: Subject) -> None:
     """Delete the pending changes that name the person, except openings, and blank the name in the rest."""
     mentions = Mentions(subject)
     mentioning_ids = list(mentions.rows(rows, "after").values_list("pk", flat=True))
-    Change.objects.filter(pk__in=mentioning_ids, state__in=Change.WAITING).exclude(
+    Change.objects.filter(pk__in=mentioning_ids, state__in=Change.PENDING_STATES).exclude(
         field=Change.OPENING
     ).delete()
     Change.objects.filter(pk__in=mentioning_ids).update(value=None)
@@ -172,10 +172,10 @@ declare_table(
     erasure=Erasure.KEEP,
     reason="La validation par l’autorité de tutelle dit qui l’a donnée : c’est la preuve du droit "
     "de publier.",
-    account=("made_by", "recorded_by"),
+    account=("created_by", "recorded_by"),
     address=("sent_to",),
     texts=("signatory",),
-    describe={"Demande du": "made_on", "Réponse du": "decided_on", "Signée par": "signatory"},
+    describe={"Demande du": "created_on", "Réponse du": "decided_on", "Signée par": "signatory"},
 )
 declare_table(
     "care.ErrorReport",

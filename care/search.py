@@ -29,7 +29,7 @@ def board_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
         .select_related("organisation")
         .prefetch_related("sites")
     ):
-        parts = (*board.sites.all(), board.get_kind_display(), board.organisation.town, board.rhythm)
+        parts = (*board.sites.all(), board.get_kind_display(), board.organisation.town, board.schedule)
         yield registry.Entry(
             board.pk,
             BOARDS,
@@ -54,7 +54,7 @@ def facility_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
                 FACILITIES,
                 title=str(organisation),
                 url=f"{page_url}{organisation.slug}/",
-                text=" · ".join(filter(None, (organisation.town, *facility.offer, *associated))),
+                text=" · ".join(filter(None, (organisation.town, *facility.treatment_labels, *associated))),
                 keywords=f"{organisation.short_name} {organisation.finess or ''}",
                 notice="Activité suspendue" if organisation.is_suspended else "",
             )
@@ -63,8 +63,8 @@ def facility_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
 def service_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
     if not (page_url := get_public_page_url(HelpPage)):
         return
-    for service in get_public_services().filter(pk__in=ids).prefetch_related("cares"):
-        parts = (service.town, service.declared.label, *service.cares.all(), service.summary)
+    for service in get_public_services().filter(pk__in=ids).prefetch_related("care_types"):
+        parts = (service.town, service.kind_definition.label, *service.care_types.all(), service.summary)
         yield registry.Entry(
             service.pk,
             SERVICES,

@@ -6,7 +6,7 @@ from care.boards.services.week_53 import ask_about_week_53
 from care.care_services.services.service_contacts import purge_old_listing_requests
 from care.entries.services import confirmations, error_reports
 from care.models import CareService, TumorBoard
-from care.sharing.services import compare_prints
+from care.sharing.services import check_printed_leaflets
 from cms.ops.jobs.registry import periodic
 
 periodic("care.follow_attachments", label="Donner les RCP à leur nouveau 3C", cron="5 0 * * *")(
@@ -22,15 +22,15 @@ periodic("care.forget_reports", label="Effacer les anciens signalements d’erre
 periodic("care.forget_requests", label="Effacer les demandes d’annuaire sans suite", cron="0 5 * * *")(
     purge_old_listing_requests
 )
-periodic("care.compare_prints", label="Comparer les dépliants imprimés aux annuaires", cron="0 8 * * *")(
-    compare_prints
-)
+periodic(
+    "care.check_printed_leaflets", label="Comparer les dépliants imprimés aux annuaires", cron="0 8 * * *"
+)(check_printed_leaflets)
 periodic("care.show_confirmations", label="Montrer les confirmations des annuaires", cron="*/15 * * * *")(
     confirmations.publish_confirmations
 )
 
 
-@periodic("care.remind_keepers", label="Rappeler les fiches d’annuaire à confirmer", cron="0 8 * * *")
+@periodic("care.remind_contacts", label="Rappeler les fiches d’annuaire à confirmer", cron="0 8 * * *")
 def remind_directory_contacts() -> None:
     confirmations.send_confirmation_reminders(TumorBoard.objects.all())
     confirmations.send_confirmation_reminders(CareService.objects.all())

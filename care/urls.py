@@ -15,7 +15,9 @@ urlpatterns = [
     path("rejoindre/merci/", joining.JoinSentView.as_view(), name="care_join_sent"),
     path("mon-lien/", joining.LinkView.as_view(), name="care_link"),
     path("mon-lien/merci/", joining.LinkSentView.as_view(), name="care_link_sent"),
-    path("mes-fiches/<str:token>/", contact_views.ContactServicesView.as_view(), name="care_keep"),
+    path(
+        "mes-fiches/<str:token>/", contact_views.ContactServicesView.as_view(), name="care_contact_services"
+    ),
     path("mes-fiches/<str:token>/<int:pk>/", contact_views.CorrectView.as_view(), name="care_correct"),
     path(
         "mes-fiches/<str:token>/<int:pk>/retrait/", contact_views.WithdrawView.as_view(), name="care_withdraw"

@@ -11,7 +11,7 @@ from care.entries.backoffice.batches import validation_batches
 from care.entries.backoffice.contacts import attachments, directory_contacts
 from care.entries.backoffice.error_reports import error_reports
 from care.facilities.backoffice import associated_sites, dcc_deployments, declared_activities
-from care.sharing.backoffice import prints
+from care.sharing.backoffice import leaflet_prints
 from cms.backoffice.menu import PermissionMenuItem
 
 
@@ -26,7 +26,7 @@ class CareGroup(ModelViewSetGroup):
         validation_batches,
         error_reports,
         needs,
-        prints,
+        leaflet_prints,
         directory_contacts,
         attachments,
         associated_sites,

@@ -4,18 +4,18 @@ from collections import defaultdict
 from datetime import date, timedelta
 
 from association.records.working_days import is_working_day
-from care.models import Keeper, TumorBoard
+from care.models import DirectoryContact, TumorBoard
 from cms.core.dated import today
 from cms.site.pages.models import HomePage
 from demo.boards import SECRETARY
 from demo.chance import seeded_random
 from observatory.activity import rules
 from observatory.activity import services as activity_services
-from observatory.deposits import services
-from observatory.deposits.drafts import Draft
-from observatory.deposits.plans import ImportOptions
-from observatory.deposits.rules.tables import Line, Table
 from observatory.models import ObservatoryPage, ObservatorySettings
+from observatory.uploads import services
+from observatory.uploads.drafts import Draft
+from observatory.uploads.plans import ImportOptions
+from observatory.uploads.rules.tables import Line, Table
 
 MEANINGS = ["cases", "first_presentations", "physicians", "quorum", "recorded"]
 #: The number of reporting boards per 3C, and of recent fortnights that are uploaded one at a time. Each of
@@ -36,7 +36,7 @@ def make(staff):
     centres = defaultdict(list)
     for board in TumorBoard.objects.public().filter(uses_dcc=True).order_by("pk"):
         centres[board.centre_id].append(board.pk)
-    contact = Keeper.objects.select_related("person__user").get(person__user__email=SECRETARY)
+    contact = DirectoryContact.objects.select_related("person__user").get(person__user__email=SECRETARY)
     late = set(centres[contact.organisation_id][:BOARDS_PER_CENTRE])
     troubled = next(
         board_ids[:BOARDS_PER_CENTRE]
@@ -79,7 +79,7 @@ def make(staff):
                 number,
                 on,
                 contact.person.user,
-                by_keeper=True,
+                by_directory_contact=True,
             )
         if number >= last - 2:
             activity_services.publish_when_due(min(on + timedelta(days=5), today()))
@@ -126,7 +126,7 @@ def _scale_counts(counts, share):
     return (round(counts[0] * share), int(counts[1] * share), *counts[2:4], int(counts[4] * share))
 
 
-def _upload_counts(meetings, first, last, on, user, by_keeper=False):
+def _upload_counts(meetings, first, last, on, user, by_directory_contact=False):
     days = rules.first_day(first), rules.last_day(last)
     lines = [
         Line(2, day, None, str(board), counts) for board, day, counts in meetings if days[0] <= day <= days[1]
@@ -135,4 +135,4 @@ def _upload_counts(meetings, first, last, on, user, by_keeper=False):
         Table([(name, name) for name in MEANINGS], lines), seeded_random(f"{on} {user}").randbytes(32).hex()
     )
     choices = ImportOptions(MEANINGS, {label: int(label) for label in draft.labels}, *days)
-    services.record(draft=draft, choices=choices, user=user, by_keeper=by_keeper, on=on)
+    services.record(draft=draft, choices=choices, user=user, by_directory_contact=by_directory_contact, on=on)

@@ -11,16 +11,16 @@ from association.organisations.models import TumourSite
 from association.people.models import Affiliation, Person, PersonEmail, User
 from association.records.names import slug_for
 from care.boards.rules.quorum import parse_quorum
-from care.boards.rules.schedule import WEEKDAYS, clean_rhythm
+from care.boards.rules.schedule import WEEKDAYS, clean_schedule
 from care.boards.services import sessions
 from care.entries.services import batches, changes
 from care.models import (
     BoardCode,
     BoardsPage,
+    DirectoryContact,
     EntryConfirmation,
     ErrorReport,
     FacilitiesPage,
-    Keeper,
     TumorBoard,
 )
 from cms.core.dated import today
@@ -66,7 +66,7 @@ def make(staff):
         links.append(TumorBoard.sites.through(tumorboard=board, tumoursite=sites[site]))
     TumorBoard.sites.through.objects.bulk_create(links)
     EntryConfirmation.objects.bulk_create(
-        EntryConfirmation(entry=board, on=board.confirmed_on, way=EntryConfirmation.Way.SPACE)
+        EntryConfirmation(entry=board, on=board.confirmed_on, method=EntryConfirmation.Method.ESPACE)
         for board in boards
     )
     sessions.plan_sessions(boards)
@@ -113,12 +113,12 @@ def _board(facility, centre, title, code, quorum, kind):
         centre=centre,
         code=code,
         kind=kind,
-        rhythm=clean_rhythm(f"{days.format(day)}, {hour}"),
+        schedule=clean_schedule(f"{days.format(day)}, {hour}"),
         cutoff_hours=rng.choice((24, 48, 48, 72)),
         modality=(modality := rng.choice(("sur-place", "mixte", "mixte", "visio"))),
         place="" if modality == "visio" else f"Salle de réunion {rng.choice('ABC')}",
         access="Remplir la fiche RCP dans le dossier communicant. Sans accès : appeler le secrétariat.",
-        papers="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
+        required_documents="Compte rendu d’anatomopathologie, imagerie récente, compte rendu opératoire.",
         quorum=parse_quorum(quorum if rng.random() > 0.02 else "oncologie, chirurgie, radiologie"),
         secretariat="Secrétariat des RCP, du lundi au vendredi de 9 h à 16 h",
         phone=centre.phone,
@@ -143,11 +143,13 @@ def _create_recent_activity(own_boards, boards, staff):
         entry=boards[40], values={"co_organisers": [boards[41].organisation_id]}, checked=True, user=staff
     )
     batch = batches.make_batch(user=staff)
-    refusals = {
+    refusal_reasons = {
         batch.lines.get(entry=own_boards[0]).pk: "Il manque l’autorisation de mention B (démonstration)."
     }
     batches.record_answer(
-        batch=batch, refusals=refusals, signatory="La direction de l’offre de soins (démonstration)"
+        batch=batch,
+        refusal_reasons=refusal_reasons,
+        signatory="La direction de l’offre de soins (démonstration)",
     )
     changes.propose(
         entry=own_boards[1],
@@ -177,5 +179,5 @@ def _secretary(centre):
     PersonEmail.objects.create(person=person, address=SECRETARY, preferred=True, verified_at=timezone.now())
     since = {"person": person, "organisation": centre, "start_on": care_facilities.LICENSED_ON}
     Affiliation.objects.create(function="Secrétaire", main=True, **since)
-    Keeper.objects.create(**since)
+    DirectoryContact.objects.create(**since)
     return user

@@ -82,10 +82,10 @@ def make():
     towns = [*(town for town, count in TOWNS.items() for _ in range(count)), *ASSOCIATED]
     created = Organisation.objects.bulk_create(builder.organisation(*next(names), town) for town in towns)
     turns = {town: cycle(centres.get(town) or centres["Pamiers"]) for town in TOWNS}
-    centre_of = {facility: next(turns[facility.city]) for facility in created}
+    centre_by_facility = {facility: next(turns[facility.city]) for facility in created}
     CentreAttachment.objects.bulk_create(
         CentreAttachment(facility=facility, centre=centre, start_on=LICENSED_ON)
-        for facility, centre in centre_of.items()
+        for facility, centre in centre_by_facility.items()
     )
     authorised, first = created[: -len(ASSOCIATED)], {}
     codes = {
@@ -99,7 +99,7 @@ def make():
             organisation=site, partner=first[site.city], agreed_on=LICENSED_ON, phone=site.phone,
             validated_on=date(2026, 3, 12), changed_on=date(2026, 2, 20),
         )  # fmt: skip
-    return [(hospital, centre_of[hospital], codes[hospital]) for hospital in authorised]
+    return [(hospital, centre_by_facility[hospital], codes[hospital]) for hospital in authorised]
 
 
 def _centres(builder):

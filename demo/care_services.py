@@ -101,7 +101,7 @@ def make(staff):
         DccDeployment(
             organisation=record,
             stage=stage,
-            trained=4 + rank % 9,
+            trained_count=4 + rank % 9,
             accounts=(10 + rank) * (stage == "en-service"),
         )
         for rank, (record, stage) in enumerate(
@@ -113,7 +113,9 @@ def make(staff):
         title="Une salle de visioconférence pour les RCP (démonstration)",
         organisation=first_by_town["Mende"],
     )
-    record_print(name="departement-48", where="200 exemplaires, aux cabinets de médecine générale")
+    record_print(
+        name="departement-48", distribution_note="200 exemplaires, aux cabinets de médecine générale"
+    )
     moved = next(
         record
         for record in services
@@ -139,7 +141,7 @@ def _town_services(firsts):
             "Accueil et groupe de parole",
             free
             | {
-                "cares": "groupe-parole",
+                "care_types": "groupe-parole",
                 "summary": "Des bénévoles qui ont connu la maladie vous accueillent.",
             },
         )
@@ -149,7 +151,7 @@ def _town_services(firsts):
             "Écoute par une psychologue",
             free
             | {
-                "cares": "psychologique soutien-proches",
+                "care_types": "psychologique soutien-proches",
                 "summary": "Jusqu’à six entretiens, sans ordonnance.",
             },
         )
@@ -182,7 +184,7 @@ def _large_town_services(firsts):
                 "Centre de préservation de la fertilité",
                 covered
                 | {
-                    "delay": "48 heures",
+                    "waiting_time": "48 heures",
                     "techniques": "Ovocytes, spermatozoïdes, tissu ovarien.",
                     "for_children": town != "Nîmes",
                     "crisis_access": "Urgences seulement : appelez avant de venir.",
@@ -192,11 +194,11 @@ def _large_town_services(firsts):
                 at,
                 "plateformes",
                 "Plateforme de génétique moléculaire",
-                {"techniques": "Panel de gènes.", "delay": "Dix jours"},
+                {"techniques": "Panel de gènes.", "waiting_time": "Dix jours"},
             )
             yield at, "emrc", "Équipe mobile de recherche clinique", {"criteria": "Pour ouvrir un essai."}
             yield at, "tumorotheques", "Tumorothèque", {"criteria": "Fragment congelé dans la demi-heure."}
-        yield at, "genetique", "Consultation d’oncogénétique", covered | {"delay": "Trois mois"}
+        yield at, "genetique", "Consultation d’oncogénétique", covered | {"waiting_time": "Trois mois"}
         yield at, "education", "Bien prendre son traitement par comprimés", {"price": "gratuit"}
         for site, organ in ORGANS.items():
             yield (
@@ -206,7 +208,7 @@ def _large_town_services(firsts):
                 covered
                 | {
                     "sites": site,
-                    "recourse": "second-avis",
+                    "recourse_type": "second-avis",
                     "review_on": today() + timedelta(days=300),
                     "access": "Votre médecin envoie le dossier au secrétariat, qui vous rappelle.",
                 },
@@ -221,7 +223,7 @@ def _large_town_services(firsts):
                         "sites": site,
                         "trial_number": f"DEMO-{number:04}",
                         "trial_phase": phase,
-                        "recruiting": bool(number % 5),
+                        "is_recruiting": bool(number % 5),
                         "summary": "Démonstration : ne pas utiliser pour soigner.",
                     },
                 )
@@ -235,21 +237,21 @@ def _private_practices(firsts):
             SUPPORT,
             f"{name}, {work}{DEMO_SUFFIX}",
             {
-                "cares": care,
+                "care_types": care,
                 "price": "payant",
                 "cost": "45 € la séance",
                 "street": "2 place de l’Exemple",
                 "postcode": at.postcode,
                 "city": town,
                 "phone": f"{at.phone[:8]} 98 {rank:02}",
-                "keeper_email": f"cabinet{rank}@demo.invalid" if rank else CONTACT_EMAIL,
+                "contact_email": f"cabinet{rank}@demo.invalid" if rank else CONTACT_EMAIL,
             },
         )
 
 
 def _supportive_care_services(facilities):
     """Yield the services one type at a time, so that the COUNT limit cuts off the rarest."""
-    for rank, (title, cares, summary) in enumerate(SUPPORTS):
+    for rank, (title, care_types, summary) in enumerate(SUPPORTS):
         for facility in facilities:
             rng = seeded_random(f"{title} {facility.name}")
             if rng.random() < (0.9, 0.85, 0.8, 0.7, 0.55, 0.5, 0.25, 1)[rank] or (
@@ -260,7 +262,7 @@ def _supportive_care_services(facilities):
                     SUPPORT,
                     title,
                     {
-                        "cares": cares,
+                        "care_types": care_types,
                         "summary": summary,
                         "open_to_all": rng.random() < 0.7,
                         "price": rng.choice(("gratuit", "gratuit", "rembourse")),
@@ -270,7 +272,7 @@ def _supportive_care_services(facilities):
 
 
 def _create_services(wanted):
-    lists = {"cares": SupportiveCare, "sites": TumourSite}
+    lists = {"care_types": SupportiveCare, "sites": TumourSite}
     keys = {name: dict(model.objects.values_list("code", "pk")) for name, model in lists.items()}
     services, links = [], {name: [] for name in lists}
     for rank, (organisation, kind, title, fields) in enumerate(wanted):
@@ -297,7 +299,7 @@ def _create_services(wanted):
         through = getattr(CareService, name).through
         through.objects.bulk_create(through(None, *pair) for pair in pairs)
     EntryConfirmation.objects.bulk_create(
-        EntryConfirmation(entry=saved, on=saved.confirmed_on, way=EntryConfirmation.Way.LINK)
+        EntryConfirmation(entry=saved, on=saved.confirmed_on, method=EntryConfirmation.Method.LINK)
         for saved in services
     )
     return services

@@ -20,7 +20,7 @@ from demo.guideline_documents import create_attachments
 from demo.guideline_texts import CRITERIA, METHOD, SOURCES, TEXTS, UPDATE
 from demo.moments import local_datetime
 from demo.writing import add_page, apply_typography, paragraph
-from knowledge.guidelines.models.versions import GuidelineStanding, GuidelineVersion
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import get_latest_review_date
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelineAuthor, GuidelineIndexPage, GuidelinePage
@@ -53,7 +53,7 @@ def make(author):
     groups = {group.code: group for group in WorkingGroup.objects.all()}
     for text in TEXTS:
         page = _page(index, text, themes[text.group], groups[text.group], author)
-        status = GuidelineStanding.objects.get(page=page)
+        status = GuidelineLifecycle.objects.get(page=page)
         if text.validated_on:
             _publish_versions(page, status, text, author)
         else:
@@ -163,16 +163,16 @@ def _publish_versions(page, status, text, author):
                 version=number, stage=stage, person=person, asked_on=day - timedelta(days=60),
                 answered_on=day - timedelta(days=30), answer=ANSWERS[stage],
             )  # fmt: skip
-        status.current, status.public_revision = version, revision
+        status.current_version, status.public_revision = version, revision
         status.state, status.state_since = "published", day
         status.save()
         PublishPageRevisionAction(revision, user=author).execute(skip_permission_checks=True)
     first, last = (local_datetime(day, 9, 0) for day in (days[0], days[-1]))
     GuidelinePage.objects.filter(pk=page.pk).update(first_published_at=first, last_published_at=last)
     if text.state == "withdrawn":
-        publication.withdraw(standing=status, reason=WITHDRAWN_BECAUSE, user=author)
+        publication.withdraw(lifecycle=status, reason=WITHDRAWN_BECAUSE, user=author)
     elif text.state == "under_revision":
-        publication.revise(standing=status, trigger="evidence", reason=REVISED_BECAUSE, user=author)
+        publication.revise(lifecycle=status, trigger="evidence", reason=REVISED_BECAUSE, user=author)
 
 
 def _advance_draft(page, status, text, author):
@@ -180,15 +180,15 @@ def _advance_draft(page, status, text, author):
     page.save_revision(user=author)
     if text.state == "drafting":
         return
-    reviews.submit(standing=status, user=author)
+    reviews.submit(lifecycle=status, user=author)
     readers = GroupRole.objects.active().exclude(group=page.group).order_by("-pk").select_related("person")
     for stage, role in zip(("internal", "external"), readers, strict=False):
         if stage == "external" and text.state == "internal_review":
             return
-        review = reviews.request_review(standing=status, stage=stage, person=role.person, user=author)
+        review = reviews.request_review(lifecycle=status, stage=stage, person=role.person, user=author)
         if stage == "internal" and text.state == "external_review":
-            reviews.record_review_answer(standing=status, review=review, answer="remarks", user=author)
-            reviews.close_review(standing=status, user=author)
+            reviews.record_review_answer(lifecycle=status, review=review, answer="remarks", user=author)
+            reviews.close_review(lifecycle=status, user=author)
 
 
 def _tree(text, author):

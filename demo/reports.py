@@ -9,9 +9,9 @@ from association.organisations.models import Organisation
 from cms.core.dated import today
 from cms.documents import pdf
 from cms.site.pages.models import NewsPage
-from demo import returns
+from demo import submissions
 from demo.writing import apply_typography
-from observatory.models import Edition, FinanceLine, Highlight, Sending
+from observatory.models import Edition, EditionDelivery, FinanceLine, Highlight
 from observatory.reports import services
 from observatory.reports.member_summaries import MemberSummaries
 
@@ -42,7 +42,7 @@ ACCOUNTS = [
 
 
 def make(staff, coordinator):
-    returns.make(staff, YEARS)
+    submissions.make(staff, YEARS)
     for rank, year in enumerate(YEARS):
         report, is_closed = services.open_report(year=year, user=staff), year != YEARS[-1]
         written = {"written_at": timezone.now(), "written_by": coordinator}
@@ -72,7 +72,7 @@ def make(staff, coordinator):
                 topic="information",
                 title=page.title,
                 on=page.published_on,
-                starred=f"actualite-{page.pk}",
+                source_key=f"actualite-{page.pk}",
             )
             for page in NewsPage.objects.live().filter(published_on__year=year).order_by("published_on")[::4]
         )
@@ -94,15 +94,15 @@ def _publish(year, staff):
         services.set_published(edition=edition, published=True, user=staff)
         if is_report and year == YEARS[1]:
             pages = MemberSummaries(year)
-            Sending.objects.bulk_create(
-                Sending(
+            EditionDelivery.objects.bulk_create(
+                EditionDelivery(
                     edition=edition,
-                    to=Sending.To.MEMBER,
+                    to=EditionDelivery.RecipientType.MEMBER,
                     organisation=member,
                     address=f"membre{member.pk}@demo.invalid",
-                    page=pages.of(member.pk),
-                    written=True,
-                    left_on=today(),
+                    page=pages.for_member(member.pk),
+                    is_queued=True,
+                    delivered_on=today(),
                 )
                 for member in Organisation.objects.members()
             )

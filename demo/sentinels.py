@@ -110,13 +110,15 @@ def _answers(cycle, sentinels, share, open_themes):
             continue
         answer.answered_at, answer.sentinel = at + timedelta(minutes=rng.randrange(540)), sentinel
         if theme := open_themes.pop(sentinel, None):
-            severity, lasting = rng.choice((0, 0, 1, 2)), True
+            severity, is_ongoing = rng.choice((0, 0, 1, 2)), True
         elif rng.random() < 0.3:
-            theme, severity, lasting = rng.choice(list(TEXTS)), rng.choice((1, 1, 2)), False
+            theme, severity, is_ongoing = rng.choice(list(TEXTS)), rng.choice((1, 1, 2)), False
         else:
             continue
         difficulties.append(
-            Difficulty(answer=answer, theme=theme, severity=severity, lasting=lasting, text=TEXTS[theme])
+            Difficulty(
+                answer=answer, theme=theme, severity=severity, is_ongoing=is_ongoing, text=TEXTS[theme]
+            )
         )
         if severity:
             open_themes[sentinel] = theme

@@ -16,8 +16,8 @@ from cms.site.pages.models import HomePage, NewsIndexPage
 from demo.drugs import document, render_demo_pdf
 from demo.writing import add_page, apply_typography
 from newsletter.letters.models import Letter
-from steering.models import Agreement, Call, Disclosure, Project, ProjectsPage, Routine, WatchItem
-from steering.readings import services as readings
+from steering.acknowledgements import services as acknowledgements
+from steering.models import Agreement, Call, Disclosure, Project, ProjectsPage, PublicationSchedule, WatchItem
 
 INVENTED = "Démonstration : ce document est inventé."
 FUNDER = "Fondation de l’Exemple (fictive)"
@@ -74,16 +74,19 @@ def make(director, officer):
     Call.objects.create(
         title="Études en région", funder=FUNDER, closes_on=day(-600), project=projects["etude"],
         owner=director,
-        submitted_on=day(-604), asked=30_000, decided_on=day(-530), granted=24_000,
+        submitted_on=day(-604), requested_amount=30_000, decided_on=day(-530), granted_amount=24_000,
     )  # fmt: skip
     Disclosure.objects.create(
-        on=day(-140), recipient="Observatoire de l’Exemple (fictif)", what="Délais médians par département.",
+        on=day(-140), recipient="Observatoire de l’Exemple (fictif)",
+        data_description="Délais médians par département.",
         purpose="Son tableau de bord régional.", project=projects["etude"],
     )  # fmt: skip
     _founding_texts(director, content)
-    Routine.objects.create(kind="page", page=NewsIndexPage.objects.get(), every="fortnightly", owner=officer)
-    Routine.objects.create(
-        kind="lettre", letter=Letter.objects.exclude(cadence="as_needed").first(), owner=officer
+    PublicationSchedule.objects.create(
+        kind="page", page=NewsIndexPage.objects.get(), frequency="fortnightly", owner=officer
+    )
+    PublicationSchedule.objects.create(
+        kind="lettre", newsletter=Letter.objects.exclude(cadence="as_needed").first(), owner=officer
     )
     for title, source, days in WATCH:
         WatchItem.objects.create(
@@ -114,7 +117,7 @@ def _projects(leads, content):
                 title=what, responsible=person, due_on=day(days), done_on=day(days) if done else None
             )
     for member in invented:
-        created["plan"].partners.create(organisation=member, brings="Une garde sur trois")
+        created["plan"].partners.create(organisation=member, contribution="Une garde sur trois")
     for doctor in (
         Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES).distinct().order_by("pk")[:8]
     ):
@@ -123,7 +126,7 @@ def _projects(leads, content):
         ("suivi", "Fiche de suivi à un an, vierge"),
         ("evaluation", "Rapport de l’évaluateur"),
     ):
-        created[kind].papers.create(title=title, file=ContentFile(content, f"{kind}.pdf"), public=True)
+        created[kind].attachments.create(title=title, file=ContentFile(content, f"{kind}.pdf"), public=True)
     return created
 
 
@@ -135,7 +138,7 @@ def _agreements(project, leads, director, content):
         ("subvention", "Subvention des réunions à distance", -400, 330, {"amount": 85_000,
         "project": project}),
         ("hebergement", "Hébergement du site", -800, -435, {"other_parties": "Hébergeur fictif",
-        "tacit": True}),
+        "renews_tacitly": True}),
         ("unite", "Unité de coordination en oncogériatrie", -1500, None,
          {"person": leads[0], "public": True, "purpose": "Un avis pour les patients âgés (démonstration)."}),
         ("reseau", "Réseau de soins palliatifs", -700, 400,
@@ -150,7 +153,7 @@ def _agreements(project, leads, director, content):
             kind=kind, title=title, start_on=day(start), last_on=last and day(last), owner=director,
             **{"other_parties": FUNDER} | terms,
         )  # fmt: skip
-        created.papers.create(title="Texte signé", file=ContentFile(content, f"{kind}.pdf"))
+        created.attachments.create(title="Texte signé", file=ContentFile(content, f"{kind}.pdf"))
 
 
 def _founding_texts(director, content):
@@ -158,5 +161,7 @@ def _founding_texts(director, content):
         text.document = document(str(text), slugify(str(text)), content, director)
         text.save(update_fields=["document"])
     rules = FoundingText.objects.get(kind="internal_rules")
-    asked = readings.open_reading_round(text=rules, bound="equipe", group=None, due_on=day(14), user=director)
-    readings.acknowledge(round=asked, readings=list(asked.readings.all()[:5]))
+    asked = acknowledgements.open_acknowledgement_round(
+        text=rules, audience="equipe", group=None, due_on=day(14), user=director
+    )
+    acknowledgements.acknowledge(round=asked, acknowledgements=list(asked.acknowledgements.all()[:5]))

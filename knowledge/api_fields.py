@@ -42,19 +42,19 @@ def make_computed_fields(readers: Mapping[str, Callable[[Page], object]]) -> lis
 
 def _make_version_reader(name: str) -> Callable[[Page], object]:
     def read(page):
-        standing = getattr(page, "standing", None)
-        return getattr(standing.current, name) if standing and standing.published else None
+        lifecycle = getattr(page, "lifecycle", None)
+        return getattr(lifecycle.current_version, name) if lifecycle and lifecycle.is_published else None
 
     return read
 
 
 def _get_api_state(page: Page) -> str | None:
-    standing = getattr(page, "standing", None)
-    return STATES.get(standing.public_status_on(timezone.localdate())) if standing else None
+    lifecycle = getattr(page, "lifecycle", None)
+    return STATES.get(lifecycle.public_status_on(timezone.localdate())) if lifecycle else None
 
 
 def _make_status_reader(name: str) -> Callable[[Page], object]:
-    return lambda page: getattr(getattr(page, "standing", None), name, None) or None
+    return lambda page: getattr(getattr(page, "lifecycle", None), name, None) or None
 
 
 def _make_related_name_reader(name: str) -> Callable[[Page], str | None]:
@@ -85,7 +85,7 @@ GUIDELINE_API_FIELDS = make_computed_fields(
         "state": _get_api_state,
         "overdue": lambda page: _get_api_state(page) == "overdue",
         "withdrawn_on": _make_status_reader("withdrawn_on"),
-        "withdrawn_because": _make_status_reader("withdrawn_because"),
+        "withdrawn_because": _make_status_reader("withdrawal_reason"),
     }
 )
 DRUG_SHEET_API_FIELDS = make_computed_fields(

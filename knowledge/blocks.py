@@ -11,7 +11,7 @@ from cms.site.pages.blocks import CalloutBlock
 SECTION_RICH_TEXT_FEATURES = ["h3", "bold", "italic", "link", "ol", "ul", "document-link"]
 
 
-class SheetSectionBlock(blocks.RichTextBlock):
+class DrugSheetSectionBlock(blocks.RichTextBlock):
     """A drug sheet section with a fixed heading, so that all drug sheets have the same structure."""
 
     def __init__(self, label, **kwargs):
@@ -23,13 +23,13 @@ class SheetSectionBlock(blocks.RichTextBlock):
 
     class Meta:
         icon = "pilcrow"
-        template = "knowledge/blocks/sheet_section.html"
+        template = "knowledge/blocks/drug_sheet_section.html"
 
 
 DRUG_SHEET_BLOCKS = [
     (
         "purpose",
-        SheetSectionBlock(
+        DrugSheetSectionBlock(
             "À quoi sert ce médicament",
             description="Ce qu’il soigne, et comment, en quelques phrases.",
             preview_value="<p>Ce médicament ralentit la maladie. Il ne se prend que sur ordonnance, et son "
@@ -38,7 +38,7 @@ DRUG_SHEET_BLOCKS = [
     ),
     (
         "taking",
-        SheetSectionBlock(
+        DrugSheetSectionBlock(
             "Comment le prendre",
             description="Quand, comment, et que faire en cas d’oubli.",
             preview_value="<ul><li>Chaque matin, à la même heure, avec un verre d’eau.</li></ul><h3>En cas "
@@ -47,7 +47,7 @@ DRUG_SHEET_BLOCKS = [
     ),
     (
         "side_effects",
-        SheetSectionBlock(
+        DrugSheetSectionBlock(
             "Effets indésirables et conduite à tenir",
             description="Chaque effet, ce qu’il faut faire, et quand appeler.",
             preview_value="<h3>Fatigue</h3><p>Reposez-vous, bougez un peu chaque jour. <b>Appelez</b> si "
@@ -56,7 +56,7 @@ DRUG_SHEET_BLOCKS = [
     ),
     (
         "interactions",
-        SheetSectionBlock(
+        DrugSheetSectionBlock(
             "Interactions",
             description="Médicaments, plantes et aliments à éviter.",
             preview_value="<p>Montrez à votre pharmacien tout ce que vous prenez, même sans ordonnance.</p>"
@@ -65,7 +65,7 @@ DRUG_SHEET_BLOCKS = [
     ),
     (
         "monitoring",
-        SheetSectionBlock(
+        DrugSheetSectionBlock(
             "Surveillance",
             description="Examens à faire, à quel rythme.",
             preview_value="<ul><li>Une prise de sang avant chaque cycle.</li><li>Un électrocardiogramme tous "
@@ -76,7 +76,7 @@ DRUG_SHEET_BLOCKS = [
 ]
 #: Each section may appear only once. Call-outs are not limited.
 DRUG_SHEET_BLOCK_COUNTS = {
-    name: {"max_num": 1} for name, block in DRUG_SHEET_BLOCKS if isinstance(block, SheetSectionBlock)
+    name: {"max_num": 1} for name, block in DRUG_SHEET_BLOCKS if isinstance(block, DrugSheetSectionBlock)
 }
 
 

@@ -18,7 +18,7 @@ class Choice:
     value: str
     label: str
     count: int
-    chosen: bool
+    is_selected: bool
 
     def __str__(self):
         return self.label
@@ -31,17 +31,17 @@ class Facet:
     Attributes:
         name: The query string parameter.
         label: The label of the form field.
-        anything: The label of the choice that applies no filter.
+        empty_label: The label of the choice that applies no filter.
     """
 
     name: str
     label: str
-    anything: str
+    empty_label: str
     choices: list
 
     @property
-    def chosen(self) -> Choice | None:
-        return next((choice for choice in self.choices if choice.chosen), None)
+    def selected_choice(self) -> Choice | None:
+        return next((choice for choice in self.choices if choice.is_selected), None)
 
 
 class Facets:
@@ -49,31 +49,31 @@ class Facets:
 
     Args:
         values: For each facet name, a function that returns the values of a row.
-        asked: The selected value of each facet. A value that no row has is ignored.
+        selected: The selected value of each facet. A value that no row has is ignored.
     """
 
     def __init__(
         self,
         rows: Sequence,
         values: Mapping[str, Callable[..., Collection[str]]],
-        asked: Mapping[str, str | None],
+        selected: Mapping[str, str | None],
     ) -> None:
         self.rows, self.values = rows, values
         known = {name: {value for row in rows for value in read(row)} for name, read in values.items()}
-        self.asked = {name: value for name, value in asked.items() if value in known[name]}
+        self.selected = {name: value for name, value in selected.items() if value in known[name]}
 
-    def found(self, leaving: str | None = None) -> list:
+    def filter_rows(self, leaving: str | None = None) -> list:
         """Return the rows that match every active filter, except the one named by `leaving`."""
-        wanted = [(self.values[name], value) for name, value in self.asked.items() if name != leaving]
+        wanted = [(self.values[name], value) for name, value in self.selected.items() if name != leaving]
         return [row for row in self.rows if all(value in read(row) for read, value in wanted)]
 
-    def facet(self, name: str, label: str, anything: str, labels: Mapping[str, str]) -> Facet:
+    def facet(self, name: str, label: str, empty_label: str, labels: Mapping[str, str]) -> Facet:
         """Build a facet with the values present in the rows, in the order of `labels` ({value: label})."""
-        counts = Counter(value for row in self.found(leaving=name) for value in self.values[name](row))
+        counts = Counter(value for row in self.filter_rows(leaving=name) for value in self.values[name](row))
         present = {value for row in self.rows for value in self.values[name](row)}
         choices = [
-            Choice(value, text, counts[value], self.asked.get(name) == value)
+            Choice(value, text, counts[value], self.selected.get(name) == value)
             for value, text in labels.items()
             if value in present
         ]
-        return Facet(name, label, anything, choices)
+        return Facet(name, label, empty_label, choices)

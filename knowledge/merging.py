@@ -53,7 +53,7 @@ def replace_author(content: dict, absorbed_id: int, kept_id: int) -> dict:
 
 
 #: The fields that describe a review request sent by e-mail, other than `asked_on`.
-EMAIL_REQUEST_FIELDS = ("by_mail", "address", "letters", "sent_at", "expires_on")
+EMAIL_REQUEST_FIELDS = ("is_requested_by_email", "address", "emails_sent", "sent_at", "expires_on")
 
 
 def merge_reviews(sides):

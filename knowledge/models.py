@@ -13,7 +13,7 @@ from knowledge.guidelines.models.follow_up import (
 from knowledge.guidelines.models.guideline_index import GuidelineIndexPage
 from knowledge.guidelines.models.guidelines import GuidelinePage
 from knowledge.guidelines.models.reviews import GuidelineReview, GuidelineReviewTask
-from knowledge.guidelines.models.versions import GuidelineStanding, GuidelineVersion
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.library.models.dossiers import DossierPage
 from knowledge.library.models.library import LibraryPage
 from knowledge.library.models.resources import Resource
@@ -35,7 +35,7 @@ __all__ = [
     "GuidelineReview",
     "GuidelineReviewTask",
     "GuidelineRevision",
-    "GuidelineStanding",
+    "GuidelineLifecycle",
     "GuidelineVersion",
     "LibraryPage",
     "OtherNetwork",

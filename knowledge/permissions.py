@@ -13,10 +13,10 @@ audit.register_app("knowledge")
 # A communication officer prepares guidelines. The editor in chief closes reviews, validates, publishes and
 # sends them.
 for role in READERS:
-    grant(role, "knowledge.view_guidelinestanding")
+    grant(role, "knowledge.view_guidelinelifecycle")
 preparing = (
-    "knowledge.view_guidelinestanding",
-    "knowledge.submit_guidelinestanding",
+    "knowledge.view_guidelinelifecycle",
+    "knowledge.submit_guidelinelifecycle",
     "knowledge.view_guidelinefeedback",
     "knowledge.change_guidelinefeedback",
 )
@@ -24,8 +24,8 @@ grant(Role.COMMUNICATION_OFFICER, *preparing)
 grant(
     Role.EDITOR_IN_CHIEF,
     *preparing,
-    "knowledge.decide_guidelinestanding",
-    "knowledge.dispatch_guidelinestanding",
+    "knowledge.decide_guidelinelifecycle",
+    "knowledge.dispatch_guidelinelifecycle",
 )
 
 

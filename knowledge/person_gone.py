@@ -11,15 +11,15 @@ class PendingReviewsEnding(DepartureHandler):
     def held_by(self, person):
         """Return the unanswered requests on versions in preparation. No answer is expected for others."""
         rows = GuidelineReview.objects.filter(person=person, answered_on=None, withdrawn_on=None)
-        rows = rows.select_related("page__standing")
-        return [row for row in rows if row.version == row.page.standing.next_number]
+        rows = rows.select_related("page__lifecycle")
+        return [row for row in rows if row.version == row.page.lifecycle.next_number]
 
     def vacant(self, person):
         return [f"{row.get_stage_display()}, « {row.page.title} »" for row in self.held_by(person)]
 
     def end(self, person, on, user):
         for review in self.held_by(person):
-            withdraw_request(standing=review.page.standing, review=review, user=user)
+            withdraw_request(lifecycle=review.page.lifecycle, review=review, user=user)
 
 
 register(PendingReviewsEnding())

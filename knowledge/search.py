@@ -11,7 +11,7 @@ from django.db.models.signals import m2m_changed, post_delete, post_save
 
 from cms.site.search import document_source, registry
 from cms.site.search.index_updates import refresh_on_commit
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import Drug, DrugSheetPage, Resource
 
 
@@ -69,7 +69,7 @@ m2m_changed.connect(
     _drug_localisations_changed, sender=drug_localisations, dispatch_uid="search sheets of what a drug treats"
 )
 post_save.connect(
-    _guideline_status_changed, sender=GuidelineStanding, dispatch_uid="search guidelines that stand"
+    _guideline_status_changed, sender=GuidelineLifecycle, dispatch_uid="search guidelines that stand"
 )
 for signal in (post_save, post_delete):
     signal.connect(_resource_changed, sender=Resource, dispatch_uid="search notices of documents")

@@ -38,7 +38,7 @@ def get_file_lock_reason(file: Model, user: User) -> str:
     page_ids = [
         int(key) for key in ReferenceIndex.get_references_to(file).values_list("object_id", flat=True)
     ]
-    published = GuidelinePage.objects.live().filter(pk__in=page_ids, standing__current__isnull=False)
+    published = GuidelinePage.objects.live().filter(pk__in=page_ids, lifecycle__current_version__isnull=False)
     guideline = published.first() or _find_guideline_under_review(file, page_ids)
     sheets = DrugSheetPage.objects.live().filter(pk__in=page_ids, validated_on__isnull=False)
     locking_page = guideline or next(
@@ -71,7 +71,7 @@ def _find_guideline_under_review(file: Model, page_ids: list[int]) -> GuidelineP
         page_ids: The pages that use the file according to the reference index, which does not cover the draft
             of a published page.
     """
-    guidelines = GuidelinePage.objects.filter(standing__state__in=[*State.reviewed(), State.VALIDATED])
+    guidelines = GuidelinePage.objects.filter(lifecycle__state__in=[*State.review_states(), State.VALIDATED])
     drafts = (page for page in guidelines if _uses_file(page.get_latest_revision_as_object(), file))
     return guidelines.filter(pk__in=page_ids).first() or next(drafts, None)
 

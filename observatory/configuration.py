@@ -20,7 +20,7 @@ def bounded_integer_field(
 @register_setting(icon="crosshairs")
 class ObservatorySettings(BaseGenericSetting):
     class Cadence(models.TextChoices):
-        ASLEEP = "asleep", "En sommeil"
+        PAUSED = "asleep", "En sommeil"
         MONTHLY = "monthly", "Chaque mois"
         FORTNIGHTLY = "fortnightly", "Tous les 15 jours"
 
@@ -36,7 +36,7 @@ class ObservatorySettings(BaseGenericSetting):
         "hors crise, les sentinelles sont interrogées",
         max_length=12,
         choices=Cadence,
-        default=Cadence.ASLEEP,
+        default=Cadence.PAUSED,
         help_text="Pendant une crise : dès son annonce, puis tous les 15 jours.",
     )
     coordinator_email = models.EmailField(
@@ -63,7 +63,7 @@ class ObservatorySettings(BaseGenericSetting):
 
     @classmethod
     def locked(cls) -> Self:
-        """Lock the settings row until the end of the transaction, to serialize deposits and survey cycles."""
+        """Lock the settings row until the end of the transaction, to serialize uploads and survey cycles."""
         if not cls.objects.exists():
             cls.objects.get_or_create(pk=1)
         return cls.objects.select_for_update(of=("self",)).first()

@@ -11,7 +11,7 @@ from cms.backoffice import dashboard
 from cms.backoffice.dashboard import MAX_PANEL_LINES, DashboardPanel, build_panel
 from cms.core.dated import today
 from observatory.activity import rules, services
-from observatory.models import Alert, Cycle, Difficulty, Edition, Lesson, Return, Sentinel
+from observatory.models import Alert, Cycle, Difficulty, Edition, Lesson, Sentinel, Submission
 from observatory.sentinels import rules as sentinels_rules
 
 if TYPE_CHECKING:
@@ -82,7 +82,9 @@ def overdue_lessons(user: User) -> DashboardPanel:
 
 @dashboard.register(permission="observatory.change_collection")
 def submissions_to_validate(user: User) -> DashboardPanel:
-    waiting = Return.objects.filter(state=Return.State.SUBMITTED).select_related("organisation", "collection")
+    waiting = Submission.objects.filter(state=Submission.State.SUBMITTED).select_related(
+        "organisation", "collection"
+    )
     return build_panel(
         "Données rendues, à valider", waiting.defer("cells", "comment"), reverse("collection:index")
     )
@@ -90,7 +92,7 @@ def submissions_to_validate(user: User) -> DashboardPanel:
 
 @dashboard.register(permission="observatory.change_edition")
 def editions_with_changed_figures(user: User) -> DashboardPanel:
-    changed = Edition.objects.filter(moved__gt=0, frozen_on__gte=today() - timedelta(days=90)).defer(
-        "content"
-    )
+    changed = Edition.objects.filter(
+        changed_figure_count__gt=0, frozen_on__gte=today() - timedelta(days=90)
+    ).defer("content")
     return build_panel("Éditions dont des chiffres ont changé", changed, reverse("edition:index"))

@@ -10,18 +10,18 @@ from django.views.generic import TemplateView
 from association.organisations.models import Organisation
 from association.people.espace.pages import PersonalAreaMixin
 from care.boards.querysets import get_managed_organisation_ids
-from observatory.models import Edition, ObservatoryPage, Return, Sending
+from observatory.models import Edition, EditionDelivery, ObservatoryPage, Submission
 from observatory.reports.services import MemberReportLink
-from observatory.returns.services import SubmissionLink
+from observatory.submissions.services import SubmissionLink
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
-def get_user_submissions(user: User) -> QuerySet[Return]:
+def get_user_submissions(user: User) -> QuerySet[Submission]:
     """Return the submissions of the organisations that a user manages or represents, and of their sites."""
     organisations = get_managed_organisation_ids(user)
-    submissions = Return.objects.filter(organisation__in=organisations) | Return.objects.filter(
+    submissions = Submission.objects.filter(organisation__in=organisations) | Submission.objects.filter(
         organisation__parent__in=organisations
     )
     return (
@@ -37,7 +37,7 @@ class DataAndReportsView(PersonalAreaMixin, TemplateView):
 
     def get_context_data(self, **kwargs):
         user = self.request.user
-        sent = Sending.objects.filter(
+        sent = EditionDelivery.objects.filter(
             organisation__in=Organisation.objects.represented_by(user).values("pk"),
             edition__kind=Edition.Kind.REPORT,
             edition__published_on__isnull=False,

@@ -16,7 +16,7 @@ from observatory.activity import rules
 from observatory.activity.services import get_due_fortnight, get_late_boards, get_submission_status
 from observatory.espace import get_user_submissions
 from observatory.models import Extract
-from observatory.returns.services import SubmissionLink
+from observatory.submissions.services import SubmissionLink
 
 
 @cached_per_request
@@ -27,7 +27,8 @@ def has_boards(request: HttpRequest) -> bool:
 @register_espace_panel(order=37)
 def counts_to_deposit(request: HttpRequest) -> EspacePanel | None:
     if not (
-        has_boards(request) and Extract.objects.filter(received_by=request.user, by_keeper=True).exists()
+        has_boards(request)
+        and Extract.objects.filter(received_by=request.user, by_directory_contact=True).exists()
     ):
         return None
     due, boards = get_due_fortnight(), TumorBoard.objects.visible_to(request.user)
@@ -55,7 +56,7 @@ def submissions_to_fill(request: HttpRequest) -> list[EspacePanel] | None:
             "Ouvrir le formulaire",
             submission.collection.due_on,
         )
-        for submission in get_user_submissions(request.user).awaited()
+        for submission in get_user_submissions(request.user).pending()
     ]
 
 

@@ -63,8 +63,8 @@ def merge_indicator_values(sides):
 
     def periods(rows):
         corrected = {row.corrects_id for row in rows}
-        standing = [row for row in rows if row.pk not in corrected and row.status != row.Status.WITHDRAWN]
-        return {(row.indicator_id, row.year, row.quarter) for row in standing}
+        current_rows = [row for row in rows if row.pk not in corrected and row.status != row.Status.WITHDRAWN]
+        return {(row.indicator_id, row.year, row.quarter) for row in current_rows}
 
     if periods(sides.kept_rows) & periods(sides.absorbed_rows):
         return [
@@ -85,7 +85,7 @@ registry.register_relations(
     "organisations.Organisation",
     Relation("observatory.Sentinel", "organisation", merge_sentinels, **SENTINEL_LABELS),
     Relation(
-        "observatory.Return",
+        "observatory.Submission",
         "organisation",
         merge_submissions,
         singular="formulaire de données",
@@ -98,7 +98,7 @@ registry.register_relations(
         singular="valeur d’indicateur",
         plural="valeurs d’indicateurs",
     ),
-    Relation("observatory.Sending", "organisation"),
+    Relation("observatory.EditionDelivery", "organisation"),
     Relation(
         "observatory.Answer",
         "organisation",

@@ -3,19 +3,28 @@
 from observatory.activity.models import Alert, Bulletin, ExcludedPeriod
 from observatory.audits.models import PracticeAudit, PracticeMeasure
 from observatory.configuration import ObservatorySettings
-from observatory.deposits.models import BoardAlias, Extract, MeetingCount, RefusedFile, SeenTotal
 from observatory.forwarding.models import Forwarding
 from observatory.indicators.models import Definition, Indicator, IndicatorValue, Target
 from observatory.lessons.models import Lesson
 from observatory.public import ObservatoryPage
-from observatory.reports.models import Annex, Chapter, Edition, FinanceLine, Highlight, Report, Sending
-from observatory.returns.models import Collection, Return
+from observatory.reports.models import (
+    Annex,
+    Chapter,
+    Edition,
+    EditionDelivery,
+    FinanceLine,
+    Highlight,
+    Report,
+)
 from observatory.sentinels.models import Answer, Cycle, Difficulty, Sentinel
+from observatory.submissions.models import Collection, Submission
+from observatory.uploads.models import BoardAlias, Extract, FortnightTotal, MeetingCount, RejectedUpload
 
 __all__ = [
     "Alert", "Annex", "Answer", "BoardAlias", "Bulletin", "Chapter", "Collection", "Cycle", "Definition",
     "Difficulty", "Edition", "ExcludedPeriod", "Extract", "FinanceLine", "Forwarding", "Highlight",
     "Indicator",
     "IndicatorValue", "Lesson", "MeetingCount", "ObservatoryPage", "ObservatorySettings", "PracticeAudit",
-    "PracticeMeasure", "RefusedFile", "Report", "Return", "SeenTotal", "Sending", "Sentinel", "Target",
+    "PracticeMeasure", "RejectedUpload", "Report", "Submission", "FortnightTotal", "EditionDelivery",
+    "Sentinel", "Target",
 ]  # fmt: skip

@@ -3,8 +3,8 @@
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
-from observatory.models import Difficulty, RefusedFile, Sending
-from observatory.returns.services import SubmissionLink
+from observatory.models import Difficulty, EditionDelivery, RejectedUpload
+from observatory.submissions.services import SubmissionLink
 
 ARCHIVED = {
     "why": "Suivre l’activité des RCP et les difficultés des soins dans la région",
@@ -40,7 +40,7 @@ declare_account_table(
     texts=("name",),
 )
 declare_account_table(
-    "observatory.RefusedFile",
+    "observatory.RejectedUpload",
     "Fichiers de la personne qui ont été refusés",
     "sent_by",
     {"Le": "at", "Motif": "rule"},
@@ -137,17 +137,17 @@ def erase_from_submissions(rows, subject):
     for submission in addressed:
         SubmissionLink.revoke(submission)
     addressed.update(address="")
-    mentions.blank(rows, "cells", "comment", "objection")
+    mentions.blank(rows, "cells", "comment", "requested_corrections")
 
 
 declare_table(
-    "observatory.Return",
+    "observatory.Submission",
     "Données rendues par une structure : envoyées à la personne, relues par elle, ou qui la citent",
     **ARCHIVED,
     account=("decided_by",),
     handled=True,
     address=("address",),
-    texts=("cells", "comment", "objection"),
+    texts=("cells", "comment", "requested_corrections"),
     erase=erase_from_submissions,
     describe={"Structure": "organisation", "Année": "collection__year", "Texte": "comment"},
 )
@@ -184,7 +184,7 @@ declare_table(
     describe={"Nature": "kind", "Année": "year", "Arrêtée le": "frozen_on"},
 )
 declare_table(
-    "observatory.Sending",
+    "observatory.EditionDelivery",
     "Rapports envoyés à la personne, ou demandés par elle",
     **ARCHIVED | {"kept": "Un an pour une demande ; sinon, comme preuve de l’envoi"},
     address=("address",),
@@ -197,7 +197,9 @@ declare_retention(
     "Qui a demandé un rapport (le jour de la demande reste)",
     months=12,
     basis="Le temps de prouver la remise (RGPD, art. 5.1.e)",
-    due=lambda cutoff: Sending.objects.filter(to=Sending.To.REQUEST, asked_on__lt=cutoff).exclude(address=""),
+    due=lambda cutoff: EditionDelivery.objects.filter(
+        to=EditionDelivery.RecipientType.REQUEST, asked_on__lt=cutoff
+    ).exclude(address=""),
     purge=lambda rows: rows.update(address="", name=""),
 )
 declare_no_personal_data(
@@ -214,7 +216,7 @@ declare_retention(
     "Traces des fichiers de comptes refusés",
     months=12,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    due=lambda cutoff: RefusedFile.objects.filter(at__lt=cutoff),
+    due=lambda cutoff: RejectedUpload.objects.filter(at__lt=cutoff),
 )
 declare_retention(
     "observatory.difficulties",

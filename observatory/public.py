@@ -51,7 +51,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         """Return the URL of the observatory page, or None if it is not public."""
         return get_public_page_url(cls)
 
-    def below(self, request: HttpRequest, template: str, title: str, context: dict) -> HttpResponse:
+    def render_subpage(self, request: HttpRequest, template: str, title: str, context: dict) -> HttpResponse:
         """Render a sub-route of the page with its own title and breadcrumb."""
         context |= {"title": title, "breadcrumbs": [*self.breadcrumbs(request), (title, request.path)]}
         return self.render(request, template=f"observatory/{template}.html", context_overrides=context)
@@ -77,7 +77,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("bulletins/", name="bulletins")
     def bulletins(self, request):
         page = paginate(Bulletin.objects.defer("figures"), request.GET.get("page"), PER_PAGE)
-        return self.below(request, "bulletins", "Tous les bulletins", {"page_obj": page})
+        return self.render_subpage(request, "bulletins", "Tous les bulletins", {"page_obj": page})
 
     @path("bulletins/<int:pk>/", name="bulletin")
     def bulletin(self, request, pk):
@@ -88,7 +88,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             "editions": (),
             "next_on": None,
         }
-        return self.below(
+        return self.render_subpage(
             request,
             "bulletin",
             str(bulletin),
@@ -120,7 +120,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
             raise Http404
         totals = {row["fortnight"]: row["cases"] for row in bulletin.figures["rows"]}
         context = {"bulletin": bulletin, "curves": charts.build_history_chart(totals, "Dossiers")}
-        return self.below(
+        return self.render_subpage(
             request,
             "history",
             "L’activité depuis le début",
@@ -130,24 +130,28 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
     @path("methode/", name="method")
     def method(self, request):
         context = {"rules": ObservatorySettings.current(), "excluded": ExcludedPeriod.with_lockdown()}
-        return self.below(request, "method", "Comment ces chiffres sont faits", context)
+        return self.render_subpage(request, "method", "Comment ces chiffres sont faits", context)
 
     @path("sentinelles/", name="syntheses")
     def syntheses(self, request):
         page = paginate(Cycle.objects.published(), request.GET.get("page"), PER_PAGE)
-        return self.below(request, "syntheses", "Ce que disent les sentinelles", {"page_obj": page})
+        return self.render_subpage(request, "syntheses", "Ce que disent les sentinelles", {"page_obj": page})
 
     @path("sentinelles/<int:pk>/", name="synthesis")
     def synthesis(self, request, pk):
         cycle = get_object_or_404(Cycle.objects.published(), pk=pk)
-        return self.below(request, "synthesis", f"Sentinelles : {str(cycle).lower()}", {"cycle": cycle})
+        return self.render_subpage(
+            request, "synthesis", f"Sentinelles : {str(cycle).lower()}", {"cycle": cycle}
+        )
 
     @path("rapports/", name="editions")
     def editions(self, request):
         page = paginate(
             Edition.objects.published().with_superseded().defer("content"), request.GET.get("page"), PER_PAGE
         )
-        return self.below(request, "editions", "Rapports d’activité et tableaux de bord", {"page_obj": page})
+        return self.render_subpage(
+            request, "editions", "Rapports d’activité et tableaux de bord", {"page_obj": page}
+        )
 
     @path("rapports/<int:pk>/", name="edition")
     def edition(self, request, pk):
@@ -156,13 +160,13 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         context = {
             "edition": edition,
             "content": edition.content,
-            "later": edition.later().published().defer("content").first(),
+            "later": edition.get_later_editions().published().defer("content").first(),
             "annexes": [
                 (annex["title"], f"annexe-{number}")
                 for number, annex in enumerate(edition.content["annexes"], start=1)
             ],
         }
-        return self.below(request, "edition", str(edition), context)
+        return self.render_subpage(request, "edition", str(edition), context)
 
     @path("rapports/<int:pk>/<slug:what>/", name="edition_file")
     def edition_file(self, request, pk, what):

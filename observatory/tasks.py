@@ -6,8 +6,8 @@ from observatory.activity import services
 from observatory.indicators.services import snapshot_year_end_values
 from observatory.models import Extract, Lesson, Sentinel
 from observatory.reports import services as reports_services
-from observatory.returns import services as returns_services
 from observatory.sentinels.services import run_survey_schedule
+from observatory.submissions import services as returns_services
 
 
 @periodic("observatory.activity", label="Juger et publier l’activité des RCP", cron="0 */6 * * *")
@@ -29,7 +29,7 @@ def send_lesson_reminders() -> None:
     send_overdue_reminders(Lesson.objects.all())
 
 
-periodic("observatory.returns", label="Rappeler les données à rendre", cron="0 8,14 * * *")(
+periodic("observatory.submissions", label="Rappeler les données à rendre", cron="0 8,14 * * *")(
     returns_services.send_reminders
 )
 periodic("observatory.chapters", label="Rappeler les chapitres à écrire", cron="0 8 * * *")(
@@ -38,7 +38,7 @@ periodic("observatory.chapters", label="Rappeler les chapitres à écrire", cron
 periodic("observatory.editions", label="Comparer les éditions aux chiffres du jour", cron="0 8 * * *")(
     reports_services.update_changed_figure_counts
 )
-periodic("observatory.sendings", label="Noter les rapports remis", cron="0 * * * *")(
+periodic("observatory.edition_deliveries", label="Noter les rapports remis", cron="0 * * * *")(
     reports_services.update_edition_deliveries
 )
 periodic("observatory.year_end", label="Garder les chiffres de fin d’année", cron="10 0 * * *")(

@@ -3,10 +3,10 @@
 from django import forms
 from django.core.exceptions import ValidationError
 
-from observatory.deposits.rules.identifiers import find_patient_identifier
+from observatory.uploads.rules.identifiers import find_patient_identifier
 
 
-def without_patient(text: str) -> None:
+def validate_no_patient_data(text: str) -> None:
     """Raise ValidationError if a text seems to identify a patient."""
     if hint := find_patient_identifier(text):
         raise ValidationError(
@@ -20,5 +20,5 @@ def make_patient_free_text_field(label: str, max_length: int, rows: int = 4, **o
     """Return a textarea form field that rejects text that seems to identify a patient."""
     widget = forms.Textarea({"rows": rows})
     return forms.CharField(
-        label=label, max_length=max_length, widget=widget, validators=[without_patient], **options
+        label=label, max_length=max_length, widget=widget, validators=[validate_no_patient_data], **options
     )

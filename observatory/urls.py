@@ -4,14 +4,14 @@ from django.urls import include, path
 
 from observatory.espace import DataAndReportsView
 from observatory.reports.public_views import MemberSummaryView, ReportRequestSentView, ReportRequestView
-from observatory.returns.views import SubmissionLinkView
+from observatory.submissions.views import SubmissionLinkView
 
 urlpatterns = [
-    path("espace/activite/", include("observatory.deposits.espace")),
+    path("espace/activite/", include("observatory.uploads.espace")),
     path("espace/rapports/", DataAndReportsView.as_view(), name="espace_reports"),
     path("sentinelle/", include("observatory.sentinels.link_views")),
-    path("donnees-a-rendre/<str:token>/", SubmissionLinkView.as_view(), name="return_page"),
-    path("votre-annee/<str:token>/", MemberSummaryView.as_view(), name="own_page"),
+    path("donnees-a-rendre/<str:token>/", SubmissionLinkView.as_view(), name="submission_form"),
+    path("votre-annee/<str:token>/", MemberSummaryView.as_view(), name="member_summary"),
     path("demander-le-rapport/<int:pk>/", ReportRequestView.as_view(), name="report_request"),
     path("demander-le-rapport/<int:pk>/merci/", ReportRequestSentView.as_view(), name="report_request_sent"),
 ]

@@ -7,14 +7,14 @@ from cms.backoffice.menu import PermissionMenuItem
 from observatory import dashboard as dashboard
 from observatory.activity.backoffice import ActivityDashboardView, alerts, excluded_periods
 from observatory.audits.backoffice import audits
-from observatory.deposits.backoffice import extracts
 from observatory.indicators.backoffice.views import indicators
 from observatory.lessons.backoffice import lessons
 from observatory.reports.backoffice.editions import edition_viewset
 from observatory.reports.backoffice.reports import report_viewset
-from observatory.returns.backoffice import collection_viewset
 from observatory.sentinels.backoffice.cycles import cycle_screens, difficulties
 from observatory.sentinels.backoffice.sentinels import sentinel_viewset
+from observatory.submissions.backoffice import collection_viewset
+from observatory.uploads.backoffice import extracts
 
 
 class ObservatoryGroup(ModelViewSetGroup):

@@ -5,14 +5,14 @@ from datetime import date
 from dateutil.relativedelta import relativedelta
 
 
-def get_term_end(last_on: date | None, tacit: bool, on: date) -> date | None:
+def get_term_end(last_on: date | None, renews_tacitly: bool, on: date) -> date | None:
     """Return the last day of the term that is running on a date, or None for an open-ended agreement.
 
     Args:
         last_on: The last day of the first term.
-        tacit: Whether the agreement renews automatically, one year at a time.
+        renews_tacitly: Whether the agreement renews automatically, one year at a time.
     """
-    if last_on is None or not tacit:
+    if last_on is None or not renews_tacitly:
         return last_on
     years = max(on.year - last_on.year, 0)
     end = last_on + relativedelta(years=years)

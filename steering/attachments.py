@@ -8,14 +8,14 @@ from cms.storage.private_storage import private_storage
 from steering.fields import optional_foreign_key
 
 
-class Paper(models.Model):
+class Attachment(models.Model):
     """A file attached to an agreement, a project or a call for projects."""
 
-    SAME = ("title",)
+    UNIQUE_FIELDS = ("title",)
 
-    agreement = optional_foreign_key("steering.Agreement", "convention", models.CASCADE, "papers")
-    project = optional_foreign_key("steering.Project", "projet", models.CASCADE, "papers")
-    call = optional_foreign_key("steering.Call", "appel à projets", models.CASCADE, "papers")
+    agreement = optional_foreign_key("steering.Agreement", "convention", models.CASCADE, "attachments")
+    project = optional_foreign_key("steering.Project", "projet", models.CASCADE, "attachments")
+    call = optional_foreign_key("steering.Call", "appel à projets", models.CASCADE, "attachments")
     title = models.CharField("titre", max_length=160)
     file = models.FileField(
         "fichier", storage=private_storage, upload_to="pilotage", help_text="Rien sur un patient."
@@ -32,7 +32,7 @@ class Paper(models.Model):
         constraints = [
             models.CheckConstraint(
                 condition=Q(agreement__isnull=False) | Q(project__isnull=False) | Q(call__isnull=False),
-                name="paper_belongs_to_a_record",
+                name="attachment_belongs_to_a_record",
             )
         ]
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 from cms.backoffice import dashboard
 from cms.backoffice.dashboard import MAX_PANEL_LINES, build_panel
 from cms.core.dated import today
-from steering.models import Agreement, Call, Routine, Step
+from steering.models import Agreement, Call, PublicationSchedule, Step
 
 
 @dashboard.register(permission="steering.change_agreement")
@@ -33,6 +33,10 @@ def overdue_steps_panel(user):
     )
 
 
-@dashboard.register(permission="steering.change_routine")
+@dashboard.register(permission="steering.change_publicationschedule")
 def due_publications_panel(user):
-    return build_panel("À publier", Routine.objects.filter(owner=user).due(), reverse("routine:index"))
+    return build_panel(
+        "À publier",
+        PublicationSchedule.objects.filter(owner=user).due(),
+        reverse("publicationschedule:index"),
+    )

@@ -7,12 +7,14 @@ from typing import Any
 from django.core.validators import MinValueValidator
 from django.db import models
 
-from observatory.texts import without_patient
+from observatory.texts import validate_no_patient_data
 
 
 def long_text_field(name: str, **options: Any) -> models.TextField:
     """Return a text field, optional by default, that rejects patient data."""
-    return models.TextField(name, max_length=3000, validators=[without_patient], **{"blank": True} | options)
+    return models.TextField(
+        name, max_length=3000, validators=[validate_no_patient_data], **{"blank": True} | options
+    )
 
 
 def amount_field(name: str, **options: Any) -> models.DecimalField:

@@ -4,8 +4,8 @@ from cms.site.page_cache.sql_statements import register_ignored_tables
 
 register_ignored_tables(
     "steering_disclosure",
-    "steering_reading",
-    "steering_readinground",
-    "steering_routine",
+    "steering_acknowledgement",
+    "steering_acknowledgementround",
+    "steering_publicationschedule",
     "steering_watchitem",
 )

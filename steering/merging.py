@@ -9,7 +9,7 @@ registry.register_relations(
     Relation("steering.Project", "lead", singular="projet mené", plural="projets menés"),
     Relation("steering.Step", "responsible", singular="étape de projet", plural="étapes de projets"),
     Relation("steering.Participant", "person", singular="suivi partagé", plural="suivis partagés"),
-    Relation("steering.Reading", "person", singular="texte à lire", plural="textes à lire"),
+    Relation("steering.Acknowledgement", "person", singular="texte à lire", plural="textes à lire"),
 )
 registry.register_relations(
     "organisations.Organisation",

@@ -14,8 +14,8 @@ def grant_model_permissions(
 VERBS_WITHOUT_DELETE = ("add", "change", "view")
 
 grant_model_permissions(Role.GOVERNANCE_SECRETARY, "agreement", "project", "call")
-grant_model_permissions(Role.GOVERNANCE_SECRETARY, "readinground", verbs=VERBS_WITHOUT_DELETE)
+grant_model_permissions(Role.GOVERNANCE_SECRETARY, "acknowledgementround", verbs=VERBS_WITHOUT_DELETE)
 grant_model_permissions(Role.OBSERVATORY_MANAGER, "project", "disclosure", verbs=VERBS_WITHOUT_DELETE)
 for role in (Role.COMMUNICATION_OFFICER, Role.EDITOR_IN_CHIEF, Role.NEWSLETTER_MANAGER):
-    grant_model_permissions(role, "routine", "watchitem")
-grant_model_permissions(Role.OBSERVATORY_MANAGER, "routine")
+    grant_model_permissions(role, "publicationschedule", "watchitem")
+grant_model_permissions(Role.OBSERVATORY_MANAGER, "publicationschedule")

@@ -2,9 +2,9 @@
 
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
-from steering.models import Paper
+from steering.models import Attachment
 
-connect_file_cleanup(Paper)
+connect_file_cleanup(Attachment)
 
 ARCHIVED = {
     "why": "Suivre les conventions et les projets du réseau",
@@ -48,11 +48,11 @@ declare_table(
     "steering.Partner",
     "Rôles de partenaires qui citent la personne",
     **ARCHIVED,
-    texts=("brings",),
-    describe={"Projet": "project__title", "Rôle": "brings"},
+    texts=("contribution",),
+    describe={"Projet": "project__title", "Rôle": "contribution"},
 )
 declare_table(
-    "steering.Paper",
+    "steering.Attachment",
     "Pièces dont le titre cite la personne",
     **ARCHIVED,
     texts=("title",),
@@ -62,8 +62,8 @@ declare_table(
     "steering.Disclosure",
     "Transmissions de données qui citent la personne",
     **ARCHIVED | {"why": "Savoir quelles données ont quitté le réseau"},
-    texts=("recipient", "what", "purpose", "basis"),
-    describe={"Le": "on", "À qui": "recipient", "Quelles données": "what"},
+    texts=("recipient", "data_description", "purpose", "basis"),
+    describe={"Le": "on", "À qui": "recipient", "Quelles données": "data_description"},
 )
 declare_table(
     "steering.Participant",
@@ -75,7 +75,7 @@ declare_table(
     describe={"Suivi": "project__title", "Depuis le": "start_on", "Jusqu’au": "last_on"},
 )
 declare_table(
-    "steering.Reading",
+    "steering.Acknowledgement",
     "Textes que la personne a dû lire",
     why="Prouver que les procédures sont connues de qui doit les suivre",
     **DELETED_WITH_PERSON,
@@ -86,6 +86,6 @@ declare_table(
 declare_no_personal_data(
     "steering",
     Call="a call, amounts and dates; only names who in the staff follows it",
-    Routine="a rhythm; only names who in the staff keeps it",
+    PublicationSchedule="a schedule; only names the staff member who owns it",
     WatchItem="what others published",
 )

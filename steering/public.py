@@ -10,7 +10,7 @@ from cms.core.dated import today
 from cms.core.french import euros
 from cms.site.pages.models.base import IntroducedPage
 from steering.agreements.models import Agreement
-from steering.attachments import Paper
+from steering.attachments import Attachment
 from steering.projects.models import Phase, Project
 
 
@@ -30,10 +30,10 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
     @path("", name="list")
     def projects(self, request):
         projects = Project.objects.filter(public=True).with_progress().order_by("-pk")
-        linked = Agreement.objects.in_force().filter(public=True, kind__in=Agreement.SHOWN)
+        linked = Agreement.objects.in_force().filter(public=True, kind__in=Agreement.PUBLIC_KINDS)
         context = {
-            "running": [project for project in projects if project.phase not in Phase.OVER],
-            "over": [project for project in projects if project.phase in Phase.OVER],
+            "running": [project for project in projects if project.phase not in Phase.FINAL_PHASES],
+            "over": [project for project in projects if project.phase in Phase.FINAL_PHASES],
             "linked": linked.order_by("title"),
         }
         return self.render(request, context_overrides=context)
@@ -50,7 +50,7 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
             "project": project,
             "partners": project.partners.select_related("organisation"),
             "funding": [(funder, euros(amount)) for _, funder, amount in project.funding()],
-            "papers": project.papers.filter(public=True),
+            "attachments": project.attachments.filter(public=True),
             "doctors": doctors.filter(person__gone_on=None).count()
             if project.kind == Project.Kind.FOLLOW_UP
             else 0,
@@ -58,7 +58,7 @@ class ProjectsPage(RoutablePageMixin, IntroducedPage):
         }
         return self.render(request, template="steering/project.html", context_overrides=context)
 
-    @path("pieces/<int:pk>/", name="paper")
-    def paper(self, request, pk):
-        paper = get_object_or_404(Paper, pk=pk, public=True, project__public=True)
-        return document_response(paper.file, paper.title)
+    @path("pieces/<int:pk>/", name="attachment")
+    def attachment(self, request, pk):
+        attachment = get_object_or_404(Attachment, pk=pk, public=True, project__public=True)
+        return document_response(attachment.file, attachment.title)

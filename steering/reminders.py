@@ -15,7 +15,7 @@ def send_reminder_email(
     *,
     key: str,
     path: str = "",
-    act: str = "Ouvrir la fiche",
+    button_label: str = "Ouvrir la fiche",
     **options: Any,
 ) -> None:
     """Queue a reminder e-mail, at most once per key and address.
@@ -23,10 +23,10 @@ def send_reminder_email(
     Args:
         sentence: The body of the e-mail.
         path: The URL path that the e-mail links to.
-        act: The label of that link.
+        button_label: The label of that link.
         **options: Passed to the outbox, such as `recipient` or `reply_to`.
     """
-    context = {"subject": subject, "sentence": sentence, "path": path, "act": act}
+    context = {"subject": subject, "sentence": sentence, "path": path, "button_label": button_label}
     key = f"steering.{key}:{to.lower()}"
     queue_email(
         kind="steering.reminder", to=to, template="steering/reminder", context=context, key=key, **options

@@ -11,14 +11,14 @@ from django.db.models import Model
 from cms.backoffice.changes import format_child_row
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from steering.models import Paper, Participant, Partner, Phase, Step
+from steering.models import Attachment, Participant, Partner, Phase, Step
 
 if TYPE_CHECKING:
     from association.people.models import User
 
 
 ModelT = TypeVar("ModelT", bound=Model)
-ChildRow = Paper | Participant | Partner | Phase | Step
+ChildRow = Attachment | Participant | Partner | Phase | Step
 
 
 def lock_record(record: ModelT) -> ModelT:
@@ -35,16 +35,20 @@ def save_child_row(*, record: Model, line: ChildRow, user: User | None = None) -
     """Save a child row and add the change to its parent record's audit log. A replaced file is deleted.
 
     Raises:
-        BusinessRuleError: Another row has the same values in the fields that the model lists in `SAME`, as
-            happens when a form is submitted twice.
+        BusinessRuleError: Another row has the same values in the fields that the model lists in
+            `UNIQUE_FIELDS`, as happens when a form is submitted twice.
     """
     lock_record(record)
     lines = type(line).objects.filter(**{str(record._meta.model_name): record})
-    if lines.exclude(pk=line.pk).filter(**{name: getattr(line, name) for name in line.SAME}).exists():
+    if (
+        lines.exclude(pk=line.pk)
+        .filter(**{name: getattr(line, name) for name in line.UNIQUE_FIELDS})
+        .exists()
+    ):
         raise BusinessRuleError(f"« {line} » y figure déjà.")
     before = lines.filter(pk=line.pk).first()
     line.save()
-    if isinstance(before, Paper) and isinstance(line, Paper) and before.file.name != line.file.name:
+    if isinstance(before, Attachment) and isinstance(line, Attachment) and before.file.name != line.file.name:
         transaction.on_commit(partial(before.file.storage.delete, cast(str, before.file.name)))
     changes = {str(line._meta.verbose_name): [_describe_row(before), _describe_row(line)]}
     audit.record(record, "steering.write_line", user=user, changes=changes)

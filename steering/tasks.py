@@ -2,11 +2,11 @@
 
 from association.people.services.follow_up_tasks import send_overdue_reminders
 from cms.ops.jobs.registry import periodic
+from steering.acknowledgements.services import send_acknowledgement_reminders
 from steering.agreements.services import send_agreement_renewal_reminders
+from steering.editorial_calendar.services import send_publication_reminders
 from steering.models import Step
 from steering.projects.services import send_call_deadline_reminders
-from steering.readings.services import send_reading_reminders
-from steering.regularity.services import send_publication_reminders
 
 
 @periodic(
@@ -18,5 +18,5 @@ def remind():
     send_agreement_renewal_reminders()
     send_call_deadline_reminders()
     send_overdue_reminders(Step.objects.prefetch_related("project__lead__emails"))
-    send_reading_reminders()
+    send_acknowledgement_reminders()
     send_publication_reminders()

@@ -2,6 +2,6 @@
 
 from django.urls import path
 
-from steering.readings.views import ReadingLinkView
+from steering.acknowledgements.views import AcknowledgementLinkView
 
-urlpatterns = [path("lecture/<str:token>/", ReadingLinkView.as_view(), name="reading")]
+urlpatterns = [path("lecture/<str:token>/", AcknowledgementLinkView.as_view(), name="reading")]

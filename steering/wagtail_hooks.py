@@ -4,12 +4,12 @@ from wagtail import hooks
 from wagtail.admin.viewsets.model import ModelViewSetGroup
 
 from steering import dashboard as dashboard
+from steering.acknowledgements.backoffice import acknowledgement_round_viewset
 from steering.agreements.backoffice import agreement_viewset
 from steering.disclosures.backoffice import disclosure_viewset
+from steering.editorial_calendar import yearly_counts as yearly_counts
+from steering.editorial_calendar.backoffice import schedules, watch
 from steering.projects.backoffice import calls, projects
-from steering.readings.backoffice import reading_round_viewset
-from steering.regularity import yearly_counts as yearly_counts
-from steering.regularity.backoffice import routines, watch
 
 
 class SteeringGroup(ModelViewSetGroup):
@@ -17,7 +17,15 @@ class SteeringGroup(ModelViewSetGroup):
     menu_name = "steering"
     menu_icon = "tasks"
     menu_order = 269
-    items = (agreement_viewset, projects, calls, reading_round_viewset, disclosure_viewset, routines, watch)
+    items = (
+        agreement_viewset,
+        projects,
+        calls,
+        acknowledgement_round_viewset,
+        disclosure_viewset,
+        schedules,
+        watch,
+    )
 
 
 @hooks.register("register_admin_viewset")

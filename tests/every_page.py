@@ -238,7 +238,7 @@ def guidelines(site):
         criteria=[], authors=[making.author(ago=200)],
     )  # fmt: skip
     withdrawn = making.published(site, title="Autre texte")
-    making.publication.withdraw(standing=withdrawn, reason=LONG)
+    making.publication.withdraw(lifecycle=withdrawn, reason=LONG)
     index, page = making.index(site), Page.objects.get(pk=current.page_id)
     urls = [page.url, f"{page.url}versions/1/", overdue_guideline.page.url, withdrawn.page.url]
     return [index.url, f"{index.url}?q=introuvable", *urls]

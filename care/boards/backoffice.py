@@ -14,7 +14,7 @@ from care.boards.forms import BoardForm
 from care.boards.services import reviews
 from care.boards.session_forms import SESSION_FORMS, RestoreSessionsForm
 from care.entries.backoffice.entries import EntryDetailView, EntryFilterSet, EntryViewSet
-from care.entries.forms import CONTACTS, SUSPENSION
+from care.entries.forms import CONTACTS, SUSPENSION_FIELDS
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.entries.status import get_entry_status
 from care.models import BoardCode, BoardSession, CentreAttachment, TumorBoard, YearlyReview
@@ -32,7 +32,7 @@ MAX_UNFOLDED_SESSIONS = 8
 
 
 class StaffBoardForm(BoardForm):
-    def offer_records(self) -> None:
+    def set_field_choices(self) -> None:
         """Let staff choose among all organisations and people."""
         self.fields["organisation"].widget = organisation_chooser.widget_class()
         self.fields["coordinator"].widget = person_chooser.widget_class()
@@ -87,10 +87,14 @@ class BoardDetailView(EntryDetailView):
     def get_directory_sections(self):
         board = self.object
         sessions = board.sessions.filter(starts_at__gt=timezone.now()).select_related(
-            "taken_by__organisation"
+            "substitute_board__organisation"
         )
         rows = [
-            [str(record), record.remark, link_to_record(record.taken_by) if record.taken_by else ""]
+            [
+                str(record),
+                record.status_note,
+                link_to_record(record.substitute_board) if record.substitute_board else "",
+            ]
             for record in sessions
         ]
         headings = ["Séance", "Remarque", "Relais"]
@@ -98,7 +102,7 @@ class BoardDetailView(EntryDetailView):
             [
                 link_to_record(record, str(record.year)),
                 record.get_quorum_met_display(),
-                record.get_rhythm_kept_display(),
+                record.get_schedule_followed_display(),
             ]
             for record in board.reviews.all()
         ]
@@ -130,8 +134,8 @@ class BoardViewSet(EntryViewSet):
     list_display = [
         "title",
         Column("organisation", label="Établissement", sort_key="organisation__search_text"),
-        Column("rhythm", label="Rythme"),
-        Column("standing", label="État", accessor=get_entry_status),
+        Column("schedule", label="Rythme"),
+        Column("status", label="État", accessor=get_entry_status),
         AbsoluteDateColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
     ]
     export = [
@@ -141,9 +145,9 @@ class BoardViewSet(EntryViewSet):
         ("3C", "centre"),
         ("Type", "get_kind_display"),
         ("Code officiel", "code"),
-        ("Rythme", "rhythm"),
+        ("Rythme", "schedule"),
         ("Modalité", "get_modality_display"),
-        ("Quorum", "quorum_in_words"),
+        ("Quorum", "quorum_display"),
         ("DCC", "uses_dcc"),
         ("État", get_entry_status),
         ("Modifiée le", "changed_on"),
@@ -166,13 +170,22 @@ class BoardViewSet(EntryViewSet):
         ),
         (
             "Quand et comment",
-            ["rhythm", "modality", "place", "cutoff_hours", "access", "papers", "cost", *SUSPENSION[1]],
+            [
+                "schedule",
+                "modality",
+                "place",
+                "cutoff_hours",
+                "access",
+                "required_documents",
+                "cost",
+                *SUSPENSION_FIELDS[1],
+            ],
         ),
         ("Contacts", ["coordinator", "secretariat", *CONTACTS]),
         (
             "Qualité",
             [
-                ("Quorum", lambda board: board.quorum_in_words),
+                ("Quorum", lambda board: board.quorum_display),
                 "charter_version",
                 "charter_signed_on",
                 "uses_dcc",
@@ -183,10 +196,10 @@ class BoardViewSet(EntryViewSet):
     transitions = (*EntryViewSet.transitions, *SESSION_ACTION_VIEWS)
 
     def get_queryset(self, request):
-        by_hand = BoardSession.objects.filter(
-            board=OuterRef("pk"), by_hand=True, starts_at__gt=timezone.now()
+        is_manual = BoardSession.objects.filter(
+            board=OuterRef("pk"), is_manual=True, starts_at__gt=timezone.now()
         )
-        return super().get_queryset(request).annotate(has_exceptions=Exists(by_hand))
+        return super().get_queryset(request).annotate(has_exceptions=Exists(is_manual))
 
 
 class BoardCodeViewSet(VocabularyViewSet):
@@ -226,19 +239,19 @@ class YearlyReviewViewSet(RecordViewSet):
     add_view_class = RequestReviewsView
     edit_enabled = False
     form_fields = ()
-    list_filter = ("year", "quorum_met", "rhythm_kept")
+    list_filter = ("year", "quorum_met", "schedule_followed")
     search_fields = ("board__title", "board__organisation__search_text")
     select_related = ("board__organisation",)
     list_display = [
         "__str__",
         Column("get_quorum_met_display", label="Quorum atteint"),
-        Column("get_rhythm_kept_display", label="Séances tenues"),
+        Column("get_schedule_followed_display", label="Séances tenues"),
     ]
     export = [
         ("RCP", "board"),
         ("Année", "year"),
         ("Quorum atteint", "get_quorum_met_display"),
-        ("Séances tenues", "get_rhythm_kept_display"),
+        ("Séances tenues", "get_schedule_followed_display"),
         ("Référentiels suivis", "guidelines"),
         ("Difficultés", "difficulties"),
         ("Répondu le", "answered_on"),
@@ -249,7 +262,7 @@ class YearlyReviewViewSet(RecordViewSet):
             [
                 "board",
                 "quorum_met",
-                "rhythm_kept",
+                "schedule_followed",
                 "guidelines",
                 "difficulties",
                 "answered_on",

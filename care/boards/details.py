@@ -35,10 +35,10 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[st
         "" if board.modality == board.Modality.REMOTE else ", ".join(board.organisation.address_lines)
     )
     details = [
-        ("Rythme", capfirst(board.rhythm), ""),
+        ("Rythme", capfirst(board.schedule), ""),
         ("Où", "\n".join(filter(None, (board.get_modality_display(), board.place, postal_address))), ""),
         ("Inscription", "\n".join(filter(None, (format_cutoff(board.cutoff_hours), board.access))), ""),
-        ("Pièces à joindre", board.papers, ""),
+        ("Pièces à joindre", board.required_documents, ""),
         ("Coût", board.cost, ""),
         ("Secrétariat", board.secretariat, ""),
         ("Téléphone", board.phone, "phone"),
@@ -47,7 +47,7 @@ def get_board_details(board: TumorBoard, *, professional: bool) -> list[tuple[st
         ("E-mail des professionnels", board.professional_email if professional else "", "email"),
         ("Coordination", coordinator.formal_name if coordinator else "", ""),
         ("Localisations", ", ".join(map(str, board.sites.all())), ""),
-        ("Quorum", capfirst(board.quorum_in_words), ""),
+        ("Quorum", capfirst(board.quorum_display), ""),
         ("Dossier communicant (DCC)", "Oui" if board.uses_dcc else "Non", ""),
         ("Charte", f"Signée le {french_date(signed)}{version}" if signed else "", ""),
         ("Code officiel", str(board.code or ""), ""),

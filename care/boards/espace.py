@@ -15,7 +15,7 @@ from association.people.espace.pages import PersonalAreaMixin
 from care.boards.details import get_board_details
 from care.boards.forms import BoardForm, ReviewForm, get_allowed_organisers
 from care.boards.models import TumorBoard
-from care.boards.rules.schedule import suggest_fortnightly_rhythm
+from care.boards.rules.schedule import suggest_fortnightly_schedule
 from care.boards.services import reviews
 from care.boards.session_forms import SESSION_FORMS
 from care.entries.rules import REMIND_AFTER_MONTHS
@@ -36,13 +36,13 @@ class MyBoardsView(PersonalAreaMixin, TemplateView):
     def get_context_data(self, **kwargs):
         managed = TumorBoard.objects.visible_to(self.request.user)
         boards = managed.with_last_confirmation().select_related("organisation").prefetch_related("changes")
-        settled = list(managed.settled().values_list("pk", flat=True))
+        settled = list(managed.confirmable().values_list("pk", flat=True))
         due = {board.pk for board in get_unconfirmed_entries(managed, REMIND_AFTER_MONTHS)}
         unreviewed = set(reviews.filter_unreviewed(managed).values_list("pk", flat=True))
         rows = [
             {
                 "board": board,
-                "standing": get_entry_status(board),
+                "status": get_entry_status(board),
                 "refused": any(change.reason for change in open_changes(board)),
                 "unreviewed": board.pk in unreviewed,
                 "due": board.pk in due,
@@ -62,8 +62,8 @@ class ConfirmBoardsView(PersonalAreaMixin, View):
 
     def post(self, request):
         shown = [parse_pk(text) or 0 for text in request.POST.getlist("rcp")]
-        boards = list(TumorBoard.objects.visible_to(request.user).settled().filter(pk__in=shown))
-        confirm_entries(entries=boards, way=EntryConfirmation.Way.SPACE, user=request.user)
+        boards = list(TumorBoard.objects.visible_to(request.user).confirmable().filter(pk__in=shown))
+        confirm_entries(entries=boards, method=EntryConfirmation.Method.ESPACE, user=request.user)
         if boards:
             messages.success(
                 request, "Merci, c’est confirmé. Le site montrera cette date d’ici un quart d’heure."
@@ -80,9 +80,9 @@ class ManagedBoardPage(PersonalAreaMixin):
         return get_object_or_404(managed, id=self.kwargs["pk"])
 
     @cached_property
-    def fortnightly_rhythm(self) -> str:
+    def fortnightly_schedule(self) -> str:
         """The schedule to suggest around week 53, or "" if there is none or it was already requested."""
-        return suggest_fortnightly_rhythm(get_requested_values(self.board)["rhythm"], today())
+        return suggest_fortnightly_schedule(get_requested_values(self.board)["schedule"], today())
 
     def get_success_url(self):
         return reverse("espace_board", args=[self.board.pk])
@@ -94,7 +94,7 @@ class MyBoardView(ManagedBoardPage, TemplateView):
     def get_context_data(self, **kwargs):
         board = self.board
         sessions = board.sessions.filter(starts_at__gt=timezone.now()).select_related(
-            "taken_by__organisation"
+            "substitute_board__organisation"
         )
         actions = {"Déplacer": "deplacer", "Annuler": "annuler", "Rétablir": "retablir"}
         rows = [
@@ -103,7 +103,7 @@ class MyBoardView(ManagedBoardPage, TemplateView):
                 [
                     (_get_action_label(label, session), slug)
                     for label, slug in actions.items()
-                    if SESSION_FORMS[slug].suits(session)
+                    if SESSION_FORMS[slug].is_available_for(session)
                 ],
             )
             for session in ([] if board.is_closed else sessions)
@@ -117,10 +117,10 @@ class MyBoardView(ManagedBoardPage, TemplateView):
             "board": board,
             "notice": " ".join(get_unpublished_reasons(board)),
             "changes": open_changes(board),
-            "fortnightly_rhythm": self.fortnightly_rhythm,
+            "fortnightly_schedule": self.fortnightly_schedule,
             "facts": get_board_details(board, professional=True),
             "months": [
-                (capfirst(month), month_rows, sum(bool(session.remark) for session, _ in month_rows))
+                (capfirst(month), month_rows, sum(bool(session.status_note) for session, _ in month_rows))
                 for month, month_rows in months
             ],
             "year": reviews.reviewed_year(),
@@ -171,14 +171,14 @@ class ChangeBoardView(ManagedBoardPage, ServiceFormView):
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
-        if self.board and self.request.GET.get("rythme") == "14-jours" and self.fortnightly_rhythm:
-            form.initial["rhythm"] = self.fortnightly_rhythm
+        if self.board and self.request.GET.get("rythme") == "14-jours" and self.fortnightly_schedule:
+            form.initial["schedule"] = self.fortnightly_schedule
         return form
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
             "board": self.board,
-            "strict": DirectorySettings.is_strict(),
+            "requires_authority_approval": DirectorySettings.is_strict(),
         }
 
     def perform(self, form: BoardForm) -> str:

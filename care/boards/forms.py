@@ -10,7 +10,7 @@ from association.organisations.models import Organisation, TumourSite
 from association.people.models import Affiliation, Person, User
 from care.boards.querysets import get_managed_organisation_ids
 from care.boards.rules.quorum import PRESENT, WRITTEN, Specialty
-from care.entries.forms import CONTACTS, SUSPENSION, EntryForm
+from care.entries.forms import CONTACTS, SUSPENSION_FIELDS, EntryForm
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from care.facilities.centres import get_centre_id
 from care.models import BoardCode, CentreAttachment, TumorBoard, YearlyReview
@@ -56,18 +56,18 @@ class BoardForm(EntryForm):
             "Nom, établissements, type et localisations",
             ("title", "organisation", "centre", "co_organisers", "kind", "recourse_until", "code", "sites"),
         ),
-        ("Quand et où", ("rhythm", "modality", "place")),
-        ("Présenter un dossier", ("cutoff_hours", "access", "papers", "cost", "uses_dcc")),
+        ("Quand et où", ("schedule", "modality", "place")),
+        ("Présenter un dossier", ("cutoff_hours", "access", "required_documents", "cost", "uses_dcc")),
         ("Contacts", ("secretariat", *CONTACTS, "coordinator")),
         ("Quorum", tuple(f"quorum_{specialty}" for specialty in Specialty.values)),
         ("Charte", ("charter_version", "charter_signed_on")),
-        SUSPENSION,
+        SUSPENSION_FIELDS,
         ("Fermeture", ("closed_on",)),
         ("Pour l’équipe du réseau", ("notes",)),
     )
 
     #: The fieldsets that are expanded when an existing board is edited.
-    often_changed = ("Quand et où", "Contacts")
+    frequently_changed_fields = ("Quand et où", "Contacts")
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
@@ -75,22 +75,22 @@ class BoardForm(EntryForm):
             self.fields[f"quorum_{specialty}"] = forms.ChoiceField(
                 label=capfirst(specialty.label), choices=QUORUM_SLOT_CHOICES, required=False
             )
-        slots = self.wished["quorum"] if self.entry else DEFAULT_QUORUM
+        slots = self.requested_values["quorum"] if self.entry else DEFAULT_QUORUM
         self.initial |= {f"quorum_{specialty}": f"{count} {mode}" for specialty, count, mode in slots}
         self.fields["access"].help_text = "Comment un médecin inscrit un dossier."
         if self.entry:
-            self.fields["rhythm"].help_text += f" {FUTURE_SCHEDULE_HELP}"
+            self.fields["schedule"].help_text += f" {FUTURE_SCHEDULE_HELP}"
         self.fields["modality"].choices = [
             choice for choice in TumorBoard.Modality.choices if choice[0] != TumorBoard.Modality.AT_HOME
         ]
         self._offer("code", BoardCode.objects.filter(in_use=True, ended_on=None))
         self._offer("sites", TumourSite.objects.filter(in_use=True))
         if not self.entry:
-            for name in (*SUSPENSION[1], "closed_on"):
+            for name in (*SUSPENSION_FIELDS[1], "closed_on"):
                 del self.fields[name]
-        self.offer_records()
+        self.set_field_choices()
 
-    def offer_records(self) -> None:
+    def set_field_choices(self) -> None:
         """Limit a directory contact's choices to their facilities and to the people who work there."""
         organisers = get_allowed_organisers(self.user)
         self._offer("organisation", organisers)
@@ -98,12 +98,16 @@ class BoardForm(EntryForm):
         affiliations = Affiliation.objects.active().filter(organisation__in=organisers.values("pk"))
         self._offer("coordinator", Person.objects.filter(pk__in=affiliations.values("person"), to_confirm=""))
         self.fields["coordinator"].help_text += " Absent de la liste ? Donnez son nom au réseau."
-        self.fields["code"].required = not self.entry or bool(self.wished["code"])
+        self.fields["code"].required = not self.entry or bool(self.requested_values["code"])
         del self.fields["centre"], self.fields["recourse_until"]
 
     def _offer(self, name: str, records: QuerySet) -> None:
         """Set a field's choices to these records plus the board's current values."""
-        current_ids = self.wished[name] if isinstance(self.wished[name], list) else [self.wished[name] or 0]
+        current_ids = (
+            self.requested_values[name]
+            if isinstance(self.requested_values[name], list)
+            else [self.requested_values[name] or 0]
+        )
         self.fields[name].queryset = records.model.objects.filter(
             Q(pk__in=records.values("pk")) | Q(pk__in=current_ids)
         )
@@ -114,7 +118,7 @@ class BoardForm(EntryForm):
         }
         values = super().values()
         values["quorum"] = [[specialty, int(slot[0]), slot[1]] for specialty, slot in slots.items() if slot]
-        changes_organisation = values["organisation"] != self.wished["organisation"]
+        changes_organisation = values["organisation"] != self.requested_values["organisation"]
         if values.get("centre") is None and ("centre" in values or changes_organisation):
             values["centre"] = get_centre_id(self.cleaned_data["organisation"])
         return values
@@ -123,5 +127,5 @@ class BoardForm(EntryForm):
 class ReviewForm(forms.ModelForm):
     class Meta:
         model = YearlyReview
-        fields = ["quorum_met", "rhythm_kept", "guidelines", "difficulties"]
+        fields = ["quorum_met", "schedule_followed", "guidelines", "difficulties"]
         widgets = {"difficulties": forms.Textarea({"rows": 4})}

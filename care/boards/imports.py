@@ -9,7 +9,7 @@ from import_export import resources
 from association.organisations.models import Organisation, TumourSite
 from association.people.imports.shared_columns import organisation_columns
 from care.boards.rules.quorum import format_quorum, parse_quorum
-from care.boards.rules.schedule import clean_rhythm
+from care.boards.rules.schedule import clean_schedule
 from care.entries.imports import EntriesFormat, EntryReader, EntryReference
 from care.entries.services import changes
 from care.entries.values import get_entry_values
@@ -93,7 +93,7 @@ class BoardResource(resources.Resource):
         help="Standard, sauf mention.",
         example="Standard",
     )
-    rhythm = Column(
+    schedule = Column(
         "Rythme",
         widget=TextCellWidget(200),
         help="Le jour, et l’heure si elle n’a pas sa colonne.",
@@ -112,7 +112,7 @@ class BoardResource(resources.Resource):
         example="48 h",
     )
     access = Column("Comment inscrire un dossier", widget=MultilineTextCellWidget(1000))
-    papers = Column("Pièces à joindre", widget=MultilineTextCellWidget(1000))
+    required_documents = Column("Pièces à joindre", widget=MultilineTextCellWidget(1000))
     quorum = Column(
         "Quorum",
         widget=QuorumWidget(),
@@ -140,7 +140,7 @@ class BoardResource(resources.Resource):
 
 # The required fields, with the error shown when each is missing.
 
-REQUIRED_FIELD_ERRORS = {"title": "Indiquez le nom de la RCP.", "rhythm": "Indiquez le jour et l’heure."}
+REQUIRED_FIELD_ERRORS = {"title": "Indiquez le nom de la RCP.", "schedule": "Indiquez le jour et l’heure."}
 
 
 class BoardsFormat(EntriesFormat):
@@ -153,7 +153,7 @@ class BoardsFormat(EntriesFormat):
     icon = "group"
     model, resource_class = TumorBoard, BoardResource
     one = many = "RCP"
-    finding = (*EntriesFormat.finding, "hour")
+    lookup_columns = (*EntriesFormat.lookup_columns, "hour")
 
     def reader(self, headings):
         return BoardReader(self.entries(), BoardResource(), headings)
@@ -168,7 +168,7 @@ class BoardsFormat(EntriesFormat):
 
     def changed_by_hand(self, keys: Collection[int]) -> set[int]:
         return set(
-            TumorBoard.objects.filter(pk__in=keys, sessions__by_hand=True).values_list("pk", flat=True)
+            TumorBoard.objects.filter(pk__in=keys, sessions__is_manual=True).values_list("pk", flat=True)
         )
 
     def exported_values(self, entry: TumorBoard) -> dict[str, object]:
@@ -186,7 +186,7 @@ class BoardReader(EntryReader):
         values = {
             name: empty[name] if value is None else to_json_value(value)
             for name, value in cells.items()
-            if name not in BoardsFormat.finding
+            if name not in BoardsFormat.lookup_columns
         }
         requested = changes.get_requested_values(board) if board else empty
         merged = requested | values
@@ -194,15 +194,15 @@ class BoardReader(EntryReader):
             if not merged[name]:
                 finding.refuse(message, self.heading(name))
         code = self.codes.get(merged["code"])
-        if code and code.objection and merged["code"] != requested["code"]:
-            finding.refuse(code.objection, self.heading("code"), code.code)
+        if code and code.retirement_error and merged["code"] != requested["code"]:
+            finding.refuse(code.retirement_error, self.heading("code"), code.code)
         self.settle(finding, values, requested, owner, board)
-        self.add_validation_messages(finding, TumorBoard.lacks(merged, code), board)
+        self.add_validation_messages(finding, TumorBoard.get_publication_errors(merged, code), board)
 
     def _clean_schedule_cell(self, finding, cells):
         """Clean the schedule cell in place, adding the time if the file has a separate column for it."""
-        if cells.get("rhythm"):
+        if cells.get("schedule"):
             try:
-                cells["rhythm"] = clean_rhythm(f"{cells['rhythm']}, {cells.get('hour') or ''}")
+                cells["schedule"] = clean_schedule(f"{cells['schedule']}, {cells.get('hour') or ''}")
             except ValueError as error:
-                finding.refuse(str(error), self.heading("rhythm"), cells["rhythm"])
+                finding.refuse(str(error), self.heading("schedule"), cells["schedule"])

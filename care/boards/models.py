@@ -14,7 +14,7 @@ from association.people.models import Person
 from association.reference.models import ReferenceEntry
 from care.boards.querysets import BoardQuerySet, SessionQuerySet
 from care.boards.rules import quorum
-from care.boards.rules.schedule import clean_rhythm
+from care.boards.rules.schedule import clean_schedule
 from care.entries.models.entries import Entry, optional_date_field
 from cms.core.account_field import account_field
 from cms.core.dated import today
@@ -46,7 +46,7 @@ class BoardCode(ReferenceEntry):
         return f"{self.label} ({self.code})"
 
     @property
-    def objection(self) -> str:
+    def retirement_error(self) -> str:
         """The French error message if the code has been retired, otherwise an empty string."""
         if not self.ended_on or self.ended_on > today():
             return ""
@@ -63,12 +63,12 @@ class TumorBoard(Entry):
         RARE = "rares", "Cancers rares"
         PAEDIATRIC = "pediatrique", "Pédiatrique"
 
-    SUPPLY = ("code", "sites", "kind", "recourse_until", "co_organisers", *Entry.SUPPLY)
-    PRACTICAL = (
-        *Entry.PRACTICAL, "centre", "rhythm", "cutoff_hours", "papers", "quorum", "coordinator",
-        "secretariat", "charter_version", "charter_signed_on", "uses_dcc",
+    SUPPLY_FIELDS = ("code", "sites", "kind", "recourse_until", "co_organisers", *Entry.SUPPLY_FIELDS)
+    PRACTICAL_FIELDS = (
+        *Entry.PRACTICAL_FIELDS, "centre", "schedule", "cutoff_hours", "required_documents", "quorum",
+        "coordinator", "secretariat", "charter_version", "charter_signed_on", "uses_dcc",
     )  # fmt: skip
-    FOR_PROFESSIONALS = (*Entry.FOR_PROFESSIONALS, "coordinator")
+    PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "coordinator")
 
     code = models.ForeignKey(
         BoardCode, models.PROTECT, null=True, blank=True, related_name="boards", verbose_name="code officiel"
@@ -82,9 +82,9 @@ class TumorBoard(Entry):
     co_organisers = models.ManyToManyField(
         Organisation, blank=True, related_name="shared_boards", verbose_name="établissements co-organisateurs"
     )
-    rhythm = CleanedField(
+    schedule = CleanedField(
         "rythme",
-        cleaner=clean_rhythm,
+        cleaner=clean_schedule,
         max_length=300,
         help_text="« Tous les jeudis, 17 h 30 », « 1er et 3e mardi, de 8 h à 9 h 30, sauf en "
         "août », « un lundi sur deux, 18 h, à partir du 04/01/2027 ».",
@@ -92,7 +92,7 @@ class TumorBoard(Entry):
     cutoff_hours = models.PositiveSmallIntegerField(
         "clôture des inscriptions, en heures avant la séance", default=48, validators=[MaxValueValidator(720)]
     )
-    papers = models.TextField("pièces à joindre", max_length=1000, blank=True)
+    required_documents = models.TextField("pièces à joindre", max_length=1000, blank=True)
     quorum = models.JSONField("quorum", default=list, blank=True)
     coordinator = models.ForeignKey(
         Person,
@@ -123,11 +123,11 @@ class TumorBoard(Entry):
         return f"R{self.pk:05d}"
 
     @property
-    def holders(self) -> set[int]:
-        return (super().holders | {self.centre_id}) - {None}
+    def managing_organisation_ids(self) -> set[int]:
+        return (super().managing_organisation_ids | {self.centre_id}) - {None}
 
     @property
-    def quorum_in_words(self) -> str:
+    def quorum_display(self) -> str:
         return quorum.format_quorum(self.quorum)
 
     @property
@@ -143,11 +143,11 @@ class TumorBoard(Entry):
         )
 
     @classmethod
-    def obstacles(cls, values: dict[str, object]) -> dict[str, str]:
-        return cls.lacks(values, BoardCode.objects.filter(pk=values["code"]).first())
+    def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
+        return cls.get_publication_errors(values, BoardCode.objects.filter(pk=values["code"]).first())
 
     @classmethod
-    def lacks(cls, values: Mapping[str, object], code: BoardCode | None) -> dict[str, str]:
+    def get_publication_errors(cls, values: Mapping[str, object], code: BoardCode | None) -> dict[str, str]:
         """Return what prevents publication as {field: French message}, given an already loaded code.
 
         Args:
@@ -155,7 +155,7 @@ class TumorBoard(Entry):
         """
         requires_specialties = code and values["kind"] in (cls.Kind.STANDARD, cls.Kind.RECOURSE)
         errors = {
-            "code": code.objection if code else "Le code officiel manque.",
+            "code": code.retirement_error if code else "Le code officiel manque.",
             "sites": "" if values["sites"] else "La localisation manque.",
             "quorum": quorum.get_quorum_error(
                 values["quorum"], code.required.split() if requires_specialties else ()
@@ -180,10 +180,14 @@ class BoardSession(models.Model):
     closes_at = models.DateTimeField("inscriptions jusqu’au")
     state = models.CharField("état", max_length=10, choices=State, default=State.PLANNED)
     #: True if the board is suspended or closed on that day.
-    paused = models.BooleanField("suspendue", default=False)
-    by_hand = models.BooleanField("modifiée à la main", default=False)
-    taken_by = models.ForeignKey(
-        TumorBoard, models.SET_NULL, null=True, related_name="taken_sessions", verbose_name="relais pris par"
+    is_suspended = models.BooleanField("suspendue", default=False)
+    is_manual = models.BooleanField("modifiée à la main", default=False)
+    substitute_board = models.ForeignKey(
+        TumorBoard,
+        models.SET_NULL,
+        null=True,
+        related_name="substituted_sessions",
+        verbose_name="relais pris par",
     )
     updated_at = models.DateTimeField(default=timezone.now)
 
@@ -197,7 +201,7 @@ class BoardSession(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["board", "planned_on"], name="session_one_per_day_of_the_rhythm"),
             models.CheckConstraint(
-                condition=models.Q(taken_by__isnull=True) | models.Q(state="cancelled"),
+                condition=models.Q(substitute_board__isnull=True) | models.Q(state="cancelled"),
                 name="session_handed_over_is_cancelled",
             ),
         ]
@@ -212,15 +216,19 @@ class BoardSession(models.Model):
 
     @property
     def is_held(self) -> bool:
-        return self.state == self.State.PLANNED and not self.paused
+        return self.state == self.State.PLANNED and not self.is_suspended
 
     @property
-    def relay(self) -> TumorBoard | None:
+    def substitute_session(self) -> TumorBoard | None:
         """The board that takes over the session's cases, unless it is suspended or closed on that day."""
-        return self.taken_by if self.taken_by and not self.taken_by.is_paused(self.day) else None
+        return (
+            self.substitute_board
+            if self.substitute_board and not self.substitute_board.is_paused(self.day)
+            else None
+        )
 
     @property
-    def remark(self) -> str:
+    def status_note(self) -> str:
         """A French note on how the session differs from the schedule, or an empty string."""
         if not self.is_held:
             return "Suspendue" if self.state == self.State.PLANNED else self.get_state_display()
@@ -228,21 +236,21 @@ class BoardSession(models.Model):
             return "Séance ajoutée"
         if self.planned_on != self.day:
             return f"Remplace celle du {french_date(self.planned_on, 'j F')}"
-        return "Horaire exceptionnel" if self.by_hand else ""
+        return "Horaire exceptionnel" if self.is_manual else ""
 
 
 class YearlyReview(models.Model):
     """A coordinator's report on how a board worked during one year (circular DHOS/CNAMTS/INCA/2007/357)."""
 
-    class HowOften(models.TextChoices):
+    class Frequency(models.TextChoices):
         ALWAYS = "always", "Toujours"
         MOSTLY = "mostly", "Le plus souvent"
         SELDOM = "seldom", "Moins d’une fois sur deux"
 
     board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="reviews", verbose_name="RCP")
     year = models.PositiveSmallIntegerField("année")
-    quorum_met = models.CharField("le quorum a été atteint", max_length=10, choices=HowOften)
-    rhythm_kept = models.CharField("les séances prévues ont eu lieu", max_length=10, choices=HowOften)
+    quorum_met = models.CharField("le quorum a été atteint", max_length=10, choices=Frequency)
+    schedule_followed = models.CharField("les séances prévues ont eu lieu", max_length=10, choices=Frequency)
     guidelines = models.CharField("référentiels suivis", max_length=300)
     difficulties = models.TextField(
         "difficultés, attentes envers le réseau",

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
 
 def get_managed_organisation_ids(user: User) -> QuerySet[Organisation, dict[str, int]]:
     """Return a subquery of the IDs of the organisations whose contact or representative the user is today."""
-    is_current = active_on_q(start="directory_keepers__start_on", end="directory_keepers__end_on")
+    is_current = active_on_q(start="directory_contacts__start_on", end="directory_contacts__end_on")
     as_contact = Organisation.objects.filter(
-        is_current, directory_keepers__person__user=user, directory_keepers__person__gone_on=None
+        is_current, directory_contacts__person__user=user, directory_contacts__person__gone_on=None
     )
     as_representative = Organisation.objects.represented_by(user)
     condition = Q(pk__in=as_contact.values("pk")) | Q(pk__in=as_representative.values("pk"))
@@ -51,4 +51,4 @@ class BoardQuerySet(EntryQuerySet):
 class SessionQuerySet(models.QuerySet):
     def held(self) -> Self:
         """Select the sessions that take place: not cancelled, suspended or skipped for a public holiday."""
-        return self.filter(state="planned", paused=False)
+        return self.filter(state="planned", is_suspended=False)

@@ -23,7 +23,7 @@ PUBLISHED_AT_ONCE_NOTICE = (
 
 class SessionField(forms.ModelChoiceField):
     def label_from_instance(self, session):
-        return f"{session} ({session.remark.lower()})" if session.remark else str(session)
+        return f"{session} ({session.status_note.lower()})" if session.status_note else str(session)
 
 
 class SessionForm(forms.Form):
@@ -33,7 +33,7 @@ class SessionForm(forms.Form):
 
     - `slug` and `label`, which name the action, and optionally `outcome`, the French sentences that explain
       its effects;
-    - `suits(session)`, which returns whether the action is offered for a session;
+    - `is_available_for(session)`, which returns whether the action is offered for a session;
     - `perform(user)`, which calls the service and returns a French success message, or raises
       BusinessRuleError.
     """
@@ -51,7 +51,7 @@ class SessionForm(forms.Form):
         if "session" in self.fields:
             upcoming = board.sessions.filter(starts_at__gt=timezone.now())
             self.fields["session"].queryset = upcoming.filter(
-                pk__in=[session.pk for session in upcoming if self.suits(session)]
+                pk__in=[session.pk for session in upcoming if self.is_available_for(session)]
             )
 
 
@@ -61,8 +61,8 @@ class MoveSessionForm(SessionForm):
     hour = forms.TimeField(label="Heure", widget=forms.TimeInput({"type": "time"}, "%H:%M"))
 
     @staticmethod
-    def suits(session: BoardSession) -> bool:
-        return session.state != BoardSession.State.CANCELLED and not session.paused
+    def is_available_for(session: BoardSession) -> bool:
+        return session.state != BoardSession.State.CANCELLED and not session.is_suspended
 
     def perform(self, user: User) -> str:
         sessions.move_session(user=user, **self.cleaned_data)
@@ -87,7 +87,7 @@ class CancelSessionsForm(SessionForm):
         "Le secrétariat de la RCP qui prend le relais, s’il y en a une, est prévenu par e-mail.",
     )
     until = native_date_field("Et les suivantes jusqu’au", required=False, help_text="Ce jour compris.")
-    taken_by = forms.ModelChoiceField(
+    substitute_board = forms.ModelChoiceField(
         TumorBoard.objects.none(),
         label="RCP qui prend le relais",
         to_field_name="id",
@@ -107,12 +107,14 @@ class CancelSessionsForm(SessionForm):
         nearest = same_site_boards.annotate(far=in_other_department).order_by(
             "far", "organisation__city", "organisation__search_text"
         )
-        self.fields["taken_by"].queryset = nearest.distinct().select_related("organisation")
-        self.fields["taken_by"].label_from_instance = lambda other: f"{other.organisation.town} : {other}"
+        self.fields["substitute_board"].queryset = nearest.distinct().select_related("organisation")
+        self.fields["substitute_board"].label_from_instance = lambda other: (
+            f"{other.organisation.town} : {other}"
+        )
 
     @staticmethod
-    def suits(session: BoardSession) -> bool:
-        return session.state != BoardSession.State.HOLIDAY and session.taken_by_id is None
+    def is_available_for(session: BoardSession) -> bool:
+        return session.state != BoardSession.State.HOLIDAY and session.substitute_board_id is None
 
     def perform(self, user: User) -> str:
         count = sessions.cancel_sessions(user=user, **self.cleaned_data)
@@ -128,8 +130,8 @@ class RestoreSessionsForm(SessionForm):
     )
 
     @staticmethod
-    def suits(session: BoardSession) -> bool:
-        return session.by_hand and (session.planned_on or session.day) >= timezone.localdate()
+    def is_available_for(session: BoardSession) -> bool:
+        return session.is_manual and (session.planned_on or session.day) >= timezone.localdate()
 
     def perform(self, user: User) -> str:
         count = sessions.restore_sessions(user=user, **self.cleaned_data)

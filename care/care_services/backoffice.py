@@ -86,17 +86,17 @@ class CrisisDirectoryView(ActionView):
             if self.kind is None:
                 return render(
                     request,
-                    "backoffice/care/which_kind.html",
+                    "backoffice/care/choose_kind.html",
                     {"kinds": KINDS.values(), "label": CRISIS_ACTION_LABEL},
                 )
         return super().dispatch(request, *args, **kwargs)
 
     @cached_property
-    def opened(self) -> CrisisDirectory | None:
+    def open_directory(self) -> CrisisDirectory | None:
         return CrisisDirectory.open_now().filter(kind=self.kind.code).first()
 
     def get_initial(self):
-        return {"note": self.opened.note} if self.opened else {}
+        return {"note": self.open_directory.note} if self.open_directory else {}
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"lines": crises.get_eligible_services(self.kind.code)}
@@ -157,7 +157,7 @@ def ongoing_crisis_panel(user: User) -> dashboard.DashboardPanel | None:
 class StaffServiceForm(ServiceForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        for name in {"cares", "sites"} & self.fields.keys():
+        for name in {"care_types", "sites"} & self.fields.keys():
             self.fields[name].widget = SearchableCheckboxSelect(choices=self.fields[name].choices)
         if "organisation" in self.fields:
             self.fields["organisation"].widget = organisation_chooser.widget_class()
@@ -171,7 +171,7 @@ class StaffServiceForm(ServiceForm):
         is_private_practice = entry and entry.is_private_practice
         staff_part = (
             "Pour l’équipe du réseau",
-            ("keeper_email", *(["rpps"] if is_private_practice else []), "notes"),
+            ("contact_email", *(["rpps"] if is_private_practice else []), "notes"),
         )
         return [(legend, names if is_private_practice else ("organisation", *names)), *others, staff_part]
 
@@ -183,7 +183,7 @@ class AddServiceView(CreateEntryView):
         self.kind = KINDS.get(request.GET.get("nature"))
         if self.kind is None and self.user_has_permission(self.permission_required):
             return render(
-                request, "backoffice/care/which_kind.html", {"kinds": KINDS.values(), "label": self.label}
+                request, "backoffice/care/choose_kind.html", {"kinds": KINDS.values(), "label": self.label}
             )
         return super().dispatch(request, *args, **kwargs)
 
@@ -202,7 +202,7 @@ class RequestConfirmationView(TransitionView):
 
     @classmethod
     def possible(cls, service: CareService) -> bool:
-        return not (service.is_closed or service.awaits_proof)
+        return not (service.is_closed or service.awaits_email_verification)
 
 
 class RecordWithdrawalView(TransitionView):
@@ -249,7 +249,7 @@ class ServiceViewSet(EntryViewSet):
         "title",
         Column("organisation", label="Établissement", sort_key="organisation__search_text"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
-        Column("standing", label="État", accessor=get_entry_status),
+        Column("status", label="État", accessor=get_entry_status),
         AbsoluteDateColumn("confirmed_on", label="Confirmée le", sort_key="confirmed_on"),
     ]
     export = [
@@ -273,11 +273,11 @@ class ServiceViewSet(EntryViewSet):
                 "summary",
                 "website",
                 "crisis_access",
-                *CareService.SUSPENSION,
+                *CareService.SUSPENSION_FIELDS,
                 "closed_on",
             ],
         ),
-        ("Pour l’équipe du réseau", ["keeper_email", "rpps", "withdrawn_on", "notes"]),
+        ("Pour l’équipe du réseau", ["contact_email", "rpps", "withdrawn_on", "notes"]),
     ]
     transitions = (*EntryViewSet.transitions, RequestConfirmationView, RecordWithdrawalView)
     screens = (("crise/", CrisisDirectoryView, "crisis"),)

@@ -46,7 +46,7 @@ def format_postal_address(service: CareService) -> str:
 def get_kind_specific_details(service: CareService) -> list[tuple[str, str]]:
     """Return (label, text) for the non-empty fields that are specific to the service's kind."""
     details = []
-    for name, label in service.declared.fields.items():
+    for name, label in service.kind_definition.fields.items():
         if name not in SPECIALLY_FORMATTED_FIELDS:
             field, value = service._meta.get_field(name), getattr(service, name)
             text = (

@@ -8,7 +8,7 @@ from django.utils.text import capfirst
 
 from association.organisations.models import SupportiveCare, TumourSite
 from care.care_services.kinds import HOME_CARE, KINDS, SUPPORT
-from care.entries.forms import SUSPENSION, EntryForm
+from care.entries.forms import SUSPENSION_FIELDS, EntryForm
 from care.entries.values import serialize_value
 from care.models import CareService
 from cms.core.cleaners import contains_url_or_email
@@ -30,14 +30,14 @@ class ServiceForm(EntryForm):
         self.kind = KINDS[entry.kind if entry else kind]
         self.parts = self.get_parts(entry)
         super().__init__(*args, entry=entry, **kwargs)
-        self.often_changed = [legend for legend, _ in self.parts[:4]]
+        self.frequently_changed_fields = [legend for legend, _ in self.parts[:4]]
         for name, label in self.kind.fields.items():
             if label and name in self.fields:
                 self.fields[name].label = capfirst(label)
-        for name, model in {"cares": SupportiveCare, "sites": TumourSite}.items():
+        for name, model in {"care_types": SupportiveCare, "sites": TumourSite}.items():
             if name in self.fields:
                 self.fields[name].queryset = model.objects.filter(
-                    Q(in_use=True) | Q(pk__in=self.wished[name])
+                    Q(in_use=True) | Q(pk__in=self.requested_values[name])
                 )
         if not entry and self.kind.code == HOME_CARE:
             self.initial["modality"] = CareService.Modality.AT_HOME
@@ -51,19 +51,19 @@ class ServiceForm(EntryForm):
 
     def get_parts(self, entry: CareService | None) -> list[tuple[str, tuple[str, ...]]]:
         """Return the fieldsets as (legend, field names)."""
-        ending = [SUSPENSION, ("Fermeture", ("closed_on",))] if entry else []
+        ending = [SUSPENSION_FIELDS, ("Fermeture", ("closed_on",))] if entry else []
         return [
             ("En bref", ("title", "summary", "price", "cost")),
             (self.kind.label, tuple(self.kind.fields)),
             ("Où et quand", ("modality", "place", *ADDRESS_FIELDS, "hours", "access", "crisis_access")),
             ("Contacts", ("phone", "email", "website")),
             ("Pour les professionnels", ("referral", "professional_phone", "professional_email")),
-            *(part for part in ending if part is SUSPENSION or not entry.is_private_practice),
+            *(part for part in ending if part is SUSPENSION_FIELDS or not entry.is_private_practice),
         ]
 
     def _check_completeness(self, values):
-        """Ignore `awaits_proof`, so that applicants can correct their request before they confirm it."""
-        super()._check_completeness(values | {"awaits_proof": False})
+        """Ignore `awaits_email_verification`, so that applicants can correct an unconfirmed request."""
+        super()._check_completeness(values | {"awaits_email_verification": False})
 
     def values(self) -> dict[str, object]:
         return super().values() | {"kind": self.kind.code}
@@ -79,13 +79,13 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
 
     def __init__(self, *args):
         super().__init__(*args, entry=None, kind=SUPPORT, user=None, staff=False)
-        for name in ("keeper_email", "rpps"):
+        for name in ("contact_email", "rpps"):
             self.fields[name] = self._field(CareService._meta.get_field(name))
-        for name in ("keeper_email", "phone", "postcode", "city", "cares", "price"):
+        for name in ("contact_email", "phone", "postcode", "city", "care_types", "price"):
             self.fields[name].required = True
         texts = {
             "title": ("Votre nom et votre profession", "« Claire Martin, psychologue »."),
-            "keeper_email": ("Votre adresse e-mail", "Jamais publiée. Vous y recevez votre lien."),
+            "contact_email": ("Votre adresse e-mail", "Jamais publiée. Vous y recevez votre lien."),
             "rpps": ("Numéro RPPS", "Jamais publié. Il aide le réseau à vérifier votre demande."),
             "street": ("Rue", ""),
         }
@@ -93,15 +93,15 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
             self.fields[name].label, self.fields[name].help_text = label, help_text
         self.fields["cost"].help_text = "« 50 € la séance »."
 
-    def clean_keeper_email(self) -> str:
+    def clean_contact_email(self) -> str:
         """Validate the length again in lower case, as it is stored: « İ » then takes two characters."""
-        self.fields["keeper_email"].clean(self.cleaned_data["keeper_email"].lower())
-        return self.cleaned_data["keeper_email"]
+        self.fields["contact_email"].clean(self.cleaned_data["contact_email"].lower())
+        return self.cleaned_data["contact_email"]
 
     def get_parts(self, entry):
         return [
-            ("Vous", ("title", "keeper_email", "rpps")),
-            ("Ce que vous proposez", ("cares", "summary", "price", "cost", "for_relatives")),
+            ("Vous", ("title", "contact_email", "rpps")),
+            ("Ce que vous proposez", ("care_types", "summary", "price", "cost", "for_relatives")),
             ("Où vous joindre", ("modality", *ADDRESS_FIELDS, "phone", "hours")),
             ("Votre accord", ("agrees",)),
         ]
@@ -112,7 +112,7 @@ class PractitionerApplicationForm(HoneypotForm, ServiceForm):
         values = {
             name: serialize_value(value)
             for name, value in data.items()
-            if name not in ("seen", "site_web", "agrees")
+            if name not in ("displayed_hash", "site_web", "agrees")
         }
         return values | {"kind": SUPPORT}
 

@@ -50,7 +50,7 @@ COMMON_COLUMNS = (
     "referral",
     "professional_phone",
     "professional_email",
-    "keeper_email",
+    "contact_email",
 )
 HEADINGS = {
     SERVICE_CITY_COLUMN: "Commune de l’offre",
@@ -144,7 +144,7 @@ class ServicesFormat(EntriesFormat):
 
     def entries(self) -> QuerySet[CareService]:
         services = CareService.objects.exclude(organisation=None).select_related("organisation")
-        return services.prefetch_related("cares", "sites", "changes")
+        return services.prefetch_related("care_types", "sites", "changes")
 
     def get_column_for_field(self, name: str) -> str:
         return SERVICE_CITY_COLUMN if name == "city" else name
@@ -153,7 +153,7 @@ class ServicesFormat(EntriesFormat):
         values = super().exported_values(entry) | {
             SERVICE_CITY_COLUMN: changes.get_requested_values(entry)["city"]
         }
-        return values | dict.fromkeys(KIND_SPECIFIC_FIELDS - entry.declared.fields.keys())
+        return values | dict.fromkeys(KIND_SPECIFIC_FIELDS - entry.kind_definition.fields.keys())
 
 
 class ServiceReader(EntryReader):
@@ -176,9 +176,11 @@ class ServiceReader(EntryReader):
             if name in KIND_SPECIFIC_FIELDS and name not in kind.fields:
                 if value:
                     finding.warn(f"« {self.heading(name)} » ne concerne pas cette nature d’offre : ignoré.")
-            elif column not in (*ServicesFormat.finding, "kind"):
+            elif column not in (*ServicesFormat.lookup_columns, "kind"):
                 values[name] = empty[name] if value is None else to_json_value(value)
         if not (requested | values)["title"]:
             finding.refuse("Indiquez le nom de l’offre.", self.heading("title"))
         self.settle(finding, values, requested, owner, service)
-        self.add_validation_messages(finding, CareService.obstacles(requested | finding.values), service)
+        self.add_validation_messages(
+            finding, CareService.get_submission_errors(requested | finding.values), service
+        )

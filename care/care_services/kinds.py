@@ -11,20 +11,20 @@ class ServiceKind:
 
     Attributes:
         label: The title of the directory.
-        about: An explanation for patients.
+        description: An explanation for patients.
         fields: The CareService fields that this kind adds to the common ones, each with a custom label or "".
         required: The fields that must be filled in before publication.
-        measured: Whether the coverage report measures who lives far from such a service.
-        markup: The schema.org type.
+        is_measured: Whether the coverage report measures who lives far from such a service.
+        schema_type: The schema.org type.
     """
 
     code: str
     label: str
-    about: str
+    description: str
     fields: dict
     required: tuple = ()
-    measured: bool = True
-    markup: str = "MedicalClinic"
+    is_measured: bool = True
+    schema_type: str = "MedicalClinic"
 
 
 SUPPORT, HOME_CARE, TRIAL = "soins-de-support", "domicile", "essais"
@@ -40,19 +40,25 @@ KINDS = {
             "Tout ce qui aide à mieux vivre la maladie et ses traitements : douleur, moral, "
             "alimentation, activité physique, démarches.",
             {
-                "cares": "",
+                "care_types": "",
                 **TREATMENT_STAGE_FIELDS,
                 **AUDIENCE_FIELDS,
                 "towns_served": "communes où l’on vient à domicile",
             },
-            required=("cares", "price"),
-            measured=False,
+            required=("care_types", "price"),
+            is_measured=False,
         ),
         ServiceKind(
             HOME_CARE,
             "Hospitalisation à domicile",
             "Des soins d’hôpital, donnés chez vous sur la demande de votre médecin.",
-            {"towns_served": "", "cares": "", "chemo_trained_on": "", "chemo_authorised_on": "", "delay": ""},
+            {
+                "towns_served": "",
+                "care_types": "",
+                "chemo_trained_on": "",
+                "chemo_authorised_on": "",
+                "waiting_time": "",
+            },
             required=("towns_served",),
         ),
         ServiceKind(
@@ -62,25 +68,29 @@ KINDS = {
             {
                 **dict.fromkeys(("for_women", "for_men", "for_children"), ""),
                 "techniques": "techniques",
-                "delay": "délai d’un rendez-vous urgent",
+                "waiting_time": "délai d’un rendez-vous urgent",
             },
-            required=("delay",),
+            required=("waiting_time",),
         ),
         ServiceKind(
             "genetique",
             "Consultations d’oncogénétique",
             "Pour savoir si un cancer peut être héréditaire, et quel suivi proposer à la famille.",
-            {"sites": "", "criteria": "", "delay": "délai d’un rendez-vous"},
+            {"sites": "", "criteria": "", "waiting_time": "délai d’un rendez-vous"},
         ),
         ServiceKind(
             "plateformes",
             "Plateformes de génétique moléculaire",
             "Ces laboratoires analysent la tumeur pour aider à choisir le traitement. Votre médecin leur "
             "envoie le prélèvement : vous n’avez pas à vous déplacer.",
-            {"techniques": "examens", "criteria": "prélèvement et circuit", "delay": "délai du résultat"},
+            {
+                "techniques": "examens",
+                "criteria": "prélèvement et circuit",
+                "waiting_time": "délai du résultat",
+            },
             required=("techniques",),
-            measured=False,
-            markup="DiagnosticLab",
+            is_measured=False,
+            schema_type="DiagnosticLab",
         ),
         ServiceKind(
             "tumorotheques",
@@ -88,34 +98,36 @@ KINDS = {
             "Elles conservent des fragments de tumeur pour vos soins. Ils ne servent à la recherche "
             "qu’après que vous en avez été informé, et vous pouvez vous y opposer.",
             {"sites": "", "criteria": "prélèvement et circuit"},
-            measured=False,
-            markup="DiagnosticLab",
+            is_measured=False,
+            schema_type="DiagnosticLab",
         ),
         ServiceKind(
             TRIAL,
             "Essais cliniques",
             "Un essai évalue un nouveau traitement. Y participer se décide avec votre médecin, et reste "
             "toujours votre choix.",
-            dict.fromkeys(("trial_number", "trial_phase", "sites", "recruiting", "criteria"), ""),
+            dict.fromkeys(("trial_number", "trial_phase", "sites", "is_recruiting", "criteria"), ""),
             required=("trial_number", "sites", "summary"),
-            markup="MedicalTrial",
+            schema_type="MedicalTrial",
         ),
         ServiceKind(
             "emrc",
             "Équipes mobiles de recherche clinique (EMRC)",
             "Elles aident les établissements à ouvrir des essais, et à les proposer près de chez vous.",
             {"sites": "", "criteria": "quand faire appel à elle"},
-            measured=False,
-            markup="Organization",
+            is_measured=False,
+            schema_type="Organization",
         ),
         ServiceKind(
             "recours",
             "Recours et second avis",
             "Pour une situation rare ou complexe, une équipe spécialisée donne son avis. Vous pouvez aussi "
             "demander un second avis.",
-            dict.fromkeys(("recourse", "sites", "criteria", "national_network", "delay", "review_on"), ""),
-            required=("recourse", "sites", "access", "review_on"),
-            measured=False,
+            dict.fromkeys(
+                ("recourse_type", "sites", "criteria", "national_network", "waiting_time", "review_on"), ""
+            ),
+            required=("recourse_type", "sites", "access", "review_on"),
+            is_measured=False,
         ),
         ServiceKind(
             "education",
@@ -129,14 +141,14 @@ KINDS = {
             "Espaces de rencontre et d’information (ERI), kiosques, comités de la Ligue : on y est "
             "écouté et renseigné, sans être soigné.",
             {**AUDIENCE_FIELDS, "languages": ""},
-            markup="Organization",
+            schema_type="Organization",
         ),
         ServiceKind(
             "associations",
             "Associations de patients",
             "Des personnes qui ont connu la maladie, et qui accueillent, écoutent et accompagnent.",
-            {"sites": "", "cares": "", "for_relatives": "", "languages": ""},
-            markup="NGO",
+            {"sites": "", "care_types": "", "for_relatives": "", "languages": ""},
+            schema_type="NGO",
         ),
     )
 }

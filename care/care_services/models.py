@@ -47,18 +47,18 @@ class CareService(Entry):
         TRIAL = "essai", "Accès à un essai"
         INNOVATION = "innovation", "Traitement innovant"
 
-    SUPPLY = (
-        "kind", "cares", "sites", "towns_served", "chemo_authorised_on", "for_women", "for_men",
-        "for_children", "trial_number", "recourse", "national_network", *Entry.SUPPLY,
+    SUPPLY_FIELDS = (
+        "kind", "care_types", "sites", "towns_served", "chemo_authorised_on", "for_women", "for_men",
+        "for_children", "trial_number", "recourse_type", "national_network", *Entry.SUPPLY_FIELDS,
     )  # fmt: skip
-    PRACTICAL = (
-        *Entry.PRACTICAL, "summary", "price", "hours", "street", "postcode", "city", "website", "referral",
-        "crisis_access", "before_treatment", "during_treatment", "after_treatment", "open_to_all",
-        "for_relatives", "chemo_trained_on", "techniques", "delay", "criteria", "trial_phase", "recruiting",
-        "review_on", "languages",
+    PRACTICAL_FIELDS = (
+        *Entry.PRACTICAL_FIELDS, "summary", "price", "hours", "street", "postcode", "city", "website",
+        "referral", "crisis_access", "before_treatment", "during_treatment", "after_treatment", "open_to_all",
+        "for_relatives", "chemo_trained_on", "techniques", "waiting_time", "criteria", "trial_phase",
+        "is_recruiting", "review_on", "languages",
     )  # fmt: skip
-    STAFF = (*Entry.STAFF, "keeper_email", "rpps", "awaits_proof")
-    FOR_PROFESSIONALS = (*Entry.FOR_PROFESSIONALS, "referral", "chemo_trained_on")
+    STAFF_FIELDS = (*Entry.STAFF_FIELDS, "contact_email", "rpps", "awaits_email_verification")
+    PROFESSIONAL_FIELDS = (*Entry.PROFESSIONAL_FIELDS, "referral", "chemo_trained_on")
 
     kind = models.CharField("nature", max_length=30, choices=kind_choices)
     summary = models.TextField("en deux phrases", max_length=400, blank=True, help_text="Pour un patient.")
@@ -75,7 +75,7 @@ class CareService(Entry):
         "accès en temps de crise", 300, help_text="Ne paraît que pendant une crise."
     )
 
-    cares = models.ManyToManyField(
+    care_types = models.ManyToManyField(
         SupportiveCare, blank=True, related_name="+", verbose_name="soins proposés"
     )
     sites = models.ManyToManyField(TumourSite, blank=True, related_name="+", verbose_name="localisations")
@@ -97,7 +97,7 @@ class CareService(Entry):
     for_men = models.BooleanField("pour les hommes", default=True)
     for_children = models.BooleanField("pour les enfants", default=False)
     techniques = models.TextField("techniques ou examens", max_length=1000, blank=True)
-    delay = _optional_char_field("délai", 120)
+    waiting_time = _optional_char_field("délai", 120)
     criteria = models.TextField("pour qui, à quelles conditions", max_length=1000, blank=True)
     trial_number = _optional_char_field(
         "numéro de l’essai", 40, help_text="Celui d’un registre public (NCT, EU CT)."
@@ -105,23 +105,23 @@ class CareService(Entry):
     trial_phase = _optional_char_field(
         "phase", 10, choices=[(phase, phase) for phase in ("I", "I/II", "II", "II/III", "III", "IV")]
     )
-    recruiting = models.BooleanField("ouvert aux inclusions", default=True)
-    recourse = _optional_char_field("type de recours", 12, choices=Recourse)
+    is_recruiting = models.BooleanField("ouvert aux inclusions", default=True)
+    recourse_type = _optional_char_field("type de recours", 12, choices=Recourse)
     national_network = _optional_char_field(
         "réseau national", 20, choices=[(name, name) for name in NATIONAL_NETWORKS]
     )
     review_on = optional_date_field("à revoir le")
     languages = _optional_char_field("langues parlées", 120)
 
-    keeper_email = models.EmailField(
+    contact_email = models.EmailField(
         "adresse e-mail de qui tient la fiche",
         blank=True,
         help_text="Jamais publiée. Elle reçoit le lien pour confirmer et corriger. Vide : le "
         "représentant de l’établissement.",
     )
     rpps = CleanedField("numéro RPPS", cleaner=clean_rpps, max_length=11, blank=True)
-    #: True while somebody who applied to be listed has not yet opened the link sent to `keeper_email`.
-    awaits_proof = models.BooleanField("adresse e-mail à prouver", default=False)
+    #: True while somebody who applied to be listed has not yet opened the link sent to `contact_email`.
+    awaits_email_verification = models.BooleanField("adresse e-mail à prouver", default=False)
     withdrawn_on = models.DateField("retrait demandé le", null=True, editable=False)
 
     objects = EntryQuerySet.as_manager()
@@ -137,12 +137,12 @@ class CareService(Entry):
         return f"S{self.pk:05d}"
 
     @property
-    def declared(self) -> ServiceKind:
+    def kind_definition(self) -> ServiceKind:
         """The ServiceKind that describes this service's `kind`."""
         return KINDS[self.kind]
 
     def has_field(self, name: str) -> bool:
-        return name not in KIND_SPECIFIC_FIELDS or name in self.declared.fields
+        return name not in KIND_SPECIFIC_FIELDS or name in self.kind_definition.fields
 
     @property
     def is_private_practice(self) -> bool:
@@ -203,7 +203,7 @@ class CareService(Entry):
         return bool(self.chemo_authorised_on) and self.chemo_authorised_on <= today()
 
     @classmethod
-    def obstacles(cls, values: dict[str, object]) -> dict[str, str]:
+    def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
         kind = KINDS[values["kind"]]
         labels = {
             name: kind.fields.get(name) or cls._meta.get_field(name).verbose_name for name in kind.required
@@ -216,16 +216,18 @@ class CareService(Entry):
             errors["city"] = "Cette commune n’est pas reconnue avec ce code postal."
         if is_private_practice and not values["phone"]:
             errors["phone"] = "Il manque un téléphone."
-        if is_private_practice and not values["keeper_email"]:
-            errors["keeper_email"] = (
+        if is_private_practice and not values["contact_email"]:
+            errors["contact_email"] = (
                 "Un professionnel de ville a une adresse e-mail : c’est par elle qu’il se retire."
             )
-        if values["awaits_proof"]:
-            errors["awaits_proof"] = "La personne n’a pas encore ouvert le lien envoyé à son adresse."
+        if values["awaits_email_verification"]:
+            errors["awaits_email_verification"] = (
+                "La personne n’a pas encore ouvert le lien envoyé à son adresse."
+            )
         return errors
 
 
-class KeeperLink(models.Model):
+class ContactLink(models.Model):
     """The access link with which a directory contact confirms and corrects services without an account."""
 
     address = models.EmailField("adresse e-mail", unique=True)

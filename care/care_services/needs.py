@@ -20,9 +20,9 @@ class Need:
 
     Attributes:
         phrases: Comma-separated. A phrase matches when all its words are typed, in any order.
-        cares: Codes of the supportive cares that answer the need.
+        care_types: Codes of the supportive cares that answer the need.
         kinds: Codes of the kinds of services that answer the need.
-        everyday: Whether it is suggested to a visitor who has typed nothing.
+        is_common: Whether it is suggested to a visitor who has typed nothing.
         symptoms: More phrases, which may describe a symptom. They match only a text that is fully understood:
             « fatiguée et essoufflée » must not list sports classes.
     """
@@ -30,9 +30,9 @@ class Need:
     code: str
     label: str
     phrases: str
-    cares: tuple = ()
+    care_types: tuple = ()
     kinds: tuple = ()
-    everyday: bool = True
+    is_common: bool = True
     symptoms: str = ""
 
 
@@ -131,32 +131,32 @@ NEEDS = {need.code: need for need in (
     Need(
         CHEMOTHERAPY_AT_HOME, "Chimiothérapie à domicile",
         "chimio domicile, chimio maison, chimio chez moi, chimiothérapie domicile, chimiothérapie maison",
-        everyday=False,
+        is_common=False,
     ),
     Need("tabac", "Arrêter le tabac ou l’alcool", "tabac, fumer, cigarette, alcool", ("hygiene-de-vie",),
-         everyday=False),
-    Need("creer", "Créer", "art, peinture, dessin, musique, écriture", ("art-therapie",), everyday=False),
-    Need("palliatifs", "Soins palliatifs", "palliatif, fin vie", ("soins-palliatifs",), everyday=False),
+         is_common=False),
+    Need("creer", "Créer", "art, peinture, dessin, musique, écriture", ("art-therapie",), is_common=False),
+    Need("palliatifs", "Soins palliatifs", "palliatif, fin vie", ("soins-palliatifs",), is_common=False),
     Need(
         "heredite", "Savoir si c’est héréditaire",
         "héréditaire, hérédité, génétique, oncogénétique, brca, lynch, cancers famille",
-        kinds=("genetique",), everyday=False,
+        kinds=("genetique",), is_common=False,
     ),
     Need(
         "second-avis", "Demander un autre avis", "avis, recours, rare, spécialiste",
-        kinds=("recours",), everyday=False,
+        kinds=("recours",), is_common=False,
     ),
     Need(
         "essai", "Participer à un essai", "essai, recherche clinique, nouveau traitement, expérimental",
-        kinds=(TRIAL,), everyday=False,
+        kinds=(TRIAL,), is_common=False,
     ),
     Need(
         "apprendre", "Gérer son traitement", "éducation, etp, atelier, comprimés",
-        kinds=("education",), everyday=False,
+        kinds=("education",), is_common=False,
     ),
     Need(
         "effets", "Supporter les traitements", "effets secondaires",
-        ("dietetique-nutrition",), ("education",), everyday=False,
+        ("dietetique-nutrition",), ("education",), is_common=False,
     ),
 )}
 # fmt: on

@@ -37,8 +37,8 @@ def get_similar_services(service: CareService) -> QuerySet[CareService]:
         if service.known_town
         else get_public_services().none()
     )
-    cares = list(service.cares.all())
-    return same_kind.filter(cares__in=cares).distinct() if cares else same_kind
+    care_types = list(service.care_types.all())
+    return same_kind.filter(care_types__in=care_types).distinct() if care_types else same_kind
 
 
 def get_need_condition(need: Need, *, professional: bool = False) -> Q:
@@ -49,7 +49,7 @@ def get_need_condition(need: Need, *, professional: bool = False) -> Q:
     if need.code == CHEMOTHERAPY_AT_HOME:
         authorised = Q(chemo_authorised_on__lte=today())
         return authorised | Q(chemo_trained_on__lte=today()) if professional else authorised
-    offering = CareService.cares.through.objects.filter(supportivecare__code__in=need.cares)
+    offering = CareService.care_types.through.objects.filter(supportivecare__code__in=need.care_types)
     return Q(kind__in=need.kinds) | Q(pk__in=offering.values("careservice"))
 
 
@@ -59,19 +59,19 @@ class ServiceResult:
 
     Attributes:
         distance: Straight-line distance in kilometres, or None if unknown.
-        comes: Whether the service makes home visits in the town searched for.
+        makes_home_visits: Whether the service makes home visits in the town searched for.
     """
 
     service: CareService
     distance: float | None = None
-    comes: bool = False
+    makes_home_visits: bool = False
 
     @property
     def rank(self) -> tuple[float, ...]:
         """The sort key: availability, then nearby services by openness and price, then distance."""
         service = self.service
-        distance = 0 if self.comes else self.distance
-        unavailable = service.is_suspended or not service.recruiting
+        distance = 0 if self.makes_home_visits else self.distance
+        unavailable = service.is_suspended or not service.is_recruiting
         if distance is not None and distance > NEARBY_RADIUS_KM:
             return (unavailable, 1, distance)
         price = {service.Price.FREE: 0, service.Price.PAID: 2}.get(service.price, 1)
@@ -87,10 +87,12 @@ def rank_services(services: Iterable[CareService], town: Town | None = None) -> 
     if town:
         names = areas.get_parts_covering(town)
         for result in results:
-            result.comes = not names.isdisjoint(areas.split_area(result.service.towns_served))
+            result.makes_home_visits = not names.isdisjoint(areas.split_area(result.service.towns_served))
             if position := result.service.map_position:
                 result.distance = distance_km((town.latitude, town.longitude), position)
-        results = [result for result in results if result.comes or result.service.kind != HOME_CARE]
+        results = [
+            result for result in results if result.makes_home_visits or result.service.kind != HOME_CARE
+        ]
     return sorted(results, key=lambda result: result.rank)
 
 
@@ -101,7 +103,7 @@ class ServiceSearch:
     """
 
     kinds = tuple(KINDS.values())
-    everyday_needs = tuple(need for need in NEEDS.values() if need.everyday)
+    common_needs = tuple(need for need in NEEDS.values() if need.is_common)
 
     def __init__(self, query: Mapping[str, str], *, professional: bool = False) -> None:
         self.professional, self.is_asked = professional, bool(query)
@@ -113,16 +115,16 @@ class ServiceSearch:
         self.department = next(
             (choice for choice in self.departments if choice.code == query.get("departement")), None
         )
-        self.typed = query.get("commune", "").strip()[:80]
-        self.town = parse_town_query(self.typed, [choice.code for choice in self.departments])
+        self.town_query = query.get("commune", "").strip()[:80]
+        self.town = parse_town_query(self.town_query, [choice.code for choice in self.departments])
         if not self.town and (
             matching_departments := [
                 choice
                 for choice in self.departments
-                if normalize_town_name(choice.name) == normalize_town_name(self.typed)
+                if normalize_town_name(choice.name) == normalize_town_name(self.town_query)
             ]
         ):
-            self.department, self.typed = matching_departments[0], ""
+            self.department, self.town_query = matching_departments[0], ""
         self.sites = list(TumourSite.objects.filter(in_use=True)) if self._is_by_site else []
         self.site = next((choice for choice in self.sites if choice.code == query.get("localisation")), None)
         self.free, self.at_home = query.get("gratuit") == "oui", query.get("domicile") == "oui"
@@ -133,9 +135,9 @@ class ServiceSearch:
 
     @property
     def suggested_towns(self):
-        return suggest_towns(self.typed, [department.code for department in self.departments])
+        return suggest_towns(self.town_query, [department.code for department in self.departments])
 
-    def found(self) -> list[ServiceResult]:
+    def get_results(self) -> list[ServiceResult]:
         """Return the ranked results. A text that names no need is searched for in names and summaries."""
         services = list(get_public_services().filter(self._condition()))
         if self.department:

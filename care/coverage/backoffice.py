@@ -51,7 +51,7 @@ class CoverageReport(reports.Report):
                 measure.counts[department.code],
                 coverage.population[department.code],
             ]
-            + [measure.beyond[limit][department.code] for limit in (NEAR_KM, FAR_KM)]
+            + [measure.population_beyond[limit][department.code] for limit in (NEAR_KM, FAR_KM)]
             for measure in coverage.measures
             for department in coverage.departments
         ]
@@ -60,19 +60,19 @@ class CoverageReport(reports.Report):
 
     def findings(self):
         needs_by_title, add_url = (
-            {one.title: one for one in documents.open_needs()},
+            {need.title: need for need in documents.open_needs()},
             reverse("regionalneed:add"),
         )
         return [
             (
-                one.label,
+                measure.label,
                 finding,
-                link_to_record(needs_by_title[one.label], "Au registre")
-                if one.label in needs_by_title
-                else link("Inscrire au registre", f"{add_url}?manque={one.code}"),
+                link_to_record(needs_by_title[measure.label], "Au registre")
+                if measure.label in needs_by_title
+                else link("Inscrire au registre", f"{add_url}?manque={measure.code}"),
             )
-            for one in self.coverage.measures
-            if (finding := self.coverage.finding(one))
+            for measure in self.coverage.measures
+            if (finding := self.coverage.finding(measure))
         ]
 
     def get_context_data(self, **kwargs):
@@ -109,7 +109,7 @@ class CreateNeedView(RecordCreateView):
 
 class SendForm(forms.Form):
     to = forms.EmailField(label="Adresse e-mail de votre correspondant à l’autorité", max_length=254)
-    word = forms.CharField(
+    cover_note = forms.CharField(
         label="Un mot", max_length=1000, required=False, widget=forms.Textarea({"rows": 3})
     )
 
@@ -235,7 +235,7 @@ class NeedViewSet(RecordViewSet):
         ("Suite donnée", "outcome"),
     ]
     sections = [
-        ("Besoin", ["topic", "description", "organisation", "asked_by", "noted_on"]),
+        ("Besoin", ["topic", "description", "organisation", "requested_by", "noted_on"]),
         ("Suite", ["state", "sent_on", "closed_on", "outcome"]),
     ]
     screens = (("envoyer/", SendView, "send"), ("document/", NeedsPdfView, "paper"))

@@ -24,7 +24,7 @@ METHOD = (
 
 def open_needs() -> QuerySet[RegionalNeed]:
     """Return the open needs whose topic concerns the health authority."""
-    needs = RegionalNeed.objects.filter(closed_on=None, topic__in=RegionalNeed.FOR_AUTHORITY)
+    needs = RegionalNeed.objects.filter(closed_on=None, topic__in=RegionalNeed.AUTHORITY_TOPICS)
     return needs.select_related("organisation").order_by("topic", "pk")
 
 

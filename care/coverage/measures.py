@@ -33,14 +33,14 @@ class Measure:
 
     Attributes:
         counts: The number of services, by department code.
-        beyond: The population out of reach, as {distance in km: {department code: inhabitants}}.
+        population_beyond: The population out of reach, as {distance in km: {department code: inhabitants}}.
         at_home: Whether this is home care. A town is then covered if it is served, whatever the distance.
     """
 
     code: str
     label: str
     counts: Counter
-    beyond: dict
+    population_beyond: dict
     at_home: bool
 
 
@@ -54,14 +54,16 @@ class Coverage:
             for town in get_department_towns(department.code):
                 self.people[department.code][len(self.towns)] = town.population
                 self.towns.append(town)
-        self.population = {one.code: sum(self.people[one.code].values()) for one in self.departments}
+        self.population = {
+            department.code: sum(self.people[department.code].values()) for department in self.departments
+        }
         positions = [(town.latitude, town.longitude) for town in self.towns]
         self._within = cache(lambda place, limit: find_towns_within(positions, place, limit))
         self.measures = [self._measure(*subject) for subject in _iter_measured_cares()]
 
     def _measure(self, code: str, label: str, services: list[CareService], at_home: bool = False) -> Measure:
         if at_home:
-            parts = set().union(*(areas.split_area(one.towns_served) for one in services))
+            parts = set().union(*(areas.split_area(service.towns_served) for service in services))
             served = {
                 index for index, town in enumerate(self.towns) if parts & areas.get_parts_covering(town)
             }
@@ -70,32 +72,41 @@ class Coverage:
             # Positions are rounded to about a kilometre, so that services in the same town count as one
             # place.
             places = {
-                tuple(round(degrees, 2) for degrees in one.map_position)
-                for one in services
-                if one.map_position
+                tuple(round(degrees, 2) for degrees in service.map_position)
+                for service in services
+                if service.map_position
             }
             reached = {
-                limit: set().union(*(self._within(one, limit) for one in places))
+                limit: set().union(*(self._within(position, limit) for position in places))
                 for limit in (NEAR_KM, FAR_KM)
             }
-        beyond = {
-            limit: {one.code: count_unreached(self.people[one.code], indexes)[1] for one in self.departments}
+        population_beyond = {
+            limit: {
+                department.code: count_unreached(self.people[department.code], indexes)[1]
+                for department in self.departments
+            }
             for limit, indexes in reached.items()
         }
         return Measure(
-            code, label, Counter(code for one in services for code in one.departments), beyond, at_home
+            code,
+            label,
+            Counter(code for service in services for code in service.departments),
+            population_beyond,
+            at_home,
         )
 
     def format_share_beyond(self, measure: Measure, limit: int) -> str:
         """Format the share of the region's population more than `limit` km away, such as « 12,5 % »."""
-        return format_percentage(sum(measure.beyond[limit].values()), sum(self.population.values()))
+        return format_percentage(
+            sum(measure.population_beyond[limit].values()), sum(self.population.values())
+        )
 
     def finding(self, measure: Measure) -> str:
         """Name in a French sentence the departments where most people are out of reach; empty if none."""
         far = [
             f"{department.name} ({format_percentage(people, population)})"
             for department in self.departments
-            if 2 * (people := measure.beyond[FAR_KM][department.code])
+            if 2 * (people := measure.population_beyond[FAR_KM][department.code])
             > (population := self.population[department.code])
         ]
         predicate = "ne sont pas desservis" if measure.at_home else f"n’ont rien à moins de {FAR_KM} km"
@@ -115,32 +126,34 @@ class Coverage:
 
     def grid(self) -> tuple[list[str], list[list[str | int]]]:
         """Return the headings and rows of the table of service counts by kind of care and department."""
-        codes = [one.code for one in self.departments]
-        return ["Soin", *codes], [[one.label, *(one.counts[code] for code in codes)] for one in self.measures]
+        codes = [department.code for department in self.departments]
+        return ["Soin", *codes], [
+            [measure.label, *(measure.counts[code] for code in codes)] for measure in self.measures
+        ]
 
 
 def _iter_measured_cares() -> Iterator[tuple]:
     """Yield the arguments of Coverage._measure() for each supportive care and kind of service to measure."""
     services = [
-        one
-        for one in get_public_services().prefetch_related("cares")
-        if one.recruiting and not one.is_suspended
+        service
+        for service in get_public_services().prefetch_related("care_types")
+        if service.is_recruiting and not service.is_suspended
     ]
     offering = defaultdict(list)
     for service in services:
-        for care in service.cares.all():
+        for care in service.care_types.all():
             offering[care.pk].append(service)
     for care in SupportiveCare.objects.filter(in_use=True, basket__in=MEASURED_CARES):
         # Fertility centres are measured below, as a kind of service.
         if care.code != "preservation-fertilite":
             yield care.code, care.label, offering[care.pk]
     for kind in KINDS.values():
-        if kind.measured:
+        if kind.is_measured:
             yield (
                 kind.code,
                 kind.label,
-                [one for one in services if one.kind == kind.code],
+                [service for service in services if service.kind == kind.code],
                 kind.code == HOME_CARE,
             )
-    authorised = [one for one in services if one.gives_chemotherapy]
+    authorised = [service for service in services if service.gives_chemotherapy]
     yield CHEMOTHERAPY_AT_HOME, NEEDS[CHEMOTHERAPY_AT_HOME].label, authorised, True

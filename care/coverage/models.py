@@ -29,8 +29,8 @@ class RegionalNeed(models.Model):
         WITHDRAWN = "retiree", "Retirée"
 
     #: The topics that are sent to the health authority. The others are handled by the network or by INCa.
-    FOR_AUTHORITY = (Topic.CARE, Topic.VIDEO)
-    OPEN = (State.RECEIVED, State.WORKING)
+    AUTHORITY_TOPICS = (Topic.CARE, Topic.VIDEO)
+    OPEN_STATES = (State.RECEIVED, State.WORKING)
 
     topic = models.CharField("sujet", max_length=10, choices=Topic)
     title = models.CharField("besoin", max_length=160)
@@ -41,7 +41,7 @@ class RegionalNeed(models.Model):
         Organisation, models.PROTECT, null=True, blank=True, related_name="+", verbose_name="demandé par"
     )
     noted_on = models.DateField("noté le", default=today, validators=[validate_plausible_date])
-    asked_by = account_field("demandé depuis le compte de")
+    requested_by = account_field("demandé depuis le compte de")
     state = models.CharField("état", max_length=10, choices=State, default=State.RECEIVED, editable=False)
     sent_on = models.DateField("transmis le", null=True, editable=False)
     closed_on = models.DateField("clos le", null=True, editable=False)

@@ -31,7 +31,7 @@ def submit_need(
     """Record a member's need, unless an identical one is still open."""
     values = {"organisation": organisation, "topic": topic, "title": title, "description": description}
     if not RegionalNeed.objects.filter(closed_on=None, **values).exists():
-        RegionalNeed.objects.create(asked_by=user, **values)
+        RegionalNeed.objects.create(requested_by=user, **values)
 
 
 def get_requester_email(need: RegionalNeed) -> str:
@@ -40,7 +40,7 @@ def get_requester_email(need: RegionalNeed) -> str:
     It is the requester's while they may still act for the organisation, and otherwise that of the
     organisation's default recipient.
     """
-    requester = need.asked_by
+    requester = need.requested_by
     if (
         requester
         and requester.is_active
@@ -68,13 +68,13 @@ def needs_followed_by(user: User) -> QuerySet[RegionalNeed]:
     The coordinator of a tumour board only gets their own needs, because anyone who maintains a board can name
     themselves its coordinator.
     """
-    own = Q(asked_by=user, organisation__in=get_requesting_organisations(user))
+    own = Q(requested_by=user, organisation__in=get_requesting_organisations(user))
     return RegionalNeed.objects.filter(Q(organisation__in=get_managed_organisation_ids(user)) | own)
 
 
 def _set_state(need: RegionalNeed, state: str, outcome: str, user: User | None) -> None:
     changes = {"state": [need.state, state], "outcome": [need.outcome, outcome]}
-    need.closed_on = None if state in RegionalNeed.OPEN else need.closed_on or today()
+    need.closed_on = None if state in RegionalNeed.OPEN_STATES else need.closed_on or today()
     need.state, need.outcome = state, outcome
     need.save()
     audit.record(need, "care.answer_need", user=user, changes=changes)
@@ -102,11 +102,11 @@ def withdraw_need(*, need: RegionalNeed, user: User) -> None:
 
 
 @transaction.atomic
-def forward_need_to_inca(*, need: RegionalNeed, to: str, word: str, user: User | None = None) -> None:
+def forward_need_to_inca(*, need: RegionalNeed, to: str, cover_note: str, user: User | None = None) -> None:
     """E-mail INCa about a missing national recommendation.
 
     Args:
-        word: A note to include in the e-mail. It may be empty.
+        cover_note: A note to include in the e-mail. It may be empty.
 
     Raises:
         BusinessRuleError: The need is already sent or closed.
@@ -114,17 +114,20 @@ def forward_need_to_inca(*, need: RegionalNeed, to: str, word: str, user: User |
     if not RegionalNeed.objects.filter(pk=need.pk, sent_on=None, closed_on=None).update(sent_on=today()):
         raise BusinessRuleError("Ce besoin est déjà transmis, ou clos.")
     queue_email(
-        kind="care.needs", to=to, template="care/need_passed_on", context={"need": need, "word": word}
+        kind="care.needs",
+        to=to,
+        template="care/need_passed_on",
+        context={"need": need, "cover_note": cover_note},
     )
     audit.record(need, "care.pass_on", user=user)
 
 
 @transaction.atomic
-def send_needs(*, to: str, word: str, user: User | None = None) -> None:
+def send_needs(*, to: str, cover_note: str, user: User | None = None) -> None:
     """E-mail the open needs to the health authority. An identical e-mail is sent at most once a day.
 
     Args:
-        word: A note to include in the e-mail. It may be empty.
+        cover_note: A note to include in the e-mail. It may be empty.
 
     Raises:
         BusinessRuleError: No need is open.
@@ -132,12 +135,12 @@ def send_needs(*, to: str, word: str, user: User | None = None) -> None:
     needs = list(documents.open_needs().select_for_update(of=("self",)))
     if not needs:
         raise BusinessRuleError(NO_OPEN_NEEDS_MESSAGE)
-    content = (to.lower(), word, [(need.pk, need.title, need.description) for need in needs])
+    content = (to.lower(), cover_note, [(need.pk, need.title, need.description) for need in needs])
     queue_email(
         kind="care.needs",
         to=to,
         template="care/needs",
-        context={"count": len(needs), "word": word},
+        context={"count": len(needs), "cover_note": cover_note},
         attachments=[documents.build_pdf(needs), documents.build_spreadsheet(needs)],
         key=f"care.needs:{today()}:{hashlib.sha256(repr(content).encode()).hexdigest()[:16]}",
     )

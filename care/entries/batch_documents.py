@@ -64,7 +64,7 @@ def get_table_rows(batch: ValidationBatch, lines: list[Change]) -> list[list[str
 
 def download(batch: ValidationBatch, file_format: str) -> HttpResponseBase:
     """Return a response that downloads the batch in one of FILE_FORMATS."""
-    lines, name = get_batch_lines(batch), f"Offre de soins, lot du {batch.made_on:%Y-%m-%d}"
+    lines, name = get_batch_lines(batch), f"Offre de soins, lot du {batch.created_on:%Y-%m-%d}"
     rows, summary_text = get_table_rows(batch, lines), format_summary(batch, lines)
     if file_format == "xlsx":
         return exports.spreadsheet_response(file_format, name, HEADINGS, [*rows, [summary_text]])

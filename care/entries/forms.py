@@ -18,7 +18,7 @@ from cms.core.cleaners import normalize_line, normalize_multiline
 from cms.core.fields import CleanedField
 
 CONTACTS = ("phone", "email", "professional_phone", "professional_email")
-SUSPENSION = ("Suspension", Entry.SUSPENSION)
+SUSPENSION_FIELDS = ("Suspension", Entry.SUSPENSION_FIELDS)
 
 
 def native_date_field(label: str, **options) -> DateField:
@@ -29,11 +29,12 @@ def native_date_field(label: str, **options) -> DateField:
 class EntryForm(forms.Form):
     """The base form of an entry, prefilled with the values it will have once pending changes are accepted.
 
-    The hidden `seen` field holds a hash of those values, to detect concurrent edits.
+    The hidden `displayed_hash` field holds a hash of those values, to detect concurrent edits.
 
     Args:
         entry: The entry to edit, or None to create one.
-        staff: Whether the user is staff. Their input counts as checked, and only they get the STAFF fields.
+        staff: Whether the user is staff. Their input counts as checked, and only they get the STAFF_FIELDS
+            fields.
 
     Attributes:
         model: The directory's subclass of Entry.
@@ -42,15 +43,21 @@ class EntryForm(forms.Form):
 
     model = None
     parts = ()
-    seen = forms.CharField(widget=forms.HiddenInput, required=False)
+    displayed_hash = forms.CharField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, *args, entry, user, staff, **kwargs):
         super().__init__(*args, **kwargs)
         self.entry, self.user, self.staff = entry, user, staff
-        self.wished = changes.get_requested_values(entry) if entry else get_entry_values(self.model())
-        shared = {name: value for name, value in self.wished.items() if staff or name not in self.model.STAFF}
-        self.present = hashlib.sha256(json.dumps(shared, sort_keys=True).encode()).hexdigest()[:20]
-        self.initial = shared | {"seen": self.present}
+        self.requested_values = (
+            changes.get_requested_values(entry) if entry else get_entry_values(self.model())
+        )
+        shared = {
+            name: value
+            for name, value in self.requested_values.items()
+            if staff or name not in self.model.STAFF_FIELDS
+        }
+        self.current_hash = hashlib.sha256(json.dumps(shared, sort_keys=True).encode()).hexdigest()[:20]
+        self.initial = shared | {"displayed_hash": self.current_hash}
         for name in shared:
             if any(name in names for _, names in self.parts):
                 self.fields[name] = self._field(self.model._meta.get_field(name))
@@ -78,16 +85,16 @@ class EntryForm(forms.Form):
 
     def clean(self):
         data = super().clean()
-        if data.get("seen") and data["seen"] != self.present:
+        if data.get("displayed_hash") and data["displayed_hash"] != self.current_hash:
             self.data = self.data.copy()
-            self.data["seen"] = self.present
+            self.data["displayed_hash"] = self.current_hash
             raise ValidationError(EDIT_CONFLICT_MESSAGE)
-        for name in [name for name in self.wished if isinstance(data.get(name), str)]:
+        for name in [name for name in self.requested_values if isinstance(data.get(name), str)]:
             model_field = self.model._meta.get_field(name)
             normalize = normalize_multiline if isinstance(model_field, models.TextField) else normalize_line
             data[name] = (
-                self.wished[name]
-                if normalize(self.wished[name]) == normalize(data[name])
+                self.requested_values[name]
+                if normalize(self.requested_values[name]) == normalize(data[name])
                 else normalize(data[name])
             )
             if isinstance(model_field, CleanedField):
@@ -97,7 +104,7 @@ class EntryForm(forms.Form):
                     self.add_error(name, error)
         self._check_suspension(data)
         if not self.errors:
-            self._check_completeness(self.wished | self.values())
+            self._check_completeness(self.requested_values | self.values())
         # The form is long, so the first invalid field gets the focus.
         for field in [field for _, fields in self.fieldsets() for field in fields if field.errors][:1]:
             field.field.widget.attrs["autofocus"] = not field.use_fieldset
@@ -120,15 +127,17 @@ class EntryForm(forms.Form):
         is_public = self.entry and self.entry.validated_on
         if self.staff and not is_public:
             return
-        existing_problems = self.model.obstacles(self.wished) if is_public else {}
-        for name, message in self.model.obstacles(values).items():
+        existing_problems = self.model.get_submission_errors(self.requested_values) if is_public else {}
+        for name, message in self.model.get_submission_errors(values).items():
             if existing_problems.get(name) != message:
                 self.add_error(name if name in self.fields else None, message)
 
     def values(self) -> dict[str, object]:
         """Return the submitted values by field name, serialized as in entries/values.py."""
         return {
-            name: serialize_value(value) for name, value in self.cleaned_data.items() if name in self.wished
+            name: serialize_value(value)
+            for name, value in self.cleaned_data.items()
+            if name in self.requested_values
         }
 
     def save(self) -> Entry:
@@ -141,7 +150,7 @@ class EntryForm(forms.Form):
         if self.entry is None:
             return changes.create_entry(model=self.model, values=values, **author)
         # Only the edited fields are sent, because a colleague may be changing other fields at the same time.
-        edited = {name: value for name, value in values.items() if value != self.wished[name]}
+        edited = {name: value for name, value in values.items() if value != self.requested_values[name]}
         return changes.propose(entry=self.entry, values=edited, **author)
 
 
@@ -166,10 +175,10 @@ class ChangeReviewForm(forms.Form):
     def other_fields(self):
         return [field for field in self.visible_fields() if not field.name.startswith("line_")]
 
-    def refusals(self) -> dict[int, str]:
+    def refusal_reasons(self) -> dict[int, str]:
         """Return the refusal reasons by Change id. The lines of a suspension are refused together."""
         reasons = {line.pk: normalize_line(self.cleaned_data[f"line_{line.pk}"]) for line in self.lines}
-        suspension_lines = [line for line in self.lines if line.field in Entry.SUSPENSION]
+        suspension_lines = [line for line in self.lines if line.field in Entry.SUSPENSION_FIELDS]
         refused = {line.entry_id: reasons[line.pk] for line in suspension_lines if reasons[line.pk]}
         reasons |= {line.pk: reasons[line.pk] or refused.get(line.entry_id) for line in suspension_lines}
         return {line_id: reason for line_id, reason in reasons.items() if reason}

@@ -31,27 +31,27 @@ ORGANISATION_LOOKUP_COLUMNS = ("reference", "finess", "siret", "rna", "organisat
 class EntryReference(CellWidget):
     """A cell that holds an entry reference such as « R00012 »: the directory's prefix, then the entry id."""
 
-    def __init__(self, letter):
+    def __init__(self, prefix):
         super().__init__()
-        self.letter = letter
+        self.prefix = prefix
 
     def clean(self, value, row=None, **kwargs):
-        if not re.fullmatch(f"{self.letter}[0-9]{{1,9}}", value.upper()):
-            raise ValueError(f"Cette référence s’écrit {self.letter}00012.")
+        if not re.fullmatch(f"{self.prefix}[0-9]{{1,9}}", value.upper()):
+            raise ValueError(f"Cette référence s’écrit {self.prefix}00012.")
         return int(value[1:])
 
     def render(self, value, obj=None, **kwargs):
-        return f"{self.letter}{value:05d}" if value else ""
+        return f"{self.prefix}{value:05d}" if value else ""
 
 
 class EntriesFormat(ImportFormat):
     """The base import format of a directory.
 
     Attributes:
-        finding: The columns that are not fields of the entry, including its reference, `entry`.
+        lookup_columns: The columns that are not fields of the entry, including its reference, `entry`.
     """
 
-    finding = ("entry", *ORGANISATION_LOOKUP_COLUMNS)
+    lookup_columns = ("entry", *ORGANISATION_LOOKUP_COLUMNS)
     exportable = True
 
     def entries(self) -> EntryQuerySet:
@@ -98,7 +98,7 @@ class EntriesFormat(ImportFormat):
         ]
         displayed_changes = [
             format_changes_for_display(
-                {name: pair for name, pair in pairs.items() if name not in self.finding}, columns
+                {name: pair for name, pair in pairs.items() if name not in self.lookup_columns}, columns
             )
             for pairs in row_changes
         ]
@@ -191,12 +191,12 @@ class EntryReader(LineReader):
                 finding, cells, owner, entry or by_title[owner.pk].get(normalize_for_search(title))
             )
 
-    def settle(self, finding, values, wished, owner, entry):
+    def settle(self, finding, values, requested_values, owner, entry):
         """Mark a row with these values as new, changed or unchanged.
 
         The row is refused if it changes a field for which a contact's proposal is waiting to be checked.
         """
-        title = (wished | values)["title"]
+        title = (requested_values | values)["title"]
         finding.title = f"{title} – {owner}"[:250]
         finding.keys = [f"record:{entry.pk}" if entry else f"entry:{owner.pk}:{normalize_for_search(title)}"]
         finding.values, finding.object_id = values | {"organisation": owner.pk}, entry and entry.pk
@@ -204,7 +204,9 @@ class EntryReader(LineReader):
             finding.state = State.NEW
             return
         finding.changes = {
-            name: [wished[name], value] for name, value in values.items() if value != wished[name]
+            name: [requested_values[name], value]
+            for name, value in values.items()
+            if value != requested_values[name]
         }
         finding.state = State.CHANGED if finding.changes else State.UNCHANGED
         proposed_fields = {
@@ -227,7 +229,7 @@ class EntryReader(LineReader):
         if entry and entry.validated_on:
             for name in lacking.keys() & finding.changes.keys():
                 finding.refuse(lacking[name], self.heading(name))
-            if supply := [self.heading(name) for name in finding.changes if name in entry.SUPPLY]:
+            if supply := [self.heading(name) for name in finding.changes if name in entry.SUPPLY_FIELDS]:
                 finding.say(INFO, f"Attendra la validation de l’autorité : {', '.join(supply)}.")
         elif lacking:
             finding.warn(f"À compléter avant d’aller à l’autorité. {' '.join(lacking.values())}")

@@ -5,7 +5,7 @@ from django.http import HttpRequest
 
 from association.people.accounts.middleware import can_use_roles
 from association.people.models import Affiliation, Person
-from care.entries.models.contacts import Keeper
+from care.entries.models.contacts import DirectoryContact
 
 
 def is_professional(request: HttpRequest) -> bool:
@@ -19,7 +19,7 @@ def is_professional(request: HttpRequest) -> bool:
     works_in_care = (
         Q(professions__isnull=False)
         | Q(pk__in=Affiliation.objects.active().values("person"))
-        | Q(pk__in=Keeper.objects.active().values("person"))
+        | Q(pk__in=DirectoryContact.objects.active().values("person"))
     )
     verified = Person.objects.filter(works_in_care, user=user, to_confirm="", gone_on=None)
     return verified.exists() or (user.has_perm("care.view_tumorboard") and can_use_roles(request))

@@ -42,7 +42,7 @@ class ErrorForm(HoneypotForm, forms.ModelForm):
         return normalize_multiline(self.cleaned_data["message"])
 
     @property
-    def shown(self):
+    def displayed_fields(self):
         """The bound fields that the visitor fills in."""
         return [self[name] for name in self.Meta.fields]
 
@@ -96,7 +96,7 @@ class ValidationView(PersonalLinkMixin, TemplateView):
     template_name = "care/validation.html"
     link_class = ValidationLink
     target_name = "batch"
-    invalid_link_template = "care/validation_over.html"
+    invalid_link_template = "care/validation_link_expired.html"
     invalid_link_status = 410
 
     @cached_property
@@ -114,9 +114,9 @@ class ValidationView(PersonalLinkMixin, TemplateView):
         form = AnswerForm(request.POST, lines=self.lines)
         if not form.is_valid() or "back" in request.POST:
             return self.show(form)
-        refusals = form.refusals()
+        refusal_reasons = form.refusal_reasons()
         if "confirm" not in request.POST:
-            refused = [(line, refusals[line.pk]) for line in self.lines if line.pk in refusals]
+            refused = [(line, refusal_reasons[line.pk]) for line in self.lines if line.pk in refusal_reasons]
             return self.show(
                 form, totals=batch_documents.format_totals(len(self.lines), len(refused)), refused=refused
             )
@@ -124,7 +124,7 @@ class ValidationView(PersonalLinkMixin, TemplateView):
             BusinessRuleError
         ):  # If the batch was answered, withdrawn or sent again meanwhile, the reloaded page explains it.
             batches.record_answer(
-                batch=self.batch, refusals=refusals, signatory=form.cleaned_data["signatory"]
+                batch=self.batch, refusal_reasons=refusal_reasons, signatory=form.cleaned_data["signatory"]
             )
         return redirect(request.path)
 

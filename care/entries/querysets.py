@@ -31,10 +31,12 @@ class EntryQuerySet(models.QuerySet):
         """Select the entries that the directories list: validated and not closed."""
         return self.validated().running()
 
-    def settled(self) -> Self:
+    def confirmable(self) -> Self:
         """Select the public entries with no pending change, the only ones that can be confirmed."""
         changes = self.model._meta.get_field("changes").related_model
-        return self.public().exclude(pk__in=changes.objects.filter(state__in=changes.WAITING).values("entry"))
+        return self.public().exclude(
+            pk__in=changes.objects.filter(state__in=changes.PENDING_STATES).values("entry")
+        )
 
     def with_last_confirmation(self) -> Self:
         """Annotate `known_on`: the date of the last confirmation, or the validation date if there is none.

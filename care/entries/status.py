@@ -20,8 +20,8 @@ def get_entry_status(entry: Entry) -> str:
         return "Fermée"
     if entry.validated_on and entry.is_suspended:
         return "Suspendue"
-    waiting = [change for change in entry.changes.all() if change.state in Change.WAITING]
-    if entry.provisional:
+    waiting = [change for change in entry.changes.all() if change.state in Change.PENDING_STATES]
+    if entry.is_provisional:
         return "Publiée en urgence, validation attendue"
     if entry.validated_on:
         return "Publiée, modification en cours" if waiting else "Publiée"
@@ -38,9 +38,9 @@ def get_unpublished_reasons(entry: Entry) -> list[str]:
         return sentences
     if entry.validated_on:
         return []
-    if entry.changes.filter(field=Change.OPENING, state__in=Change.WAITING).exists():
+    if entry.changes.filter(field=Change.OPENING, state__in=Change.PENDING_STATES).exists():
         return ["Pas encore publiée : le réseau la vérifie, puis l’autorité de tutelle la valide."]
-    problems = entry.obstacles(get_entry_values(entry)).values()
+    problems = entry.get_submission_errors(get_entry_values(entry)).values()
     return [
         "Pas encore publiée.",
         *(problems or ["Son ouverture a été refusée : corrigez-la pour la redemander."]),
@@ -53,7 +53,7 @@ def open_changes(entry: Entry) -> list[Change]:
     return [
         change
         for change in entry.changes.all()
-        if change.state in Change.WAITING
+        if change.state in Change.PENDING_STATES
         or (
             change.reason
             and change == latest_by_field[change.field]

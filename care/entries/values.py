@@ -33,7 +33,7 @@ def serialize_value(value: object) -> object:
 def get_entry_values(entry: Entry) -> dict[str, object]:
     """Return the serialized value of every editable field of an entry, by field name."""
     values = {}
-    for name in (*entry.SUPPLY, *entry.PRACTICAL, *entry.STAFF):
+    for name in (*entry.SUPPLY_FIELDS, *entry.PRACTICAL_FIELDS, *entry.STAFF_FIELDS):
         field = entry._meta.get_field(name)
         if field.many_to_many:
             values[name] = serialize_value(getattr(entry, name).all()) if entry.pk else []

@@ -5,7 +5,7 @@ from wagtail.admin.ui.tables import Column
 
 from association.organisations.backoffice.organisations import organisation_chooser
 from care.entries.backoffice.entries import ChangeView, ConfirmView, EntryViewSet
-from care.entries.forms import CONTACTS, SUSPENSION, EntryForm
+from care.entries.forms import CONTACTS, SUSPENSION_FIELDS, EntryForm
 from care.entries.status import get_entry_status
 from care.models import AssociatedSite, DccDeployment, DeclaredActivity
 from cms.backoffice.display import AbsoluteDateColumn
@@ -17,7 +17,7 @@ class AssociatedSiteForm(EntryForm):
     parts = (
         ("L’association", ("title", "organisation", "partner", "agreed_on", "closed_on")),
         ("Sur place", ("place", "access", *CONTACTS)),
-        SUSPENSION,
+        SUSPENSION_FIELDS,
         ("Pour l’équipe du réseau", ("notes",)),
     )
 
@@ -38,7 +38,7 @@ class AssociatedSiteViewSet(EntryViewSet):
         "organisation",
         Column("partner", label="Établissement autorisé"),
         AbsoluteDateColumn("agreed_on", label="Convention du", sort_key="agreed_on"),
-        Column("standing", label="État", accessor=get_entry_status),
+        Column("status", label="État", accessor=get_entry_status),
     ]
     export = [
         ("Site associé", "organisation"),
@@ -69,20 +69,27 @@ class DeclaredActivityViewSet(RecordViewSet):
             help_text="Ces chiffres restent dans le back-office : ni publiés, ni exportés.",
         ),
         FieldPanel("activity"),
-        FieldRowPanel([FieldPanel("year"), FieldPanel("count"), FieldPanel("own_minimum")]),
+        FieldRowPanel([FieldPanel("year"), FieldPanel("count"), FieldPanel("custom_minimum")]),
         FieldPanel("visited_on"),
     ]
     list_display = [
         "organisation",
         Column("activity", label="Activité"),
-        Column("year", label="Année", sort_key="year", accessor=lambda one: str(one.year)),
+        Column("year", label="Année", sort_key="year", accessor=lambda declared: str(declared.year)),
         Column("count", label="Déclaré"),
-        Column("verdict", label="Seuil"),
+        Column("threshold_status", label="Seuil"),
     ]
     sections = [
         (
             "Activité",
-            ["organisation", "activity", "year", "count", ("Seuil", lambda one: one.verdict), "visited_on"],
+            [
+                "organisation",
+                "activity",
+                "year",
+                "count",
+                ("Seuil", lambda declared: declared.threshold_status),
+                "visited_on",
+            ],
         )
     ]
 
@@ -91,7 +98,7 @@ class DccViewSet(RecordViewSet):
     model = DccDeployment
     icon = "desktop"
     add_label = "Suivre un établissement"
-    form_fields = ("organisation", "stage", "in_use_on", "trained", "accounts")
+    form_fields = ("organisation", "stage", "in_use_on", "trained_count", "accounts")
     list_filter = ("stage",)
     search_fields = ("organisation__search_text",)
     select_related = ("organisation",)
@@ -99,14 +106,14 @@ class DccViewSet(RecordViewSet):
         "organisation",
         Column("get_stage_display", label="Avancement", sort_key="stage"),
         AbsoluteDateColumn("in_use_on", label="En service le", sort_key="in_use_on"),
-        Column("trained", label="Personnes formées", sort_key="trained"),
+        Column("trained_count", label="Personnes formées", sort_key="trained_count"),
         Column("accounts", label="Comptes", sort_key="accounts"),
     ]
     export = [
         ("Établissement", "organisation"),
         ("Avancement", "get_stage_display"),
         ("En service le", "in_use_on"),
-        ("Personnes formées", "trained"),
+        ("Personnes formées", "trained_count"),
         ("Comptes ouverts", "accounts"),
     ]
     sections = [("Déploiement", form_fields)]

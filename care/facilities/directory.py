@@ -54,7 +54,7 @@ class Facility:
     distance: float | None = None
 
     @property
-    def offer(self) -> list[str]:
+    def treatment_labels(self) -> list[str]:
         """The labels of its treatments, such as « Chirurgie (sein) » and « Radiothérapie »."""
         organs = [organ.label for organ, codes in rules.LICENCES_BY_ORGAN.items() if codes & self.codes]
         organs = (
@@ -81,16 +81,16 @@ class Search:
     treatments, organs, ages = tuple(Treatment), tuple(Organ), tuple(Age)
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        self.treatment = next((one for one in Treatment if one == query.get("traitement")), None)
-        self.organ = next((one for one in Organ if one == query.get("organe")), None)
-        self.age = next((one for one in Age if one == query.get("age")), None)
+        self.treatment = next((choice for choice in Treatment if choice == query.get("traitement")), None)
+        self.organ = next((choice for choice in Organ if choice == query.get("organe")), None)
+        self.age = next((choice for choice in Age if choice == query.get("age")), None)
         self.departments = list(network_departments())
-        self.typed = query.get("commune", "").strip()[:80]
-        self.town = parse_town_query(self.typed, [one.code for one in self.departments])
+        self.town_query = query.get("commune", "").strip()[:80]
+        self.town = parse_town_query(self.town_query, [department.code for department in self.departments])
 
     @property
     def suggested_towns(self):
-        return suggest_towns(self.typed, [one.code for one in self.departments])
+        return suggest_towns(self.town_query, [department.code for department in self.departments])
 
     def facilities(self) -> list[Facility]:
         """Return the matching facilities, nearest first if a town is given, else by department and name."""
@@ -106,8 +106,8 @@ class Search:
             site.organisation_id for site in associated
         }
         by_id = {
-            one.pk: Facility(one)
-            for one in organisations.filter(pk__in=ids).order_by("department", "search_text", "pk")
+            organisation.pk: Facility(organisation)
+            for organisation in organisations.filter(pk__in=ids).order_by("department", "search_text", "pk")
         }
         for organisation_id, code in licences:
             if organisation_id in by_id:
@@ -115,7 +115,9 @@ class Search:
         for site in associated:
             if site.organisation_id in by_id:
                 by_id[site.organisation_id].partners.append(site.partner)
-        return self._nearest_first([one for one in by_id.values() if self._matches_filters(one)])
+        return self._nearest_first(
+            [facility for facility in by_id.values() if self._matches_filters(facility)]
+        )
 
     def _matches_filters(self, facility: Facility) -> bool:
         filters = {"treatment": self.treatment, "organ": self.organ, "age": self.age}
@@ -130,7 +132,7 @@ class Search:
         for facility in facilities:
             if position := facility.organisation.map_position:
                 facility.distance = distance_km((self.town.latitude, self.town.longitude), position)
-        return sorted(facilities, key=lambda one: (one.distance is None, one.distance))
+        return sorted(facilities, key=lambda facility: (facility.distance is None, facility.distance))
 
     @property
     def summary(self) -> str:

@@ -31,7 +31,7 @@ class AssociatedSite(Entry):
     Source: Code de la santé publique, R. 6123-90-1.
     """
 
-    SUPPLY = ("partner", "agreed_on", *Entry.SUPPLY)
+    SUPPLY_FIELDS = ("partner", "agreed_on", *Entry.SUPPLY_FIELDS)
 
     partner = models.ForeignKey(
         Organisation, models.PROTECT, related_name="associated_sites", verbose_name="établissement autorisé"
@@ -64,7 +64,7 @@ class AssociatedSite(Entry):
         return min(filter(None, (super().closing_date, licence_end)), default=None)
 
     @classmethod
-    def obstacles(cls, values):
+    def get_submission_errors(cls, values):
         if values["partner"] == values["organisation"]:
             return {"partner": "Un établissement ne s’associe pas à lui-même."}
         return {} if values["agreed_on"] else {"agreed_on": "La date de la convention manque."}
@@ -84,7 +84,7 @@ class DeclaredActivity(models.Model):
         "année", validators=[MinValueValidator(2007), MaxValueValidator(2200)]
     )
     count = models.PositiveIntegerField("interventions ou patients")
-    own_minimum = models.PositiveIntegerField(
+    custom_minimum = models.PositiveIntegerField(
         "seuil annuel",
         null=True,
         blank=True,
@@ -110,10 +110,14 @@ class DeclaredActivity(models.Model):
     @property
     def minimum(self) -> int | None:
         """The yearly threshold: the one that staff entered, or else the regulatory one if it is known."""
-        return ACTIVITY_THRESHOLDS.get(self.activity.code) if self.own_minimum is None else self.own_minimum
+        return (
+            ACTIVITY_THRESHOLDS.get(self.activity.code)
+            if self.custom_minimum is None
+            else self.custom_minimum
+        )
 
     @property
-    def verdict(self) -> str:
+    def threshold_status(self) -> str:
         """A French label that compares the declared volume with the threshold."""
         if self.minimum is None:
             return "Seuil à indiquer"
@@ -137,7 +141,7 @@ class DccDeployment(models.Model):
     )
     stage = models.CharField("avancement", max_length=12, choices=Stage)
     in_use_on = optional_date_field("mise en service le")
-    trained = models.PositiveSmallIntegerField("personnes formées", default=0)
+    trained_count = models.PositiveSmallIntegerField("personnes formées", default=0)
     accounts = models.PositiveSmallIntegerField("comptes ouverts", default=0)
 
     class Meta:

@@ -65,7 +65,9 @@ class FacilitiesPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             maps.build_marker(
                 facility.organisation,
                 str(facility.organisation),
-                "Activité suspendue" if facility.organisation.is_suspended else ", ".join(facility.offer),
+                "Activité suspendue"
+                if facility.organisation.is_suspended
+                else ", ".join(facility.treatment_labels),
                 f"{url}{facility.organisation.slug}/",
             )
             for facility in Search(request.GET).facilities()

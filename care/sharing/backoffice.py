@@ -15,7 +15,7 @@ from cms.backoffice.viewsets import RecordViewSet
 
 class PrintForm(forms.Form):
     name = forms.ChoiceField(label="Dépliant", choices=lambda: leaflets.get_leaflet_titles().items())
-    where = forms.CharField(label="Exemplaires, et où ils sont", max_length=200, required=False)
+    distribution_note = forms.CharField(label="Exemplaires, et où ils sont", max_length=200, required=False)
 
 
 class RecordPrintView(ActionView):
@@ -36,7 +36,7 @@ class RecordReprintView(TransitionView):
     outcome = RecordPrintView.outcome
 
     def perform(self, data):
-        return record_print(name=self.object.name, where=self.object.where)
+        return record_print(name=self.object.name, distribution_note=self.object.distribution_note)
 
 
 class PrintDetailView(RecordInspectView):
@@ -71,10 +71,12 @@ class PrintViewSet(RecordViewSet):
             "Tirage",
             [
                 "printed_on",
-                "where",
+                "distribution_note",
                 (
                     "Aujourd’hui",
-                    lambda one: link("Télécharger le PDF", reverse("care_leaflet", args=[one.name])),
+                    lambda leaflet_print: link(
+                        "Télécharger le PDF", reverse("care_leaflet", args=[leaflet_print.name])
+                    ),
                 ),
             ],
         )
@@ -82,4 +84,4 @@ class PrintViewSet(RecordViewSet):
     transitions = (RecordReprintView,)
 
 
-prints = PrintViewSet()
+leaflet_prints = PrintViewSet()

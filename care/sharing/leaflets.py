@@ -61,7 +61,7 @@ class Leaflet:
         dated = {"about": f"À jour le {french_date(today())}", "qr": qr_code_svg(self.address)}
         return pdf.compile("leaflet", self.content() | dated)
 
-    def marks(self) -> dict[str, str]:
+    def content_hashes(self) -> dict[str, str]:
         """Return a hash of each section and service line, by heading or service reference.
 
         The hashes are enough to detect a change without storing anyone's name.
@@ -74,12 +74,17 @@ class Leaflet:
 
 def get_leaflet_titles() -> dict[str, str]:
     """Return the French title of every available leaflet, by name."""
-    places = sorted({one.organisation for one in get_public_services().exclude(organisation=None)}, key=str)
+    places = sorted(
+        {service.organisation for service in get_public_services().exclude(organisation=None)}, key=str
+    )
     return (
         DOCUMENTS
-        | {f"departement-{one.code}": f"Département : {one.name}" for one in network_departments()}
-        | {f"theme-{need.code}": f"Thème : {need.label}" for need in ServiceSearch.everyday_needs}
-        | {f"affiche-{one.slug}": f"Affiche : {one}" for one in places}
+        | {
+            f"departement-{department.code}": f"Département : {department.name}"
+            for department in network_departments()
+        }
+        | {f"theme-{need.code}": f"Thème : {need.label}" for need in ServiceSearch.common_needs}
+        | {f"affiche-{organisation.slug}": f"Affiche : {organisation}" for organisation in places}
     )
 
 
@@ -98,7 +103,9 @@ def build_leaflet(name: str) -> Leaflet | None:
         "affiche": _build_poster,
     }.get(family)
     services = [
-        service for service in get_public_services().prefetch_related("cares") if not service.is_suspended
+        service
+        for service in get_public_services().prefetch_related("care_types")
+        if not service.is_suspended
     ]
     return build and build(key, services, url)
 
@@ -108,7 +115,7 @@ def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
     by_department = defaultdict(list)
     for membership in members.get_public_memberships():
         by_department[membership.organisation.department].append(str(membership.organisation))
-    departments = sorted(by_department, key=lambda one: one.code if one else "~")
+    departments = sorted(by_department, key=lambda department: department.code if department else "~")
     bodies = Body.objects.filter(published=True, in_use=True)
     groups = WorkingGroup.objects.filter(published=True).running() if name == "professionnels" else ()
     parts = [
@@ -118,18 +125,23 @@ def _build_information_document(name: str, page: HelpPage, url: str) -> Leaflet:
         else ("Ce que vous y trouvez", page.for_professionals),
         (
             "Comment il fonctionne",
-            "\n".join(" : ".join(filter(None, (one.name, one.mission))) for one in bodies),
+            "\n".join(" : ".join(filter(None, (body.name, body.mission))) for body in bodies),
         ),
-        ("Ses groupes de travail", " · ".join(one.name for one in groups)),
+        ("Ses groupes de travail", " · ".join(group.name for group in groups)),
         (
             "Ses partenaires",
-            " · ".join(dict.fromkeys(str(one.organisation) for one in members.get_active_partnerships())),
+            " · ".join(
+                dict.fromkeys(
+                    str(partnership.organisation) for partnership in members.get_active_partnerships()
+                )
+            ),
         ),
         (
             "Ses membres",
             "\n".join(
-                f"{one.name if one else 'Ailleurs'} : {' · '.join(sorted(by_department[one]))}."
-                for one in departments
+                f"{department.name if department else 'Ailleurs'} : "
+                f"{' · '.join(sorted(by_department[department]))}."
+                for department in departments
             ),
         ),
     ]
@@ -141,7 +153,8 @@ def _build_department_leaflet(code: str, services: list[CareService], address: s
     if department is None:
         return None
     local_services = [
-        one.service for one in rank_services([one for one in services if code in one.departments])
+        result.service
+        for result in rank_services([service for service in services if code in service.departments])
     ]
     return Leaflet(
         f"Trouver de l’aide : {department.name}",
@@ -152,14 +165,19 @@ def _build_department_leaflet(code: str, services: list[CareService], address: s
 
 def _build_theme_leaflet(code: str, services: list[CareService], address: str) -> Leaflet | None:
     """Build the leaflet of one need, which gives the service to call first in each department."""
-    if (need := NEEDS.get(code)) not in ServiceSearch.everyday_needs:
+    if (need := NEEDS.get(code)) not in ServiceSearch.common_needs:
         return None
     matching = [
-        one.service
-        for one in rank_services([one for one in services if one.open_to_all and _meets_need(one, need)])
+        result.service
+        for result in rank_services(
+            [service for service in services if service.open_to_all and _meets_need(service, need)]
+        )
     ]
     first_choices = [
-        (department.name, next((one for one in matching if department.code in one.departments), None))
+        (
+            department.name,
+            next((service for service in matching if department.code in service.departments), None),
+        )
         for department in network_departments()
     ]
     return Leaflet(
@@ -171,13 +189,13 @@ def _build_theme_leaflet(code: str, services: list[CareService], address: str) -
 
 def _build_poster(slug: str, services: list[CareService], address: str) -> Leaflet | None:
     """Build a waiting-room poster: the facility's own services, then the nearest ones for other needs."""
-    own = [one for one in services if one.organisation and one.organisation.slug == slug]
+    own = [service for service in services if service.organisation and service.organisation.slug == slug]
     if not own:
         return None
     town = own[0].known_town
-    near = rank_services([one for one in services if one not in own], town) if town else ()
+    near = rank_services([service for service in services if service not in own], town) if town else ()
     lines = _pick_service_per_need(
-        [*(one.service for one in rank_services(own)), *(one.service for one in near)], own
+        [*(result.service for result in rank_services(own)), *(result.service for result in near)], own
     )
     query = urlencode({"commune": f"{town.name} {town.postcode}"}) if town else ""
     title = f"De l’aide, ici et alentour : {_truncate(str(own[0].organisation), 70)}"
@@ -191,7 +209,7 @@ def _pick_service_per_need(
     offered = [candidate for candidate in services if candidate.open_to_all or candidate in own]
     lines = [
         (need.label, next((candidate for candidate in offered if _meets_need(candidate, need)), None))
-        for need in ServiceSearch.everyday_needs
+        for need in ServiceSearch.common_needs
     ]
     labels_by_service = defaultdict(list)
     for label, service in sorted((line for line in lines if line[1]), key=lambda line: line[1] not in own):
@@ -207,9 +225,9 @@ def _meets_need(service, need):
     Palliative care also relieves pain, but a poster must not send everyone there, so such a service only
     matches by its kind.
     """
-    cares = {care.code for care in service.cares.all()}
+    care_types = {care.code for care in service.care_types.all()}
     return service.kind in need.kinds or (
-        "soins-palliatifs" not in cares and not cares.isdisjoint(need.cares)
+        "soins-palliatifs" not in care_types and not care_types.isdisjoint(need.care_types)
     )
 
 

@@ -10,14 +10,14 @@ class LeafletPrint(models.Model):
     """The latest print run of a leaflet.
 
     Attributes:
-        marks: The result of Leaflet.marks() on the day of printing.
+        content_hashes: The result of Leaflet.marks() on the day of printing.
     """
 
     name = models.CharField(max_length=250, unique=True, editable=False)
     title = models.CharField("dépliant", max_length=300, editable=False)
     printed_on = models.DateField("imprimé le", default=today)
-    where = models.CharField("exemplaires, et où ils sont", max_length=200, blank=True)
-    marks = models.JSONField(default=dict, editable=False)
+    distribution_note = models.CharField("exemplaires, et où ils sont", max_length=200, blank=True)
+    content_hashes = models.JSONField(default=dict, editable=False)
     changes = models.CharField("ce qui a changé depuis", max_length=200, blank=True, editable=False)
 
     class Meta:

@@ -20,13 +20,13 @@ class News:
     """One change to an entry.
 
     Attributes:
-        what: A French summary, such as « Nouveau » or « Modifié : lieu et rythme ». The new values are only
-            shown on the page of the entry.
+        description: A French summary, such as « Nouveau » or « Modifié : lieu et rythme ». The new values are
+            only shown on the page of the entry.
     """
 
     entry: Entry
     on: date
-    what: str
+    description: str
 
 
 def changes_since(day: date) -> list[News]:
@@ -44,7 +44,7 @@ def changes_since(day: date) -> list[News]:
     by_entry = {}
     for change in accepted.select_related("entry__organisation").order_by("-decided_on", "pk"):
         model = change.entry._meta.get_field(change.entry.directory).related_model
-        if change.field not in (*model.FOR_PROFESSIONALS, "crisis_access"):
+        if change.field not in (*model.PROFESSIONAL_FIELDS, "crisis_access"):
             by_entry.setdefault(change.entry, []).append(change)
     news = [
         News(entry, changes[0].decided_on, _summarize_changes(entry, changes))
@@ -79,7 +79,9 @@ def _summarize_changes(entry: Entry, changes: list[Change]) -> str:
     if Change.OPENING in fields:
         return "Nouveau"
     labels = [
-        "suspension" if one.field in Entry.SUSPENSION else one.label[0].lower() + one.label[1:]
-        for one in changes
+        "suspension"
+        if change.field in Entry.SUSPENSION_FIELDS
+        else change.label[0].lower() + change.label[1:]
+        for change in changes
     ]
     return f"Modifié : {format_list(list(dict.fromkeys(labels)))}"

@@ -49,7 +49,7 @@ def get_rows(services_url: str | None, boards_url: str | None) -> list[dict[str,
     """
     boards = TumorBoard.objects.public()
     boards = boards.select_related("organisation").prefetch_related("sites") if boards_url else ()
-    services = get_public_services().prefetch_related("cares", "sites") if services_url else ()
+    services = get_public_services().prefetch_related("care_types", "sites") if services_url else ()
     records = [
         _get_common_fields(entry, entry, services_url) | _get_service_fields(entry) for entry in services
     ]
@@ -77,7 +77,7 @@ def _get_common_fields(entry: Entry, place: CareService | Organisation, url: str
         "longitude": longitude,
         "application_process": entry.access,
         "assured_date": entry.confirmed_on and entry.confirmed_on.isoformat(),
-        "x-validated": None if entry.provisional else entry.validated_on.isoformat(),
+        "x-validated": None if entry.is_provisional else entry.validated_on.isoformat(),
         "last_modified": entry.changed_on.isoformat(),
     }
 
@@ -106,6 +106,6 @@ def _get_board_fields(board: TumorBoard) -> dict[str, str]:
         "postal_code": board.organisation.postcode,
         "x-kind": "rcp",
         "x-details": f"Type : {board.get_kind_display()}\nLocalisations : {sites}",
-        "schedule": board.rhythm,
+        "schedule": board.schedule,
         "fees_description": board.cost,
     }

@@ -9,11 +9,11 @@ from cms.core.errors import BusinessRuleError
 from cms.core.french import format_count
 
 
-def record_print(*, name: str, where: str) -> LeafletPrint:
+def record_print(*, name: str, distribution_note: str) -> LeafletPrint:
     """Record that a leaflet was printed with its current content.
 
     Args:
-        where: Free text that gives the number of copies and their location.
+        distribution_note: Free text that gives the number of copies and their location.
 
     Raises:
         BusinessRuleError: The leaflet does not exist, or the HelpPage is not public.
@@ -23,26 +23,34 @@ def record_print(*, name: str, where: str) -> LeafletPrint:
         raise BusinessRuleError(
             "Ce dépliant n’existe pas, ou la page « Trouver de l’aide » n’est pas publiée."
         )
-    values = {"title": title, "printed_on": today(), "where": where, "marks": leaflet.marks(), "changes": ""}
+    values = {
+        "title": title,
+        "printed_on": today(),
+        "distribution_note": distribution_note,
+        "content_hashes": leaflet.content_hashes(),
+        "changes": "",
+    }
     return LeafletPrint.objects.update_or_create(name=name, defaults=values)[0]
 
 
-def compare_prints() -> None:
+def check_printed_leaflets() -> None:
     """Store on each print run a summary of the lines that have changed since it was printed."""
     for printed in LeafletPrint.objects.all():
         counts = Counter(status for _, status in changed_lines(printed))
         changes = ", ".join(format_count(count, f"ligne {status}") for status, count in counts.items())
         if changes != printed.changes:
-            LeafletPrint.objects.filter(pk=printed.pk, marks=printed.marks).update(changes=changes)
+            LeafletPrint.objects.filter(pk=printed.pk, content_hashes=printed.content_hashes).update(
+                changes=changes
+            )
 
 
 def changed_lines(printed: LeafletPrint) -> list[tuple[str, str]]:
-    """Return the lines changed since a print run, as (key in `marks`, status) pairs.
+    """Return the lines changed since a print run, as (key in `content_hashes`, status) pairs.
 
     The status is « retirée », « modifiée » or « nouvelle ».
     """
     leaflet = leaflets.build_leaflet(printed.name)
-    before, now = printed.marks, leaflet.marks() if leaflet else {}
+    before, now = printed.content_hashes, leaflet.content_hashes() if leaflet else {}
     return [
         (key, "retirée" if key not in now else "nouvelle" if key not in before else "modifiée")
         for key in before | now

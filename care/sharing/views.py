@@ -115,7 +115,7 @@ def feed(request):
         rss.add_item(
             title=clean_xml_text(str(news.entry)),
             link=url,
-            description=news.what,
+            description=news.description,
             unique_id=f"{url}#{news.on}",
             pubdate=make_local_datetime(news.on),
         )
@@ -140,7 +140,7 @@ def embedded_list(request, slug):
     organisation = get_object_or_404(organisations, slug=slug)
     context = {
         "organisation": organisation,
-        "services": get_public_services().filter(organisation=organisation).prefetch_related("cares"),
+        "services": get_public_services().filter(organisation=organisation).prefetch_related("care_types"),
         "address": directory_url,
         "network": NetworkSettings.current(),
         "demo": settings.DEMO,

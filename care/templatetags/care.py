@@ -33,16 +33,16 @@ def directory_url(context: template.Context, name: str) -> str:
     return page.get_url(context["request"]) if page else ""
 
 
-register.filter("needs_in_words", detect_needs)
+register.filter("detect_needs", detect_needs)
 
 
 @register.filter
-def first_days(rhythm: str) -> list[date]:
+def first_days(schedule: str) -> list[date]:
     """Return the next six dates of a recurrence rule, skipping public holidays.
 
     If the rule changes on a future date, the list starts from that date.
     """
-    clauses = parse_schedule(rhythm)
+    clauses = parse_schedule(schedule)
     start = max([today(), *(clause.first for clause in clauses if clause.first)])
     return [
         day

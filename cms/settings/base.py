@@ -300,7 +300,7 @@ CSRF_FAILURE_VIEW = "cms.site.views.csrf_failure"
 # The size of a form without its files. Django's defaults apply to the rest: 1,000 fields and 100 files.
 DATA_UPLOAD_MAX_MEMORY_SIZE = 6 * 1024 * 1024
 FILE_UPLOAD_HANDLERS = [
-    "observatory.deposits.upload.KeptInMemory",
+    "observatory.uploads.upload.InMemoryCountsUploadHandler",
     "django.core.files.uploadhandler.MemoryFileUploadHandler",
     "django.core.files.uploadhandler.TemporaryFileUploadHandler",
 ]

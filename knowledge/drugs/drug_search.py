@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from knowledge.drugs.models.drug_sheets import DrugSheetPage, DrugSheetQuerySet
 
 
-ROUTE, LOCALISATION, PUBLIC, LETTER = "voie", "localisation", "public", "lettre"
+ROUTE, LOCALISATION, PUBLIC, INITIAL = "voie", "localisation", "public", "lettre"
 AUDIENCE_LABELS = {"patients": Audience.PATIENTS.label, "professionals": Audience.PROFESSIONALS.label}
 
 
@@ -26,14 +26,14 @@ class Row:
     """The searchable values of a drug.
 
     Attributes:
-        publics: The audiences that have a sheet for this drug.
+        audiences: The audiences that have a sheet for this drug.
         localisations: The slugs of the cancer sites that it treats.
     """
 
     pk: int
     search_text: str
     route: str
-    publics: set = field(default_factory=set)
+    audiences: set = field(default_factory=set)
     localisations: set = field(default_factory=set)
 
 
@@ -49,13 +49,13 @@ class DrugSearch:
             {
                 ROUTE: lambda row: (row.route,),
                 LOCALISATION: lambda row: row.localisations,
-                PUBLIC: lambda row: row.publics,
-                LETTER: lambda row: (row.search_text[:1].upper(),),
+                PUBLIC: lambda row: row.audiences,
+                INITIAL: lambda row: (row.search_text[:1].upper(),),
             },
-            {name: query.get(name, "") for name in (ROUTE, LOCALISATION, PUBLIC, LETTER)},
+            {name: query.get(name, "") for name in (ROUTE, LOCALISATION, PUBLIC, INITIAL)},
         )
-        self.found = [row.pk for row in self._facets.found()]
-        self.sheets_in_all = sum(len(row.publics) for row in rows)
+        self.matching_ids = [row.pk for row in self._facets.filter_rows()]
+        self.total_sheet_count = sum(len(row.audiences) for row in rows)
 
     @property
     def facets(self):
@@ -66,22 +66,22 @@ class DrugSearch:
         ]
 
     @property
-    def letters(self):
-        known = sorted({row.search_text[:1].upper() for row in self._facets.found(leaving=LETTER)})
-        return self._facets.facet(LETTER, "Lettre", "Toutes", {letter: letter for letter in known})
+    def initials(self):
+        known = sorted({row.search_text[:1].upper() for row in self._facets.filter_rows(leaving=INITIAL)})
+        return self._facets.facet(INITIAL, "Lettre", "Toutes", {initial: initial for initial in known})
 
     @property
     def public(self) -> str:
         """The selected audience, or "" if the sheets of both are shown."""
-        return self._facets.asked.get(PUBLIC, "")
+        return self._facets.selected.get(PUBLIC, "")
 
     @property
     def is_empty(self):
-        return not (self.text or self._facets.asked)
+        return not (self.text or self._facets.selected)
 
     @property
     def is_filtered(self):
-        return bool(self._facets.asked)
+        return bool(self._facets.selected)
 
     def with_sheets(
         self, drug_ids: Sequence[int], sheets: DrugSheetQuerySet
@@ -104,7 +104,7 @@ def _load_rows(sheets: DrugSheetQuerySet) -> tuple[list[Row], dict[str, str]]:
     for drug_id, text, route, variant in public_sheets.order_by("drug__search_text", "drug").values_list(
         *columns
     ):
-        rows.setdefault(drug_id, Row(drug_id, text, route)).publics.add(variant)
+        rows.setdefault(drug_id, Row(drug_id, text, route)).audiences.add(variant)
     drug_localisations = Drug.localisations.through.objects.filter(
         drug__in=public_sheets.order_by().values("drug")
     )

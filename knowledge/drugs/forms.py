@@ -42,7 +42,9 @@ class DrugSheetForm(PageForm):
         cleaned = super().clean()
         drug, variant = cleaned.get("drug"), cleaned.get("variant")
         if drug and variant:
-            duplicates = type(self.instance).objects.of(drug, variant).exclude(pk=self.instance.pk)
+            duplicates = (
+                type(self.instance).objects.live_or_scheduled(drug, variant).exclude(pk=self.instance.pk)
+            )
             if duplicates.exists():
                 self.add_error(
                     "variant",

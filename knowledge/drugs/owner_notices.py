@@ -23,9 +23,9 @@ def notify_owner(sheet: DrugSheetPage) -> None:
     if owner is None or not owner.works_in_back_office:
         return
     queue_email(
-        kind="knowledge.sheet_not_published",
+        kind="knowledge.drug_sheet_not_published",
         to=owner.email,
-        template="knowledge/sheet_not_published",
+        template="knowledge/drug_sheet_not_published",
         context={
             "name": owner.get_full_name(),
             "page": sheet,

@@ -1,6 +1,6 @@
 """Clinical guidelines (référentiels): their text, reviews, versions, publication and revision.
 
-A guideline is a `GuidelinePage` with a `GuidelineStanding`, a status record that drafts do not affect. Its
+A guideline is a `GuidelinePage` with a `GuidelineLifecycle`, a status record that drafts do not affect. Its
 state only changes through the transitions in `rules.py`, and Wagtail's own publish buttons are disabled. Each
 publication is stored as a `GuidelineVersion`. The public status (in force, under revision, overdue,
 withdrawn) is computed from the state and the date.

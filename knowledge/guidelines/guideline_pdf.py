@@ -32,36 +32,36 @@ def has_brief(text: GuidelinePage) -> bool:
     return bool(has_callout or text.situations.raw_data or text.patient_summary)
 
 
-def _get_public_images(shown: DisplayedText) -> list[tuple[str, Model]]:
+def _get_public_images(displayed: DisplayedText) -> list[tuple[str, Model]]:
     """Return the (title, image) pairs of the body, then of the decision trees, to print at the end.
 
     Anyone can download the PDF, so restricted images are left out.
     """
     blocks = [
-        block.value for block in shown.text.body if block.block_type == "picture" and block.value["image"]
+        block.value for block in displayed.text.body if block.block_type == "picture" and block.value["image"]
     ]
-    trees = [(tree.title, tree.rendition.image) for tree in shown.trees if tree.rendition]
+    trees = [(tree.title, tree.rendition.image) for tree in displayed.trees if tree.rendition]
     images = [(picture["caption"] or picture["image"].title, picture["image"]) for picture in blocks] + trees
     return [(title, image) for title, image in images if is_public_image(image)]
 
 
-def _get_warning(shown: DisplayedText) -> str:
-    if shown.withdrawn:
-        return f"Texte retiré le {french_date(shown.withdrawn_on)} : il ne doit plus être suivi."
-    late = "La date de révision de ce texte est dépassée." if shown.overdue else ""
+def _get_warning(displayed: DisplayedText) -> str:
+    if displayed.withdrawn:
+        return f"Texte retiré le {french_date(displayed.withdrawn_on)} : il ne doit plus être suivi."
+    late = "La date de révision de ce texte est dépassée." if displayed.overdue else ""
     return f"Démonstration : ne pas utiliser pour soigner. {late}" if settings.DEMO else late
 
 
-def build_pdf(shown: DisplayedText, request: HttpRequest, *, brief: bool) -> bytes:
+def build_pdf(displayed: DisplayedText, request: HttpRequest, *, brief: bool) -> bytes:
     """Build the PDF of a published guideline, or of its one-page summary if `brief` is true."""
-    text, version = shown.text, shown.version
-    context = {"shown": shown, "page": text, "callouts": get_callouts(text) if brief else ()}
-    html = render_to_string(f"knowledge/paper/{'brief' if brief else 'whole'}.html", context, request)
+    text, version = displayed.text, displayed.version
+    context = {"displayed": displayed, "page": text, "callouts": get_callouts(text) if brief else ()}
+    html = render_to_string(f"knowledge/pdf/{'summary' if brief else 'full_text'}.html", context, request)
     data = {
         "title": text.title,
         "reference": f"{text.get_family_display()}, version {version.number}"
         + (", résumé pour la ville" if brief else ""),
-        "warning": _get_warning(shown),
+        "warning": _get_warning(displayed),
         "facts": f"Texte validé le {french_date(version.validated_on)}. À réviser "
         f"avant le {french_date(version.review_due)}.",
         "parts": html_to_parts(html),
@@ -70,7 +70,7 @@ def build_pdf(shown: DisplayedText, request: HttpRequest, *, brief: bool) -> byt
         "brief": brief,
     }
     with pdf.temporary_template_folder() as folder:
-        for index, (title, image) in enumerate(() if brief else _get_public_images(shown)):
+        for index, (title, image) in enumerate(() if brief else _get_public_images(displayed)):
             with image.get_rendition(PDF_IMAGE_SPEC).open_file() as picture:
                 (folder / f"{index}.png").write_bytes(picture.read())
             data["pictures"].append({"title": f"En image : {title}", "file": f"{index}.png"})

@@ -31,10 +31,10 @@ def get_published_guidelines(index: Page) -> list[GuidelinePage]:
     model = apps.get_model("knowledge.GuidelinePage")
     today = timezone.localdate()
     pages = filter_public_pages(model.objects.child_of(index)).defer_streamfields().defer(*DEFERRED_FIELDS)
-    pages = pages.select_related("standing__current", "localisation").prefetch_related("themes")
+    pages = pages.select_related("lifecycle__current_version", "localisation").prefetch_related("themes")
     rows = list(pages.order_by("localisation__order", "title"))
     for row in rows:
-        row.public_status = row.standing.public_status_on(today)
+        row.public_status = row.lifecycle.public_status_on(today)
     return [row for row in rows if row.public_status]
 
 

@@ -6,22 +6,25 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from cms.site.pages.navigation import filter_public_pages
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import PublicStatus
 
 
 def get_public_linked_pages(page_ids: Collection[int]) -> dict[int, Page]:
     """Return the public pages among these ids, by id.
 
-    Each page gets a `warned` attribute: the PublicStatus of a withdrawn or overdue guideline, else None.
+    Each page gets a `warning_status` attribute: the PublicStatus of a withdrawn or overdue guideline, else
+    None.
     """
     if not page_ids:
         return {}
     pages = filter_public_pages(Page.objects.filter(pk__in=page_ids)).in_bulk()
     today = timezone.localdate()
-    standings = GuidelineStanding.objects.filter(page__in=pages).select_related("current")
-    statuses = {row.page_id: row.public_status_on(today) for row in standings.defer("current__content")}
+    lifecycles = GuidelineLifecycle.objects.filter(page__in=pages).select_related("current_version")
+    statuses = {
+        row.page_id: row.public_status_on(today) for row in lifecycles.defer("current_version__content")
+    }
     for page_id, page in pages.items():
         public_status = statuses.get(page_id)
-        page.warned = public_status if public_status in PublicStatus.warned() else None
+        page.warning_status = public_status if public_status in PublicStatus.warning_statuses() else None
     return pages

@@ -32,8 +32,8 @@ class GuidelinePagePermissions(BasePagePermissionTester):
 
     def can_delete(self, ignore_bulk=False):
         """Forbid deleting a guideline that has been published: it must be withdrawn instead."""
-        standing = getattr(self.page.specific_deferred, "standing", None)
-        published = standing is not None and standing.published
+        lifecycle = getattr(self.page.specific_deferred, "lifecycle", None)
+        published = lifecycle is not None and lifecycle.is_published
         return not published and super().can_delete(ignore_bulk=ignore_bulk)
 
 
@@ -53,6 +53,6 @@ def has_protected_guidelines(page: Page) -> bool:
 
     The files of such a guideline are only locked while the page exists (knowledge/validated_files.py).
     """
-    standings = apps.get_model("knowledge", "GuidelineStanding").objects
-    protected = Q(state__in=[*State.reviewed(), State.VALIDATED]) | Q(current__isnull=False)
-    return standings.filter(protected, page__path__startswith=page.path).exists()
+    lifecycles = apps.get_model("knowledge", "GuidelineLifecycle").objects
+    protected = Q(state__in=[*State.review_states(), State.VALIDATED]) | Q(current_version__isnull=False)
+    return lifecycles.filter(protected, page__path__startswith=page.path).exists()

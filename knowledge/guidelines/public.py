@@ -25,7 +25,7 @@ from knowledge.models import GuidelineFeedback, GuidelinePage, GuidelineReview
 class FeedbackForm(HoneypotForm, forms.ModelForm):
     class Meta:
         model = GuidelineFeedback
-        fields = ["reader", "useful", "message", "name", "email"]
+        fields = ["reader_type", "usefulness", "message", "name", "email"]
         widgets = {
             "message": forms.Textarea(attrs={"rows": 6, "maxlength": MAX_FEEDBACK_LENGTH}),
             "name": forms.TextInput(attrs={"autocomplete": "name"}),
@@ -40,7 +40,7 @@ class FeedbackForm(HoneypotForm, forms.ModelForm):
         return normalize_line(self.cleaned_data["name"])
 
     @property
-    def shown(self):
+    def displayed_fields(self):
         """The bound fields that the visitor fills in."""
         return [self[name] for name in self.Meta.fields]
 
@@ -54,17 +54,17 @@ class FeedbackView(VisitorFormView):
         # The filter uses `id` because `pk` is a relation to Page, on which an out-of-range number raises an
         # error instead of matching nothing.
         self.page = filter_public_pages(GuidelinePage.objects.filter(id=pk)).first()
-        self.standing = public_page.get_guideline_status(self.page) if self.page else None
-        if self.standing is None or not self.standing.published:
+        self.lifecycle = public_page.get_guideline_status(self.page) if self.page else None
+        if self.lifecycle is None or not self.lifecycle.is_published:
             raise Http404
 
     def get_context_data(self, **kwargs):
-        context = {"guideline": self.page, "version": self.standing.current}
+        context = {"guideline": self.page, "version": self.lifecycle.current_version}
         return super().get_context_data(**kwargs) | context
 
     def take(self, data):
         values = {name: data[name] for name in FeedbackForm.Meta.fields}
-        feedback.record_feedback(page=self.page, version=self.standing.current.number, **values)
+        feedback.record_feedback(page=self.page, version=self.lifecycle.current_version.number, **values)
 
 
 class SentView(FeedbackView):
@@ -119,10 +119,10 @@ class ReviewingView(PersonalLinkMixin, TemplateView):
     template_name = "knowledge/reviewing.html"
     link_class = ReviewLink
     target_name = "review"
-    invalid_link_template = "knowledge/reviewing_over.html"
+    invalid_link_template = "knowledge/review_link_expired.html"
 
     def get_context_data(self, **kwargs):
-        text = self.review.page.standing.submitted_revision.as_object()
+        text = self.review.page.lifecycle.submitted_revision.as_object()
         guideline_context = public_page.page_context(text, preview=True)
         form = None if self.review.answered_on else ReviewerForm()
         return {

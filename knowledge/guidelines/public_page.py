@@ -14,7 +14,7 @@ from association.groups import public_pages
 from cms.site.pages.public_documents import get_public_documents
 from knowledge.guidelines import authors_and_reviewers
 from knowledge.guidelines.blocks import CaseClass
-from knowledge.guidelines.models.versions import GuidelineStanding, GuidelineVersion
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import PublicStatus
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ class Tree:
     text: object
     rendition: object = None
     #: The full-size rendition.
-    full: object = None
+    full_rendition: object = None
 
 
 @dataclass(frozen=True)
@@ -52,17 +52,17 @@ class People:
     authors: list
     reviews: list
 
-    def practising(self, practice: str) -> int:
+    def get_authors_by_practice(self, practice: str) -> int:
         """Count the authors with this type of practice."""
         return Counter(author.practice for author in self.authors)[practice]
 
     @property
     def hospital(self):
-        return self.practising("hospital")
+        return self.get_authors_by_practice("hospital")
 
     @property
     def private(self):
-        return self.practising("private")
+        return self.get_authors_by_practice("private")
 
     @property
     def patients(self):
@@ -84,7 +84,7 @@ class DisplayedText:
     version: object = None
     latest: object = None
     withdrawn_on: object = None
-    withdrawn_because: str = ""
+    withdrawal_reason: str = ""
     people: People | None = None
     cases: list = field(default_factory=list)
     trees: list = field(default_factory=list)
@@ -94,7 +94,7 @@ class DisplayedText:
     versions: list = field(default_factory=list)
 
     @property
-    def old(self):
+    def is_old_version(self):
         return self.latest is not None and self.version != self.latest
 
     @property
@@ -102,7 +102,7 @@ class DisplayedText:
         return self.public_status == PublicStatus.OVERDUE
 
     @property
-    def revised(self):
+    def is_under_revision(self):
         return self.public_status == PublicStatus.UNDER_REVISION
 
     @property
@@ -110,35 +110,39 @@ class DisplayedText:
         return self.public_status == PublicStatus.WITHDRAWN
 
 
-def get_guideline_status(page: GuidelinePage) -> GuidelineStanding | None:
+def get_guideline_status(page: GuidelinePage) -> GuidelineLifecycle | None:
     """Return a page's status record with its published version, or None for a page being created."""
     if not page.pk:
         return None
-    if "standing" in page._state.fields_cache:  # The index page already loaded it while routing.
-        return page.standing
-    rows = GuidelineStanding.objects.select_related("current").defer("current__content")
+    if "lifecycle" in page._state.fields_cache:  # The index page already loaded it while routing.
+        return page.lifecycle
+    rows = GuidelineLifecycle.objects.select_related("current_version").defer("current_version__content")
     return rows.filter(page_id=page.pk).first()
 
 
 def page_context(page: GuidelinePage, *, preview: bool = False) -> dict[str, DisplayedText]:
     """Return the template context of the published page, or of a previewed draft."""
-    standing = get_guideline_status(page)
-    if preview or standing is None or not standing.published:
+    lifecycle = get_guideline_status(page)
+    if preview or lifecycle is None or not lifecycle.is_published:
         people = People(authors_and_reviewers.for_draft(page), [])
         groups_page = public_pages.get_pages_showing_group(page.group_id).first()
         return {
-            "shown": DisplayedText(
+            "displayed": DisplayedText(
                 text=page, people=people, groups_page=groups_page, **load_stream_fields(page)
             )
         }
-    details = authors_and_reviewers.for_current_version(page, standing.current.number, page.group_id)
+    details = authors_and_reviewers.for_current_version(page, lifecycle.current_version.number, page.group_id)
     authors, reviews, versions, groups_page = details
     people = People(authors, reviews)
-    return {"shown": _build_displayed_text(page, standing, standing.current, people, versions, groups_page)}
+    return {
+        "displayed": _build_displayed_text(
+            page, lifecycle, lifecycle.current_version, people, versions, groups_page
+        )
+    }
 
 
 def version_context(
-    page: GuidelinePage, standing: GuidelineStanding, version: GuidelineVersion
+    page: GuidelinePage, lifecycle: GuidelineLifecycle, version: GuidelineVersion
 ) -> dict[str, DisplayedText]:
     """Return the template context of an earlier version, which has its own URL."""
     version.page = page
@@ -147,17 +151,17 @@ def version_context(
         page, version.number, text
     )
     people = People(authors, reviews)
-    return {"shown": _build_displayed_text(text, standing, version, people, versions, groups_page)}
+    return {"displayed": _build_displayed_text(text, lifecycle, version, people, versions, groups_page)}
 
 
-def _build_displayed_text(text, standing, version, people, versions, groups_page):
+def _build_displayed_text(text, lifecycle, version, people, versions, groups_page):
     return DisplayedText(
         text=text,
-        public_status=standing.public_status_on(timezone.localdate()),
+        public_status=lifecycle.public_status_on(timezone.localdate()),
         version=version,
-        latest=standing.current,
-        withdrawn_on=standing.withdrawn_on,
-        withdrawn_because=standing.withdrawn_because,
+        latest=lifecycle.current_version,
+        withdrawn_on=lifecycle.withdrawn_on,
+        withdrawal_reason=lifecycle.withdrawal_reason,
         people=people,
         groups_page=groups_page,
         versions=[other for other in versions if other.number != version.number],

@@ -33,12 +33,12 @@ class UnmetRequirement:
     """A requirement that a guideline does not meet.
 
     Attributes:
-        lack: The requirement.
-        of: The title of the decision tree or the name of the author concerned, if any.
+        requirement: The requirement.
+        subject: The title of the decision tree or the name of the author concerned, if any.
     """
 
-    lack: Requirement
-    of: str = ""
+    requirement: Requirement
+    subject: str = ""
 
 
 @dataclass(frozen=True)
@@ -115,12 +115,12 @@ class State(TextChoices):
     WITHDRAWN = "withdrawn", "Retiré"
 
     @classmethod
-    def written(cls) -> frozenset[Self]:
+    def editable_states(cls) -> frozenset[Self]:
         """Return the states in which the text can be edited."""
         return frozenset({cls.DRAFTING, cls.UNDER_REVISION})
 
     @classmethod
-    def reviewed(cls) -> frozenset[Self]:
+    def review_states(cls) -> frozenset[Self]:
         return frozenset({cls.INTERNAL_REVIEW, cls.EXTERNAL_REVIEW})
 
 
@@ -145,16 +145,16 @@ class PublicStatus(TextChoices):
     WITHDRAWN = "retire", "Retiré"
 
     @classmethod
-    def warned(cls) -> frozenset[Self]:
+    def warning_statuses(cls) -> frozenset[Self]:
         """Return the statuses that are shown as a warning wherever the guideline is linked."""
         return frozenset({cls.OVERDUE, cls.WITHDRAWN})
 
 
 #: Maps each transition to (allowed source states, target state).
 TRANSITION_TABLE = {
-    GuidelineAction.SUBMIT: (State.written(), State.INTERNAL_REVIEW),
+    GuidelineAction.SUBMIT: (State.editable_states(), State.INTERNAL_REVIEW),
     GuidelineAction.PASS: (frozenset({State.INTERNAL_REVIEW}), State.EXTERNAL_REVIEW),
-    GuidelineAction.SEND_BACK: (State.reviewed() | {State.VALIDATED}, State.DRAFTING),
+    GuidelineAction.SEND_BACK: (State.review_states() | {State.VALIDATED}, State.DRAFTING),
     GuidelineAction.VALIDATE: (frozenset({State.EXTERNAL_REVIEW}), State.VALIDATED),
     GuidelineAction.PUBLISH: (frozenset({State.VALIDATED}), State.PUBLISHED),
     GuidelineAction.REVISE: (frozenset({State.PUBLISHED, State.WITHDRAWN}), State.UNDER_REVISION),
@@ -260,18 +260,20 @@ class Author:
     """An author of a guideline.
 
     Attributes:
-        said: The practice entered for this author in the guideline ("none" if not applicable).
-        posts: The author's current workplaces.
+        entered_practice: The practice entered for this author in the guideline ("none" if not applicable).
+        workplaces: The author's current workplaces.
     """
 
-    said: str = ""
-    posts: tuple[Workplace, ...] = ()
+    entered_practice: str = ""
+    workplaces: tuple[Workplace, ...] = ()
 
     @property
     def represented_practices(self) -> set[Practice]:
         """Return the practices implied by the workplaces, or else the one entered in the guideline."""
-        known = {post.practice for post in self.posts if post.practice}
-        return known or ({Practice(self.said)} if self.said in set(Practice) else set())
+        known = {post.practice for post in self.workplaces if post.practice}
+        return known or (
+            {Practice(self.entered_practice)} if self.entered_practice in set(Practice) else set()
+        )
 
 
 def get_missing_practices(authors: Sequence[Author]) -> list[Practice]:
@@ -299,5 +301,5 @@ def is_valid_review_date(validated_on: date, review_due: date) -> bool:
 
 
 def is_overdue(review_due: date, on: date) -> bool:
-    """Return whether a guideline is overdue, which it is from the day after its review date."""
+    """Return whether a guideline or a drug sheet is overdue, which it is from the day after its review date."""
     return on > review_due

@@ -10,7 +10,7 @@ class ReviewedTextLock(BaseLock):
         return True
 
     def get_message(self, user):
-        state = self.object.standing.get_state_display().lower()
+        state = self.object.lifecycle.get_state_display().lower()
         return (
             f"Ce référentiel est « {state} » : son texte ne change plus. Pour le modifier, "
             "rendez-le aux auteurs ou ouvrez une révision, depuis son suivi."

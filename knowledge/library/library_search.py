@@ -24,7 +24,7 @@ class SearchRow:
     pk: int
     text: str
     kind: str
-    publics: set
+    audiences: set
     publishers: set
     themes: set = field(default_factory=set)
 
@@ -33,8 +33,8 @@ class LibrarySearch:
     """A library search built from query parameters. Invalid filter values are ignored.
 
     Attributes:
-        found: The IDs of the matching resources, latest first.
-        in_all: The number of resources in the library.
+        matching_ids: The IDs of the matching resources, latest first.
+        total_count: The number of resources in the library.
     """
 
     def __init__(self, query: Mapping[str, str]) -> None:
@@ -47,13 +47,13 @@ class LibrarySearch:
             {
                 KIND: lambda row: (row.kind,),
                 THEME: lambda row: row.themes,
-                PUBLIC: lambda row: row.publics,
+                PUBLIC: lambda row: row.audiences,
                 PUBLISHER: lambda row: row.publishers,
             },
             {name: query.get(name, "") for name in (KIND, THEME, PUBLIC, PUBLISHER)},
         )
-        self.found = [row.pk for row in self._facets.found()]
-        self.in_all = len(rows)
+        self.matching_ids = [row.pk for row in self._facets.filter_rows()]
+        self.total_count = len(rows)
         self._publishers = sorted({name for row in rows for name in row.publishers}, key=fold_text)
 
     @property
@@ -67,7 +67,7 @@ class LibrarySearch:
 
     @property
     def is_filtered(self) -> bool:
-        return bool(self._facets.asked)
+        return bool(self._facets.selected)
 
     def load_resources(self, resource_ids: Sequence[int]) -> list[tuple[Resource, list[str]]]:
         """Return (resource with its document, theme names) for each ID, in the given order."""

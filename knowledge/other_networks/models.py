@@ -17,7 +17,7 @@ class OtherNetwork(models.Model):
     )
     due_at = models.DateTimeField("à lire le", default=timezone.now, editable=False)
     read_at = models.DateTimeField("lu le", null=True, editable=False)
-    problem = models.CharField("constat", max_length=200, blank=True, editable=False)
+    last_error = models.CharField("constat", max_length=200, blank=True, editable=False)
 
     class Meta:
         verbose_name = "réseau suivi"
@@ -29,7 +29,7 @@ class OtherNetwork(models.Model):
 
 
 class SharedItem(models.Model):
-    """A publication of another network. `seen` is true once staff have marked it as seen or imported it."""
+    """A publication of another network. `is_seen` is true once staff have dismissed or imported it."""
 
     class Kind(models.TextChoices):
         GUIDELINE = "guideline", "Référentiel"
@@ -50,7 +50,7 @@ class SharedItem(models.Model):
     licence = models.CharField("licence", max_length=200, blank=True)
     warning = models.CharField("attention", max_length=100, blank=True)
     found_at = models.DateTimeField("relevé le", auto_now_add=True)
-    seen = models.BooleanField("vu", default=False)
+    is_seen = models.BooleanField("vu", default=False)
     page = models.ForeignKey(
         "wagtailcore.Page", models.SET_NULL, null=True, related_name="+", verbose_name="page qui le reprend"
     )

@@ -58,7 +58,7 @@ def fetch_due_networks() -> int:
 
 
 def fetch_network(network: OtherNetwork) -> None:
-    """Fetch one site and save its items, or record in `problem` why it could not be read."""
+    """Fetch one site and save its items, or record in `last_error` why it could not be read."""
     now = timezone.now()
     row = OtherNetwork.objects.filter(pk=network.pk)
     row.update(
@@ -67,10 +67,10 @@ def fetch_network(network: OtherNetwork) -> None:
     try:
         items = fetch_items(network.url)
     except UnreachableURLError as failure:
-        row.update(problem=str(failure))
+        row.update(last_error=str(failure))
         return
     save_shared_items(network, build_shared_items(network, items))
-    row.update(read_at=now, problem="")
+    row.update(read_at=now, last_error="")
 
 
 def fetch_items(url: str) -> list[Item]:
@@ -146,7 +146,7 @@ def save_shared_items(network: OtherNetwork, rows: Iterable[SharedItem]) -> None
     newly_warned_urls = [
         url for url, row in rows_by_url.items() if row.warning and row.warning != stored_warnings[url]
     ]
-    network.items.filter(url__in=newly_warned_urls).update(seen=False)
+    network.items.filter(url__in=newly_warned_urls).update(is_seen=False)
     SharedItem.objects.bulk_create(
         rows_by_url.values(),
         update_conflicts=True,
@@ -184,8 +184,8 @@ def import_as_draft(*, item: SharedItem, user: User) -> SharedItem:
     page.live, page.owner = False, user
     index.add_child(instance=page)
     page.save_revision(user=user, log_action=True)
-    item.page, item.seen = page, True
-    item.save(update_fields=["page", "seen"])
+    item.page, item.is_seen = page, True
+    item.save(update_fields=["page", "is_seen"])
     audit.record(item, "knowledge.take_over", user=user)
     return item
 
@@ -217,4 +217,4 @@ def _build_body(item: SharedItem) -> list[tuple[str, str]]:
 
 def mark_seen() -> int:
     """Mark every item as seen and return the number of items changed."""
-    return SharedItem.objects.filter(seen=False).update(seen=True)
+    return SharedItem.objects.filter(is_seen=False).update(is_seen=True)

@@ -187,7 +187,8 @@ def _build_directories_section(value, now):
     first = last - timedelta(weeks=value["weeks"])
     changes = [(news, url) for news, url in get_news_with_urls(first) if news.on <= last]
     items = [
-        SectionItem(str(news.entry), url, about=news.what) for news, url in changes[:MAX_ITEMS_PER_BLOCK]
+        SectionItem(str(news.entry), url, about=news.description)
+        for news, url in changes[:MAX_ITEMS_PER_BLOCK]
     ]
     if len(changes) > MAX_ITEMS_PER_BLOCK and (directory_url := get_directory_urls()["careservice"]):
         items.append(

@@ -18,7 +18,7 @@ from cms.core.errors import BusinessRuleError
 from cms.site.pages.copying import copy_restrictions
 from cms.site.pages.models import EventPage, NewsPage
 from cms.site.pages.navigation import filter_public_pages
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import DrugSheetPage, GuidelinePage
 from newsletter.letters.blocks import MAX_ITEMS_PER_BLOCK
 from newsletter.letters.issue_content import get_featured_ids
@@ -194,10 +194,10 @@ def _get_featured_content(issue: IssuePage, had: bool) -> FeaturedContent:
 
 def _get_revised_guideline_ids(since: datetime, received: list[FeaturedContent]) -> set[int]:
     """Return the IDs of the guidelines whose current version is newer than any issue that featured them."""
-    rows = GuidelineStanding.objects.filter(current__published_at__gt=since, withdrawn_on=None)
+    rows = GuidelineLifecycle.objects.filter(current_version__published_at__gt=since, withdrawn_on=None)
     return {
         page
-        for page, at in rows.values_list("page", "current__published_at")
+        for page, at in rows.values_list("page", "current_version__published_at")
         if not any(page in featured.pages and featured.issue.last_published_at > at for featured in received)
     }
 

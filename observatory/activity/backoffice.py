@@ -103,8 +103,8 @@ def build_boards_to_call_section(alert: Alert) -> TableSection:
     """List 15 boards in an alert's scope, largest loss of cases first, according to the current counts."""
     series, rows = Series(alert.fortnight), []
     if scope := series.scopes.get(alert.scope):
-        now = series.of(scope, alert.fortnight)
-        before = series.of(scope, rules.get_reference_fortnight(alert.fortnight, series.excluded))
+        now = series.get_counts(scope, alert.fortnight)
+        before = series.get_counts(scope, rules.get_reference_fortnight(alert.fortnight, series.excluded))
         for key in sorted(now.keys() & before.keys(), key=lambda key: now[key] - before[key])[:15]:
             board = series.boards[key]
             phone = board.professional_phone or board.phone or board.organisation.phone
@@ -234,13 +234,13 @@ class ActivityDashboardView(reports.Report):
             ]
             + [
                 comparison.total,
-                comparison.same,
-                comparison.same_before,
+                comparison.common_total,
+                comparison.common_total_before,
                 assessment.gap and round(assessment.gap.expected),
                 assessment.level.label,
             ]
             for scope in series.scopes.values()
-            for assessment in series.verdicts(scope)
+            for assessment in series.get_assessments(scope)
             if (comparison := assessment.comparison).boards
         ]
         return f"{self.page_title} {today():%Y-%m-%d}", [*headings, "Attendu", "Verdict"], rows
@@ -257,7 +257,7 @@ class ActivityDashboardView(reports.Report):
             scope_alert.fortnight: scope_alert for scope_alert in Alert.objects.filter(scope=self.scope.key)
         }
         rows = []
-        for assessment in self.series.verdicts(self.scope):
+        for assessment in self.series.get_assessments(self.scope):
             fortnight = assessment.comparison.fortnight
             alert = alerts_by_fortnight.get(fortnight)
             rows.append(
@@ -291,8 +291,8 @@ class ActivityDashboardView(reports.Report):
                 [
                     [
                         link(scope.label, self.address(scope, series.last)),
-                        *self.cells(series.verdicts(scope)[0]),
-                        render_level_badge(series.verdicts(scope)[series.last - settled]),
+                        *self.cells(series.get_assessments(scope)[0]),
+                        render_level_badge(series.get_assessments(scope)[series.last - settled]),
                     ]
                     for scope in series.scopes.values()
                     if scope.kind == kind
@@ -308,7 +308,7 @@ class ActivityDashboardView(reports.Report):
                 "verdict": None,
                 "has_counts": Extract.objects.filter(withdrawn_on=None).exists(),
             }
-        assessment, due = series.verdicts(self.scope)[0], services.get_due_fortnight()
+        assessment, due = series.get_assessments(self.scope)[0], services.get_due_fortnight()
         bulletin = Bulletin.objects.first()
         days = timedelta(days=series.settings.publishing_days)
         return context | {

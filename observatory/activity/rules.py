@@ -229,11 +229,12 @@ class Comparison:
     Attributes:
         boards: The ids of the boards that submitted the fortnight.
         total: The sum over all those boards. `total_before` is its equivalent for the reference.
-        same: The sum over the boards present in both fortnights. `same_before` is their reference sum.
+        common_total: The sum over the boards present in both fortnights. `common_total_before` is their
+            reference sum.
         missing: The ids of the boards that had activity in the reference, are still open, and have not
             submitted.
-        missed: The reference sum of the missing boards.
-        same_boards: The number of boards present in both fortnights.
+        missing_total_before: The reference sum of the missing boards.
+        common_board_count: The number of boards present in both fortnights.
     """
 
     fortnight: int
@@ -241,11 +242,11 @@ class Comparison:
     boards: tuple[int, ...]
     total: int
     total_before: int
-    same: int
-    same_before: int
+    common_total: int
+    common_total_before: int
     missing: tuple[int, ...]
-    missed: int
-    same_boards: int
+    missing_total_before: int
+    common_board_count: int
     #: The department code of each board that is in both fortnights.
     departments: tuple
 
@@ -259,8 +260,8 @@ class Comparison:
     @property
     def coverage(self) -> float:
         """The share (0 to 1) of the reference activity that belongs to boards that have submitted."""
-        expected = self.same_before + self.missed
-        return self.same_before / expected if expected else 1
+        expected = self.common_total_before + self.missing_total_before
+        return self.common_total_before / expected if expected else 1
 
 
 def compare_fortnights(
@@ -326,16 +327,21 @@ def assess_fortnights(
             ratio for fortnight, ratio in history if fortnight >= comparison.fortnight - FORTNIGHTS_PER_YEAR
         ][-HISTORY_FORTNIGHTS:]
         gap = (
-            compute_deviation(comparison.same, comparison.same_before, *days, ratios, thresholds)
-            if comparison.same_before
+            compute_deviation(
+                comparison.common_total, comparison.common_total_before, *days, ratios, thresholds
+            )
+            if comparison.common_total_before
             else None
         )
         level = _get_level(comparison, gap, settled_until)
         if level == Level.WATCH and assessments and assessments[-1].level in (Level.WATCH, Level.ALERT):
             level = Level.ALERT
-        if level == Level.NORMAL and comparison.same and comparison.fortnight not in excluded:
+        if level == Level.NORMAL and comparison.common_total and comparison.fortnight not in excluded:
             history.append(
-                (comparison.fortnight, comparison.same / days[0] / (comparison.same_before / days[1]))
+                (
+                    comparison.fortnight,
+                    comparison.common_total / days[0] / (comparison.common_total_before / days[1]),
+                )
             )
         assessments.append(Assessment(comparison, level, gap))
     return assessments
@@ -391,21 +397,25 @@ def describe_evolution(comparison: Comparison, estimate: int | None = None) -> E
     Args:
         estimate: What these boards should reach once late entries are in. It replaces their count.
     """
-    if not comparison.same_before:
+    if not comparison.common_total_before:
         return None
-    now = f"{format_figure(estimate)} estimés" if estimate else format_figure(comparison.same)
-    compared = (
-        f"{now} contre {format_figure(comparison.same_before)} en {last_day(comparison.reference).year}"
+    now = f"{format_figure(estimate)} estimés" if estimate else format_figure(comparison.common_total)
+    before = format_figure(comparison.common_total_before)
+    compared = f"{now} contre {before} en {last_day(comparison.reference).year}"
+    if (comparison.total, comparison.total_before) != (
+        comparison.common_total,
+        comparison.common_total_before,
+    ):
+        compared += f", {describe_same_boards(comparison.common_board_count)}"
+    return Evolution(
+        format_percent_change(estimate or comparison.common_total, comparison.common_total_before), compared
     )
-    if (comparison.total, comparison.total_before) != (comparison.same, comparison.same_before):
-        compared += f", {describe_same_boards(comparison.same_boards)}"
-    return Evolution(format_percent_change(estimate or comparison.same, comparison.same_before), compared)
 
 
 def describe_working_days(comparison: Comparison) -> str:
     """Return a sentence on the difference in working days, or "" if there is none or no reference count."""
     now, before = comparison.working_days
-    if now == before or not comparison.same_before:
+    if now == before or not comparison.common_total_before:
         return ""
     return f"Cette quinzaine compte {now} jours ouvrés, celle de référence {before}."
 
@@ -415,20 +425,20 @@ def describe_assessment(assessment: Assessment) -> str:
     gap, comparison = assessment.gap, assessment.comparison
     if gap and assessment.level in (Level.NORMAL, Level.WATCH, Level.ALERT):
         message = (
-            f"{assessment.level.label} : {format_figure(comparison.same)} "
+            f"{assessment.level.label} : {format_figure(comparison.common_total)} "
             f"pour {format_figure(gap.expected)} attendus "
-            f"({format_percent_change(comparison.same, round(gap.expected))}), "
+            f"({format_percent_change(comparison.common_total, round(gap.expected))}), "
             "d’après les jours ouvrés et la tendance des "
             "derniers mois."
         )
         if assessment.level != gap.level:
             message += " La baisse dure depuis deux quinzaines au moins."
-        return message + ("" if comparison.same else " Aucune séance, ou aucune donnée ?")
+        return message + ("" if comparison.common_total else " Aucune séance, ou aucune donnée ?")
     if assessment.level == Level.MISSING:
         return (
             f"Pas de verdict : à la quinzaine de référence, les RCP qui ont déposé comptaient pour "
-            f"{format_figure(comparison.same_before)} "
-            f"sur {format_figure(comparison.same_before + comparison.missed)}."
+            f"{format_figure(comparison.common_total_before)} "
+            f"sur {format_figure(comparison.common_total_before + comparison.missing_total_before)}."
         )
     return {
         Level.PROVISIONAL: "Pas encore de verdict : des fiches arrivent encore.",

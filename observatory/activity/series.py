@@ -17,7 +17,7 @@ from observatory.activity import rules
 from observatory.activity.models import ExcludedPeriod
 from observatory.activity.rules import FORTNIGHTS_PER_YEAR, Comparison
 from observatory.configuration import ObservatorySettings
-from observatory.deposits.models import SeenTotal
+from observatory.uploads.models import FortnightTotal
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
@@ -56,7 +56,7 @@ class Scope:
 
 def get_latest_submitted_fortnight(until: int) -> int | None:
     """Return the latest fortnight, up to `until`, that a board has submitted in full, or None."""
-    delivered = SeenTotal.objects.delivered().filter(fortnight__lte=until)
+    delivered = FortnightTotal.objects.delivered().filter(fortnight__lte=until)
     return delivered.aggregate(last=Max("fortnight"))["last"]
 
 
@@ -80,7 +80,7 @@ class Series:
             for period in ExcludedPeriod.with_lockdown()
             for number in rules.get_overlapping_fortnights(period.first_on, period.last_on)
         }
-        self.judged = range(last - FORTNIGHTS_PER_YEAR - RECENT_FORTNIGHTS, last + 1)
+        self.assessed_fortnights = range(last - FORTNIGHTS_PER_YEAR - RECENT_FORTNIGHTS, last + 1)
         self._verdicts = {}
 
     @cached_property
@@ -90,9 +90,15 @@ class Series:
     @cached_property
     def counts(self) -> dict[int, dict[int, int]]:
         """Counts by fortnight and board id, for the assessed fortnights, their references and the chart."""
-        fortnights = {*self.judged, *range(self.last - 3 * FORTNIGHTS_PER_YEAR + 1, self.last)}
-        fortnights |= {rules.get_reference_fortnight(number, self.excluded) for number in self.judged}
-        rows = SeenTotal.objects.delivered().filter(fortnight__in=fortnights).exclude(**{self.measure: None})
+        fortnights = {*self.assessed_fortnights, *range(self.last - 3 * FORTNIGHTS_PER_YEAR + 1, self.last)}
+        fortnights |= {
+            rules.get_reference_fortnight(number, self.excluded) for number in self.assessed_fortnights
+        }
+        rows = (
+            FortnightTotal.objects.delivered()
+            .filter(fortnight__in=fortnights)
+            .exclude(**{self.measure: None})
+        )
         counts = defaultdict(dict)
         for fortnight, board, count in rows.values_list("fortnight", "board", self.measure):
             counts[fortnight][board] = count
@@ -119,7 +125,7 @@ class Series:
             key: Scope(key, label, frozenset(boards)) for (key, label), boards in named
         }
 
-    def of(self, scope: Scope, fortnight: int) -> dict[int, int]:
+    def get_counts(self, scope: Scope, fortnight: int) -> dict[int, int]:
         """Return the count of each board (by id) of a scope that submitted a fortnight."""
         counts = self.counts[fortnight]
         return {board: counts[board] for board in scope.boards if board in counts}
@@ -137,7 +143,7 @@ class Series:
             if any(days)
         }
 
-    def closed_by(self, fortnight: int) -> set[int]:
+    def get_closed_board_ids(self, fortnight: int) -> set[int]:
         return {board for board, since in self._closing_fortnights.items() if since <= fortnight}
 
     @cached_property
@@ -145,12 +151,12 @@ class Series:
         return {key: board.organisation.department_id for key, board in self.boards.items()}
 
     def compare(self, scope: Scope, fortnight: int, reference: int) -> Comparison:
-        now, before = self.of(scope, fortnight), self.of(scope, reference)
+        now, before = self.get_counts(scope, fortnight), self.get_counts(scope, reference)
         return rules.compare_fortnights(
-            fortnight, reference, now, before, self.closed_by(fortnight), self._departments
+            fortnight, reference, now, before, self.get_closed_board_ids(fortnight), self._departments
         )
 
-    def verdicts(self, scope: Scope) -> list[rules.Assessment]:
+    def get_assessments(self, scope: Scope) -> list[rules.Assessment]:
         """Return the assessments of a scope's recent fortnights, latest first."""
         if scope.key not in self._verdicts:
             thresholds = rules.Thresholds(
@@ -158,7 +164,7 @@ class Series:
             )
             comparisons = [
                 self.compare(scope, fortnight, rules.get_reference_fortnight(fortnight, self.excluded))
-                for fortnight in self.judged
+                for fortnight in self.assessed_fortnights
             ]
             assessments = rules.assess_fortnights(comparisons, self.settled_until, self.excluded, thresholds)
             self._verdicts[scope.key] = assessments[: -RECENT_FORTNIGHTS - 1 : -1]
@@ -173,8 +179,8 @@ class Series:
         """The successive (age in days, count) of each recent or provisional (board id, fortnight)."""
         if self.last <= self.settled_until:
             return {}
-        rows = SeenTotal.objects.filter(
-            fortnight__gt=self.settled_until - rules.HISTORY_FORTNIGHTS, whole=True
+        rows = FortnightTotal.objects.filter(
+            fortnight__gt=self.settled_until - rules.HISTORY_FORTNIGHTS, is_complete=True
         )
         # Only the last total of each day counts, however many times a file was uploaded again.
         days = rows.exclude(**{self.measure: None}).values("board", "fortnight", "extract__received_on")
@@ -204,7 +210,7 @@ class Series:
             if (snapshots := self._snapshots.get((board, comparison.fortnight)))
         ]
         estimate = rules.estimate_final_total(latest, settled)
-        return estimate if estimate > comparison.same else None
+        return estimate if estimate > comparison.common_total else None
 
     def count_listed(self, fortnight: int, counted: Collection[int]) -> int:
         """Count the boards of the directory that were running in a fortnight, or submitted it anyway."""
@@ -227,7 +233,7 @@ class Series:
         if estimate := self.estimate(comparison):
             remarks.append(
                 f"L’estimation ajoute les fiches saisies d’ordinaire en retard : "
-                f"{rules.format_figure(comparison.same)} connus, "
+                f"{rules.format_figure(comparison.common_total)} connus, "
                 f"environ {rules.format_figure(estimate)} à terme."
             )
         return [remark for remark in remarks if remark]
@@ -245,5 +251,5 @@ class Series:
         return {
             fortnight: sum(counts.values())
             for fortnight in fortnights
-            if (counts := self.of(scope, fortnight))
+            if (counts := self.get_counts(scope, fortnight))
         }

@@ -27,7 +27,7 @@ from observatory.activity.series import (
     get_submitter,
 )
 from observatory.indicators.rules import is_too_small_to_publish
-from observatory.models import Alert, Bulletin, ObservatorySettings, SeenTotal
+from observatory.models import Alert, Bulletin, FortnightTotal, ObservatorySettings
 from observatory.notifications import notify_observatory_team
 
 if TYPE_CHECKING:
@@ -52,7 +52,7 @@ def raise_alerts(on: date | None = None) -> None:
     on = on or today()
     series = Series(rules.get_last_ended_fortnight(on, ObservatorySettings.locked().settling_days + 1), on=on)
     drops = _find_drops(series)
-    recent = [assessment.comparison.fortnight for assessment in series.verdicts(series.scopes[REGION])]
+    recent = [assessment.comparison.fortnight for assessment in series.get_assessments(series.scopes[REGION])]
     for alert in Alert.objects.filter(fortnight__in=recent):
         figures = drops.pop((alert.scope, alert.fortnight), None)
         if alert.cause:
@@ -79,14 +79,14 @@ def _find_drops(series: Series) -> dict[tuple[str, int], dict]:
     for scope in series.scopes.values():
         if scope.kind not in (REGION, *ALERT_SCOPE_KINDS):
             continue
-        for assessment in series.verdicts(scope):
+        for assessment in series.get_assessments(scope):
             comparison = assessment.comparison
             if (
                 assessment.gap
                 and assessment.level == Level.ALERT
                 and (REGION, comparison.fortnight) not in drops
             ):
-                figures = {"observed": comparison.same, "expected": round(assessment.gap.expected)}
+                figures = {"observed": comparison.common_total, "expected": round(assessment.gap.expected)}
                 drops[scope.key, comparison.fortnight] = figures | {"label": scope.label}
     return drops
 
@@ -118,7 +118,7 @@ def build_bulletin_figures(series: Series) -> dict:
 
     The key `thin` is true when the coverage of the last fortnight is below MIN_COVERAGE.
     """
-    comparisons = [assessment.comparison for assessment in series.verdicts(series.scopes[REGION])]
+    comparisons = [assessment.comparison for assessment in series.get_assessments(series.scopes[REGION])]
     listed = _count_listed(series)
     return {
         "recent": [
@@ -146,7 +146,7 @@ def _describe_fortnight(series: Series, compared: Comparison) -> dict:
 
 
 def _describe_public_evolution(compared: Comparison) -> dict | None:
-    now, before = compared.same, compared.same_before
+    now, before = compared.common_total, compared.common_total_before
     if any(
         is_too_small_to_publish(count)
         for count in (now, before, compared.total - now, compared.total_before - before)
@@ -159,7 +159,7 @@ def _describe_public_evolution(compared: Comparison) -> dict | None:
 def _count_listed(series: Series) -> dict[int, int]:
     """Map each submitted fortnight to the number of boards that the directory lists for it."""
     delivered = defaultdict(list)
-    for fortnight, board in SeenTotal.objects.delivered().values_list("fortnight", "board"):
+    for fortnight, board in FortnightTotal.objects.delivered().values_list("fortnight", "board"):
         delivered[fortnight].append(board)
     return {fortnight: series.count_listed(fortnight, boards) for fortnight, boards in delivered.items()}
 
@@ -169,7 +169,12 @@ def _build_bulletin_rows(last: int) -> list[dict]:
     held = Q(meetings__gt=0)
     sums = {f"sum_{name}": Sum(name) for name in MEASURE_UNITS}
     known = {f"with_{name}": Count(name) for name in MEASURE_UNITS}
-    rows = SeenTotal.objects.delivered().filter(fortnight__lte=last).values("fortnight").order_by("fortnight")
+    rows = (
+        FortnightTotal.objects.delivered()
+        .filter(fortnight__lte=last)
+        .values("fortnight")
+        .order_by("fortnight")
+    )
     rows = rows.annotate(
         boards=Count("cases"),
         files=Sum("cases", filter=held),
@@ -278,7 +283,7 @@ def get_due_fortnight(on: date | None = None) -> int:
 
 def get_late_boards(fortnight: int, boards: BoardQuerySet | None = None) -> list[TumorBoard]:
     """Return the running boards that submitted an earlier fortnight, however long ago, but not this one."""
-    delivered = SeenTotal.objects.delivered()
+    delivered = FortnightTotal.objects.delivered()
     earlier = delivered.filter(fortnight__lt=fortnight).values("board")
     done = delivered.filter(fortnight=fortnight).values("board")
     boards = TumorBoard.objects.all() if boards is None else boards
@@ -290,7 +295,9 @@ def get_late_boards(fortnight: int, boards: BoardQuerySet | None = None) -> list
 
 def get_submission_status(fortnight: int, boards: BoardQuerySet) -> dict[TumorBoard, bool]:
     """Map each running board, even one that never submitted counts, to whether it submitted a fortnight."""
-    delivered = set(SeenTotal.objects.delivered().filter(fortnight=fortnight).values_list("board", flat=True))
+    delivered = set(
+        FortnightTotal.objects.delivered().filter(fortnight=fortnight).values_list("board", flat=True)
+    )
     day = rules.last_day(fortnight)
     running = boards.public().select_related("organisation", "centre")
     return {board: board.pk in delivered for board in running if not board.is_paused(day)}
@@ -311,8 +318,8 @@ def send_submission_reminders(on: date | None = None) -> None:
     if not late:
         return
     period = rules.format_fortnight(fortnight)
-    self_submitted = SeenTotal.objects.filter(
-        fortnight__gte=fortnight - RECENT_FORTNIGHTS, extract__by_keeper=True
+    self_submitted = FortnightTotal.objects.filter(
+        fortnight__gte=fortnight - RECENT_FORTNIGHTS, extract__by_directory_contact=True
     )
     self_submitting_ids = set(self_submitted.values_list("board", flat=True))
     recipients = group_entries_by_contact([board for board in late if board.pk in self_submitting_ids])

@@ -69,7 +69,7 @@ class AuditViewSet(RecordViewSet):
             "measures",
             heading="Mesures",
             label="Mesure",
-            panels=["criterion", FieldRowPanel(["target", "sample", "met"])],
+            panels=["criterion", FieldRowPanel(["target", "sample", "compliant_count"])],
         ),
         "ended_on",
     ]

@@ -18,7 +18,7 @@ from observatory.indicators.rules import (
     format_indicator_value,
     is_too_small_to_publish,
 )
-from observatory.texts import without_patient
+from observatory.texts import validate_no_patient_data
 
 RATE = re.compile(r"\s*(?:≥|>=?|au moins)?\s*(\d{1,3}(?:[.,]\d+)?)\s*%\s*")
 
@@ -29,7 +29,7 @@ class PracticeAudit(ClusterableModel):
         GuidelinePage, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="référentiel"
     )
     method = models.TextField(
-        "échantillon et méthode", max_length=2000, blank=True, validators=[without_patient],
+        "échantillon et méthode", max_length=2000, blank=True, validators=[validate_no_patient_data],
         help_text="Quels établissements, quelle période, comment les dossiers sont tirés. Rien sur un "
         "patient.",
     )  # fmt: skip
@@ -58,7 +58,7 @@ class PracticeMeasure(Orderable):
     criterion = models.CharField("critère", max_length=300)
     target = models.CharField("cible", max_length=60, blank=True)
     sample = models.PositiveSmallIntegerField("dossiers examinés", null=True, blank=True)
-    met = models.PositiveSmallIntegerField("dont conformes", null=True, blank=True)
+    compliant_count = models.PositiveSmallIntegerField("dont conformes", null=True, blank=True)
 
     class Meta(Orderable.Meta):
         verbose_name = "mesure"
@@ -66,8 +66,13 @@ class PracticeMeasure(Orderable):
         default_permissions = ()
         constraints = [
             models.CheckConstraint(
-                condition=Q(sample=None, met=None)
-                | Q(sample__isnull=False, met__isnull=False, sample__gt=0, met__lte=F("sample")),
+                condition=Q(sample=None, compliant_count=None)
+                | Q(
+                    sample__isnull=False,
+                    compliant_count__isnull=False,
+                    sample__gt=0,
+                    compliant_count__lte=F("sample"),
+                ),
                 name="measure_within_its_sample",
                 violation_error_message="Donnez les deux nombres : les dossiers conformes sont parmi "
                 "les dossiers examinés.",
@@ -80,7 +85,7 @@ class PracticeMeasure(Orderable):
     @property
     def result(self) -> str:
         return (
-            f"{format_indicator_value(100 * Decimal(self.met) / self.sample, Unit.PERCENT)} "
+            f"{format_indicator_value(100 * Decimal(self.compliant_count) / self.sample, Unit.PERCENT)} "
             f"de {self.sample} dossiers"
             if self.sample
             else ""
@@ -91,13 +96,17 @@ class PracticeMeasure(Orderable):
         """The result to publish, without the sample size if it would reveal a group of one to four cases."""
         if self.sample < MIN_PUBLISHED_PATIENTS:
             return "Trop peu de dossiers"
-        is_identifying = any(is_too_small_to_publish(count) for count in (self.met, self.sample - self.met))
-        return f"{round(100 * self.met / self.sample)} %" if is_identifying else self.result
+        is_identifying = any(
+            is_too_small_to_publish(count)
+            for count in (self.compliant_count, self.sample - self.compliant_count)
+        )
+        return f"{round(100 * self.compliant_count / self.sample)} %" if is_identifying else self.result
 
     @property
     def is_missed(self) -> bool:
         """Whether the result is below a percentage target. Other targets are left to human judgement."""
         rate = RATE.fullmatch(self.target)
         return (
-            bool(rate and self.sample) and 100 * self.met < Decimal(rate[1].replace(",", ".")) * self.sample
+            bool(rate and self.sample)
+            and 100 * self.compliant_count < Decimal(rate[1].replace(",", ".")) * self.sample
         )

@@ -25,13 +25,13 @@ from observatory.indicators.rules import (
 )
 from observatory.indicators.sources import SOURCES, boards
 from observatory.indicators.sources.year import Year
-from observatory.returns.models import Return
+from observatory.submissions.models import Submission
 
 Status = IndicatorValue.Status
 
 
 @dataclass(frozen=True)
-class Reading:
+class Measurement:
     """The value of an indicator for one year, or None, with its coverage.
 
     Attributes:
@@ -63,18 +63,18 @@ def apply_submitted_values(
     return rules.pool_values([total, *negative, *submitted.values()])
 
 
-def build_reading(lines: Sequence[IndicatorValue]) -> Reading:
-    """Build a Reading from one organisation's current rows: the yearly row, or else the pooled quarters."""
+def build_reading(lines: Sequence[IndicatorValue]) -> Measurement:
+    """Build a Measurement from one organisation's current rows: the yearly one, or the pooled quarters."""
     place = lines[-1].organisation_id
     periods = {line.quarter: line.value for line in lines if line.value}
     if yearly_rows := [row for row in lines if not row.quarter]:
         line = yearly_rows[-1]
-        return Reading(
+        return Measurement(
             line.value, line.source, provisional=line.status == Status.PROVISIONAL, parts={place: periods}
         )
     total, has_gaps = rules.pool_values(list(periods.values())), len(periods) < 4
     text = f"{format_count(len(periods), 'trimestre')} sur 4"
-    return Reading(
+    return Measurement(
         total,
         lines[-1].source,
         Coverage(text, text if has_gaps else "", has_gaps),
@@ -83,7 +83,7 @@ def build_reading(lines: Sequence[IndicatorValue]) -> Reading:
     )
 
 
-class Readings:
+class YearMeasurements:
     """The values of all indicators for one year, loaded lazily.
 
     The number of queries depends on the sources that are read, not on the rows that they count.
@@ -98,7 +98,7 @@ class Readings:
         """The current recorded values, by indicator id and then organisation id (None for the region)."""
         rows = defaultdict(lambda: defaultdict(list))
         for row in (
-            IndicatorValue.objects.standing().filter(year=self.year.number).exclude(status=Status.WITHDRAWN)
+            IndicatorValue.objects.current().filter(year=self.year.number).exclude(status=Status.WITHDRAWN)
         ):
             rows[row.indicator_id][row.organisation_id].append(row)
         return rows
@@ -109,21 +109,23 @@ class Readings:
         return Year(self.year.number - 1, until=self.year.day - relativedelta(years=1))
 
     @cached_property
-    def _asked(self) -> dict[int, dict[int, Return]]:
-        """The latest Return that asks for each indicator, by indicator id and then organisation id."""
+    def _asked(self) -> dict[int, dict[int, Submission]]:
+        """The latest Submission that asks for each indicator, by indicator id and then organisation id."""
         requests = defaultdict(dict)
-        returns = Return.objects.filter(collection__year=self.year.number).select_related("collection")
-        for submission in returns.order_by("pk").defer("cells", "comment"):
-            for indicator_id in submission.asked:
+        submissions = Submission.objects.filter(collection__year=self.year.number).select_related(
+            "collection"
+        )
+        for submission in submissions.order_by("pk").defer("cells", "comment"):
+            for indicator_id in submission.indicator_ids:
                 requests[indicator_id][submission.organisation_id] = submission
         return requests
 
-    def by_organisation(self, indicator: Indicator) -> dict[int, Reading]:
+    def by_organisation(self, indicator: Indicator) -> dict[int, Measurement]:
         """Map each organisation id to its recorded value, or else to the value computed for it."""
         source = SOURCES.get(indicator.code)
         totals = source.by_centre(self.year) if source and source.by_centre else {}
         readings = {
-            key: Reading(as_value(total), coverage=self.year.once(boards.get_coverage_by_centre)[key])
+            key: Measurement(as_value(total), coverage=self.year.cached(boards.get_coverage_by_centre)[key])
             for key, total in totals.items()
         }
         recorded = {key: build_reading(lines) for key, lines in self.lines[indicator.pk].items() if key}
@@ -134,13 +136,13 @@ class Readings:
         readings = self.by_organisation(indicator)
         return {key: reading.value for key, reading in readings.items() if not reading.coverage.limit}
 
-    def of(self, indicator: Indicator) -> Reading:
+    def for_indicator(self, indicator: Indicator) -> Measurement:
         """Return the regional reading of an indicator (cached)."""
         if indicator.pk not in self._read:
             self._read[indicator.pk] = self._compute_reading(indicator)
         return self._read[indicator.pk]
 
-    def _compute_reading(self, indicator: Indicator) -> Reading:
+    def _compute_reading(self, indicator: Indicator) -> Measurement:
         lines, definition = self.lines[indicator.pk], indicator.get_definition(self.year.number)
         source_name = definition.source if definition else ""
         if lines.get(None):
@@ -159,11 +161,11 @@ class Readings:
         ):
             value = apply_submitted_values(value, source.by_centre(self.year), submitted)
             coverage = boards.get_coverage(self.year, returned_by=submitted)
-        return Reading(value, source_name, coverage, provisional=not self.year.is_over, is_counted=True)
+        return Measurement(value, source_name, coverage, provisional=not self.year.is_over, is_counted=True)
 
     def _pool_submissions(
         self, indicator: Indicator, lines: Mapping[int | None, list[IndicatorValue]], source: str
-    ) -> Reading:
+    ) -> Measurement:
         """Pool the values submitted by organisations.
 
         « Non concerné » removes an organisation from those expected. « Non disponible » counts as a missing
@@ -191,7 +193,7 @@ class Readings:
             item.provisional for item in readings.values()
         )
         parts = {key: readings[key].parts[key] for key in known}
-        return Reading(rules.pool_values(list(known.values())), source, coverage, provisional, parts)
+        return Measurement(rules.pool_values(list(known.values())), source, coverage, provisional, parts)
 
 
 @dataclass(frozen=True)
@@ -199,22 +201,22 @@ class Figure:
     """An indicator's value for one year, compared with the previous year."""
 
     indicator: Indicator
-    current: Readings
-    previous: Readings
+    current: YearMeasurements
+    previous: YearMeasurements
 
     @property
     def year(self) -> int:
         return self.current.year.number
 
     @property
-    def reading(self) -> Reading:
-        return self.current.of(self.indicator)
+    def reading(self) -> Measurement:
+        return self.current.for_indicator(self.indicator)
 
     @property
-    def earlier(self) -> Reading:
-        return self.previous.of(self.indicator)
+    def earlier(self) -> Measurement:
+        return self.previous.for_indicator(self.indicator)
 
-    def _number(self, reading: Reading) -> Decimal | None:
+    def _number(self, reading: Measurement) -> Decimal | None:
         return reading.value.number(self.indicator.unit) if reading.value else None
 
     @property
@@ -311,14 +313,14 @@ class Figures:
     """The figures of all indicators in use, for a year and the previous one."""
 
     def __init__(self, year: int) -> None:
-        self.year, self.now, self.before = year, Readings(year), Readings(year - 1)
+        self.year, self.now, self.before = year, YearMeasurements(year), YearMeasurements(year - 1)
 
     @cached_property
     def indicators(self) -> list[Indicator]:
         return list(Indicator.objects.filter(in_use=True).prefetch_related("definitions", "targets"))
 
-    def of(self, indicator: Indicator) -> Figure:
+    def for_indicator(self, indicator: Indicator) -> Figure:
         return Figure(indicator, self.now, self.before)
 
     def all(self) -> list[Figure]:
-        return [self.of(indicator) for indicator in self.indicators]
+        return [self.for_indicator(indicator) for indicator in self.indicators]

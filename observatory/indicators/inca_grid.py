@@ -40,7 +40,7 @@ COLUMNS = (
 )
 VALUE_COLUMNS = ("annee", "valeur", "valeur_numerateur", "valeur_denominateur", "couverture", "provisoire")
 UNITS = {"": Unit.COUNT, "n": Unit.COUNT, "nb": Unit.COUNT, "taux": Unit.PERCENT, "j": Unit.DAYS} | {
-    one.value: one for one in Unit
+    unit.value: unit for unit in Unit
 }
 MAX_GRID_ROWS = 300
 
@@ -130,14 +130,16 @@ def _parse_row(cells: Mapping[str, str]) -> dict:
         "code": code,
         "label": cells["libelle"],
         "unit": str(unit),
-        "said": definition_fields,
+        "definition_texts": definition_fields,
         "target": format_plain_number(target),
     }
 
 
 def changes_definition(indicator: Indicator, row: dict, year: int) -> bool:
     definition = indicator.get_definition(year)
-    return definition is None or any(getattr(definition, name) != text for name, text in row["said"].items())
+    return definition is None or any(
+        getattr(definition, name) != text for name, text in row["definition_texts"].items()
+    )
 
 
 def preview_import(rows: Iterable[dict], year: int) -> list[list[str]]:
@@ -163,13 +165,17 @@ def preview_import(rows: Iterable[dict], year: int) -> list[list[str]]:
 def import_grid(*, rows: Iterable[dict], year: int, user: User | None = None) -> None:
     """Create the indicators, definitions and targets of the rows returned by `parse_grid`."""
     for row in rows:
-        defaults = {"label": row["label"], "unit": row["unit"], "of_patients": row["unit"] != Unit.EUROS}
+        defaults = {"label": row["label"], "unit": row["unit"], "counts_patients": row["unit"] != Unit.EUROS}
         indicator, _ = Indicator.objects.get_or_create(code=row["code"], defaults=defaults)
         Indicator.objects.filter(pk=indicator.pk).update(in_grid=True, in_use=True)
         if changes_definition(indicator, row, year):
             with suppress(BusinessRuleError):  # The form was submitted twice.
                 services.add_definition(
-                    indicator=indicator, from_year=year, adopted_by="INCa", user=user, **row["said"]
+                    indicator=indicator,
+                    from_year=year,
+                    adopted_by="INCa",
+                    user=user,
+                    **row["definition_texts"],
                 )
         if row["target"]:
             services.set_target(

@@ -58,7 +58,7 @@ class Indicator(models.Model):
         PARTICIPATION = "participation", "Participation des acteurs"
         PRACTICE = "pratiques", "Impact sur les pratiques"
 
-    class AskedOf(models.TextChoices):
+    class Respondents(models.TextChoices):
         CENTRES = "3c", "Aux 3C"
         FACILITIES = "etablissements", "Aux établissements autorisés"
 
@@ -73,9 +73,9 @@ class Indicator(models.Model):
     unit = models.CharField("unité", max_length=12, choices=Unit, default=Unit.COUNT)
     topic = models.CharField("chapitre du rapport", max_length=15, choices=Topic, default=Topic.EVALUATION)
     domain = models.CharField("domaine d’évaluation", max_length=15, choices=Domain, default=Domain.PRACTICE)
-    asked_of = models.CharField("demandé chaque année", max_length=15, choices=AskedOf, blank=True)
+    requested_from = models.CharField("demandé chaque année", max_length=15, choices=Respondents, blank=True)
     lower_is_better = models.BooleanField("plus c’est bas, mieux c’est", default=False)
-    of_patients = models.BooleanField(
+    counts_patients = models.BooleanField(
         "compte des patients", default=False, help_text="Moins de 5 n’est jamais publié."
     )
     headline = models.BooleanField("parmi les chiffres de l’année", default=False)
@@ -151,7 +151,7 @@ class Definition(models.Model):
 
 
 class ValueQuerySet(models.QuerySet):
-    def standing(self) -> Self:
+    def current(self) -> Self:
         """Return the current rows, which no later row corrects."""
         return self.filter(correction=None)
 

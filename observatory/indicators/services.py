@@ -88,7 +88,7 @@ def record_value(
     """
     _lock(indicator)
     lookup = {"indicator": indicator, "year": year, "organisation": organisation, "quarter": quarter}
-    current = IndicatorValue.objects.standing().filter(
+    current = IndicatorValue.objects.current().filter(
         **lookup
     )  # A merge of organisations can leave two current rows, one of them withdrawn.
     previous = current.exclude(status=IndicatorValue.Status.WITHDRAWN).last() or current.last()

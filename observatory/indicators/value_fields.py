@@ -20,9 +20,9 @@ CENT = Decimal("0.01")
 class NumberField(forms.DecimalField):
     """An optional decimal field that accepts French notation: « 2 120 », « 21,5 »."""
 
-    def __init__(self, label, most=10**9, **options):
+    def __init__(self, label, max_value=10**9, **options):
         widget = forms.TextInput({"inputmode": "decimal", "autocomplete": "off"})
-        limits = {"min_value": 0, "max_value": most, "decimal_places": 2}
+        limits = {"min_value": 0, "max_value": max_value, "decimal_places": 2}
         super().__init__(label=label, required=False, widget=widget, **limits, **options)
 
     def to_python(self, value):
@@ -53,11 +53,13 @@ def make_value_fields(indicator: Indicator, year: int) -> tuple[NumberField, Num
         (definition.numerator, definition.denominator) if definition else ("", "")
     )
     if is_mean(indicator):
-        first = NumberField("Moyenne, en jours" if indicator.unit == Unit.DAYS else "Moyenne", most=10**4)
+        first = NumberField(
+            "Moyenne, en jours" if indicator.unit == Unit.DAYS else "Moyenne", max_value=10**4
+        )
     else:
         first = NumberField(numerator_label or "Nombre")
     return first, NumberField(
-        denominator_label or "Sur", most=10**7
+        denominator_label or "Sur", max_value=10**7
     ) if indicator.unit in RATIO_UNITS else None
 
 

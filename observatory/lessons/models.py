@@ -11,7 +11,7 @@ from association.people.models import Person
 from association.records.follow_up_tasks import FollowUpTask, FollowUpTaskQuerySet
 from cms.core.dated import today
 from cms.site.editorial.models import Crisis
-from observatory.texts import without_patient
+from observatory.texts import validate_no_patient_data
 
 
 class LessonQuerySet(FollowUpTaskQuerySet):
@@ -28,7 +28,7 @@ class LessonQuerySet(FollowUpTaskQuerySet):
 
 
 def patient_free_text_field(name: str, **options) -> models.TextField:
-    return models.TextField(name, max_length=2000, validators=[without_patient], **options)
+    return models.TextField(name, max_length=2000, validators=[validate_no_patient_data], **options)
 
 
 class Lesson(FollowUpTask):
@@ -58,7 +58,7 @@ class Lesson(FollowUpTask):
     )
     noted_on = models.DateField("noté le", default=today, editable=False)
     kind = models.CharField("constat", max_length=10, choices=Kind, default=Kind.FAILED)
-    title = models.CharField("en une ligne", max_length=160, validators=[without_patient])
+    title = models.CharField("en une ligne", max_length=160, validators=[validate_no_patient_data])
     finding = patient_free_text_field("ce qui s’est passé", help_text="Rien sur un patient.")
     action = patient_free_text_field(
         "ce qui s’ensuit",

@@ -70,7 +70,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='lesson',
             name='action',
-            field=models.TextField(blank=True, help_text='Dites aussi qui et pour quand. Après un audit ou un indicateur, le rapport d’activité la publie.', max_length=2000, validators=[observatory.texts.without_patient], verbose_name='ce qui s’ensuit'),
+            field=models.TextField(blank=True, help_text='Dites aussi qui et pour quand. Après un audit ou un indicateur, le rapport d’activité la publie.', max_length=2000, validators=[observatory.texts.validate_no_patient_data], verbose_name='ce qui s’ensuit'),
         ),
         migrations.CreateModel(
             name='Collection',
@@ -190,7 +190,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('title', models.CharField(max_length=160, verbose_name='nom')),
-                ('method', models.TextField(blank=True, help_text='Quels établissements, quelle période, comment les dossiers sont tirés. Rien sur un patient.', max_length=2000, validators=[observatory.texts.without_patient], verbose_name='échantillon et méthode')),
+                ('method', models.TextField(blank=True, help_text='Quels établissements, quelle période, comment les dossiers sont tirés. Rien sur un patient.', max_length=2000, validators=[observatory.texts.validate_no_patient_data], verbose_name='échantillon et méthode')),
                 ('ended_on', models.DateField(blank=True, help_text='Ses résultats entrent alors dans le rapport de cette année-là.', null=True, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='terminé le')),
                 ('guideline', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='knowledge.guidelinepage', verbose_name='référentiel')),
             ],

@@ -34,7 +34,7 @@ TOPICS_REQUIRING_TEXT = (Topic.FOREWORD, Topic.EVALUATION)
 
 def is_small_patient_count(indicator: Indicator, value: Value | None) -> bool:
     """Return whether a value is based on one to four patients. A mean's numerator is not a patient count."""
-    if not (indicator.of_patients and value):
+    if not (indicator.counts_patients and value):
         return False
     numbers = value[1:] if is_mean(indicator) else value
     return any(is_too_small_to_publish(number) for number in numbers if number is not None)
@@ -135,7 +135,7 @@ class EditionContent:
     def highlights(self) -> list[Highlight]:
         return list(Highlight.objects.filter(year=self.year))
 
-    def whole(self) -> dict:
+    def serialize(self) -> dict:
         """Return the complete content, as stored in `Edition.content`."""
         parts = (
             [self._serialize_chapter(item) for item in self.chapters]
@@ -234,10 +234,10 @@ class EditionContent:
     def _build_centre_table(self, figure: Figure) -> dict | None:
         """List the 3Cs whose count is complete, then the remainder of the total."""
         indicator = figure.indicator
-        if (indicator.asked_of, indicator.unit) != (
-            Indicator.AskedOf.CENTRES,
+        if (indicator.requested_from, indicator.unit) != (
+            Indicator.Respondents.CENTRES,
             Unit.COUNT,
-        ) or not indicator.of_patients:
+        ) or not indicator.counts_patients:
             return None
         counts = {
             key: int(item.numerator) for key, item in self.figures.now.get_complete_values(indicator).items()
@@ -256,7 +256,7 @@ class EditionContent:
     def get_chapter_problems(self, chapter: Chapter) -> list[reports_rules.TextProblem]:
         return reports_rules.find_text_problems(chapter.text, self.by_code)
 
-    def objections(self) -> list[tuple[Chapter | None, reports_rules.TextProblem]]:
+    def get_problems(self) -> list[tuple[Chapter | None, reports_rules.TextProblem]]:
         """Return the problems to fix or accept before freezing, each with its chapter or None."""
         problems = [(item, problem) for item in self.chapters for problem in self.get_chapter_problems(item)]
         problems += [
@@ -288,7 +288,7 @@ def get_changes_since(edition: Edition) -> list[tuple[str, str, str]]:
     """Return (label, frozen text, current text) for each figure or table that changed since an edition."""
     frozen, current = (
         _index_figures_and_tables(version)
-        for version in (edition.content, EditionContent(edition.kind, edition.year).whole())
+        for version in (edition.content, EditionContent(edition.kind, edition.year).serialize())
     )
     changes = []
     for key in frozen | current:

@@ -38,7 +38,7 @@ class MemberSummaries:
             (["RCP", "Séances", "Dossiers", "Quinzaines déposées"], self._get_tumour_board_rows()),
         )
 
-    def of(self, organisation: int) -> list[dict]:
+    def for_member(self, organisation: int) -> list[dict]:
         """Return the summary of one organisation, as a list of tables in the format of content.py.
 
         Each table has an extra key, "empty": the text to show when it has no rows. A table that has neither
@@ -106,7 +106,7 @@ class MemberSummaries:
         meetings, cases = (
             boards.get_grouped_totals(self.year, name, "board") for name in ("meetings", "cases")
         )
-        deliveries = self.year.once(boards.count_fortnights)
+        deliveries = self.year.cached(boards.count_fortnights)
         boards_by_centre, rows_by_centre = defaultdict(list), {}
         for board in deliveries:
             boards_by_centre[board.centre_id].append(board)

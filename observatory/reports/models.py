@@ -90,7 +90,7 @@ class Highlight(models.Model):
     url = models.URLField("adresse où le lire", max_length=300, blank=True)
     #: The kind and primary key of the starred record, such as "actualite-12". Empty for a highlight entered
     #: by hand.
-    starred = models.CharField(max_length=40, blank=True, editable=False)
+    source_key = models.CharField(max_length=40, blank=True, editable=False)
 
     class Meta:
         verbose_name = "fait marquant"
@@ -98,7 +98,9 @@ class Highlight(models.Model):
         ordering = ["on", "pk"]
         default_permissions = ("add",)
         constraints = [
-            models.UniqueConstraint(fields=["starred"], condition=~models.Q(starred=""), name="starred_once")
+            models.UniqueConstraint(
+                fields=["source_key"], condition=~models.Q(source_key=""), name="starred_once"
+            )
         ]
 
     def __str__(self):
@@ -194,7 +196,7 @@ class Edition(models.Model):
     )
     published_on = models.DateField("publiée le", null=True)
     #: The number of figures and tables that would be different if the edition were frozen today.
-    moved = models.PositiveSmallIntegerField("chiffres changés depuis", default=0)
+    changed_figure_count = models.PositiveSmallIntegerField("chiffres changés depuis", default=0)
 
     objects = EditionQuerySet.as_manager()
 
@@ -212,7 +214,7 @@ class Edition(models.Model):
             f", édition {self.number}" if self.number > 1 else ""
         )
 
-    def later(self) -> EditionQuerySet:
+    def get_later_editions(self) -> EditionQuerySet:
         """Return the later editions of the same kind and year, published or not."""
         return Edition.objects.filter(kind=self.kind, year=self.year, number__gt=self.number)
 
@@ -226,19 +228,19 @@ class Edition(models.Model):
         return reverse("edition:inspect", args=[self.pk])
 
 
-class Sending(models.Model):
+class EditionDelivery(models.Model):
     """The delivery of an edition to one recipient, kept as proof that it was sent.
 
     For a member, `page` stores its yearly summary as it was when sent.
     """
 
-    class To(models.TextChoices):
+    class RecipientType(models.TextChoices):
         MEMBER = "member", "Membre"
         AUTHORITY = "authority", "ARS ou INCa"
         REQUEST = "request", "Demande"
 
-    edition = models.ForeignKey(Edition, models.PROTECT, related_name="sendings", verbose_name="édition")
-    to = models.CharField("à", max_length=10, choices=To)
+    edition = models.ForeignKey(Edition, models.PROTECT, related_name="deliveries", verbose_name="édition")
+    to = models.CharField("à", max_length=10, choices=RecipientType)
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, null=True, related_name="+", verbose_name="membre"
     )
@@ -247,10 +249,10 @@ class Sending(models.Model):
     name = models.CharField("nom, organisme", max_length=160, blank=True)
     page = models.JSONField("votre année", default=list)
     asked_on = models.DateField("demandé le", default=today)
-    written = models.BooleanField("écrit", default=False)
+    is_queued = models.BooleanField("écrit", default=False)
     message = models.ForeignKey(Message, models.SET_NULL, null=True, related_name="+")
     #: The date is copied from the e-mail, because e-mails are deleted sooner than this record.
-    left_on = models.DateField("remis au serveur de courrier le", null=True)
+    delivered_on = models.DateField("remis au serveur de courrier le", null=True)
 
     class Meta:
         verbose_name = "envoi d’une édition"
@@ -262,9 +264,9 @@ class Sending(models.Model):
         return f"{self.edition}, {self.organisation or self.get_to_display()}"
 
     @property
-    def standing(self) -> str:
-        if self.left_on:
-            return f"Remis le {self.left_on:%d/%m/%Y}"
+    def status_display(self) -> str:
+        if self.delivered_on:
+            return f"Remis le {self.delivered_on:%d/%m/%Y}"
         if self.message:
             return self.message.get_state_display()
-        return "Non remis" if self.written else "En préparation" if self.address else "Sans adresse"
+        return "Non remis" if self.is_queued else "En préparation" if self.address else "Sans adresse"

@@ -46,18 +46,18 @@ class ReportRequestSentView(ReportRequestView):
 class MemberSummaryView(PersonalLinkMixin, TemplateView):
     """A member's yearly summary, opened by a personal link, as HTML or, with `?pdf`, as a PDF."""
 
-    template_name = "observatory/link/own_page.html"
+    template_name = "observatory/link/member_summary.html"
     link_class = MemberReportLink
-    target_name = "sending"
-    invalid_link_template = "observatory/link/over.html"
+    target_name = "delivery"
+    invalid_link_template = "observatory/link/expired.html"
     invalid_link_status = 410
 
     def get(self, request, token):
         if "pdf" not in request.GET:
             return self.render_to_response(
-                {"sending": self.sending, "observatory": ObservatoryPage.address()}
+                {"delivery": self.delivery, "observatory": ObservatoryPage.address()}
             )
-        if is_rate_limited(request, "observatory_report", key=str(self.sending.pk)):
+        if is_rate_limited(request, "observatory_report", key=str(self.delivery.pk)):
             return too_many_requests(request)
-        file = rendering.render_member_summary_pdf(self.sending)
+        file = rendering.render_member_summary_pdf(self.delivery)
         return generated_file_response(file.content, file.name)

@@ -8,7 +8,7 @@ from cms.documents import pdf
 from cms.mail.services import AttachmentFile
 
 if TYPE_CHECKING:
-    from observatory.reports.models import Sending
+    from observatory.reports.models import EditionDelivery
 
 
 HEADINGS = [
@@ -67,8 +67,8 @@ def get_figure_rows(content: dict) -> list[list]:
     ]
 
 
-def render_member_summary_pdf(sending: Sending) -> AttachmentFile:
-    year = sending.edition.year
+def render_member_summary_pdf(delivery: EditionDelivery) -> AttachmentFile:
+    year = delivery.edition.year
     parts = [
         {
             "heading": table["title"],
@@ -76,11 +76,11 @@ def render_member_summary_pdf(sending: Sending) -> AttachmentFile:
             "headings": table["headings"],
             "rows": table["rows"],
         }
-        for table in sending.page
+        for table in delivery.page
     ]
     data = {
-        "title": f"Votre année {year} dans le réseau : {sending.organisation}",
-        "about": str(sending.edition),
+        "title": f"Votre année {year} dans le réseau : {delivery.organisation}",
+        "about": str(delivery.edition),
         "parts": parts,
     }
     return AttachmentFile(f"votre-annee-{year}.pdf", "application/pdf", pdf.compile("tables", data))

@@ -39,11 +39,12 @@ class TextProblem(NamedTuple):
 
     Attributes:
         text: The message, in French.
-        stops: Whether it prevents freezing an edition. Otherwise it is a warning for the author to judge.
+        is_blocking: Whether it prevents freezing an edition. Otherwise it is a warning for the author to
+            judge.
     """
 
     text: str
-    stops: bool = False
+    is_blocking: bool = False
 
 
 def _resolve_placeholder(placeholder: str, figures: dict[str, dict]) -> tuple[dict | None, str]:

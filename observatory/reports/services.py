@@ -36,12 +36,12 @@ from observatory.models import (
     Annex,
     Chapter,
     Edition,
+    EditionDelivery,
     FinanceLine,
     Highlight,
     ObservatoryPage,
     ObservatorySettings,
     Report,
-    Sending,
 )
 from observatory.notifications import notify_observatory_team
 from observatory.reports import rendering
@@ -70,7 +70,7 @@ def freeze_edition(
     year: int,
     reason: str = "",
     accepted: bool = False,
-    seen: str | None = None,
+    displayed_version: str | None = None,
     user: User | None = None,
 ) -> Edition:
     """Freeze the current texts and figures as the next edition, with its PDF and checksum.
@@ -78,7 +78,8 @@ def freeze_edition(
     Args:
         reason: What this edition corrects. Required once an edition of that kind and year is published.
         accepted: Whether the user has accepted the non-blocking warnings.
-        seen: The get_content_digest() of the content that the user reviewed. None skips the check.
+        displayed_version: The get_content_digest() of the content that the user reviewed. None skips the
+            check.
 
     Raises:
         BusinessRuleError: A text has a blocking problem, nothing changed since the last edition, the content
@@ -86,16 +87,16 @@ def freeze_edition(
     """
     ObservatorySettings.locked()
     draft = EditionContent(kind, year)
-    problems, content = [problem for _, problem in draft.objections()], draft.whole()
+    problems, content = [problem for _, problem in draft.get_problems()], draft.serialize()
     earlier = Edition.objects.filter(kind=kind, year=year)
     last = earlier.first()
     checks = {
         "Un texte cite un chiffre qui n’existe pas : corrigez-le d’abord.": any(
-            one.stops for one in problems
+            problem.is_blocking for problem in problems
         ),
         "Rien n’a changé depuis la dernière édition.": last
         and get_content_digest(last.content) == get_content_digest(content),
-        "Un texte ou un chiffre vient de changer : relisez, puis recommencez.": seen
+        "Un texte ou un chiffre vient de changer : relisez, puis recommencez.": displayed_version
         not in (None, get_content_digest(content)),
         "Corrigez ce qui est signalé, ou cochez que vous l’avez lu.": problems and not accepted,
         "Une édition est déjà publiée : dites ce que celle-ci corrige.": not reason
@@ -171,15 +172,15 @@ def update_changed_figure_counts() -> None:
     """
     for edition in Edition.objects.with_superseded().filter(year__gte=today().year - 2):
         changes = [] if edition.superseded else get_changes_since(edition)
-        if len(changes) != edition.moved:
-            Edition.objects.filter(pk=edition.pk).update(moved=len(changes))
-            if changes and not edition.moved and edition.published_on:
+        if len(changes) != edition.changed_figure_count:
+            Edition.objects.filter(pk=edition.pk).update(changed_figure_count=len(changes))
+            if changes and not edition.changed_figure_count and edition.published_on:
                 notify_observatory_team("moved", {"edition": edition, "moves": changes[:10]}, key=edition.pk)
 
 
 # Sending an edition to members, authorities and visitors who request it, and keeping proof of delivery.
 
-To = Sending.To
+RecipientType = EditionDelivery.RecipientType
 #: A larger PDF is not attached. The link in the e-mail is enough.
 MAX_ATTACHED_PDF_BYTES = 5 * 1024 * 1024
 
@@ -188,21 +189,23 @@ class MemberReportLink(PersonalLink):
     """The link to a member's summary in a published report, valid while its recipient represents it."""
 
     purpose = "observatory.own_page"
-    url_name = "own_page"
+    url_name = "member_summary"
 
     @classmethod
-    def get_queryset(cls) -> QuerySet[Sending]:
-        sendings = Sending.objects.filter(to=To.MEMBER, edition__published_on__isnull=False)
-        return sendings.select_related("edition", "organisation").defer("edition__content")
+    def get_queryset(cls) -> QuerySet[EditionDelivery]:
+        deliveries = EditionDelivery.objects.filter(
+            to=RecipientType.MEMBER, edition__published_on__isnull=False
+        )
+        return deliveries.select_related("edition", "organisation").defer("edition__content")
 
     def get_allowed_recipients(self) -> Iterable[Person | str]:
         return get_link_recipients(self.target.organisation)
 
 
-def _get_link_recipient(sending: Sending) -> Person | str:
+def _get_link_recipient(delivery: EditionDelivery) -> Person | str:
     """Return the owner of a delivery's e-mail address, or the address if it is no longer the member's."""
-    recipient = get_organisation_recipient(sending.organisation) if sending.organisation else None
-    return recipient.reader if recipient and recipient.address == sending.address else sending.address
+    recipient = get_organisation_recipient(delivery.organisation) if delivery.organisation else None
+    return recipient.reader if recipient and recipient.address == delivery.address else delivery.address
 
 
 def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | None]:
@@ -215,16 +218,18 @@ def get_pending_member_recipients(edition: Edition) -> dict[int, Recipient | Non
         The recipient by organisation primary key, or None for a member that has no e-mail address.
     """
     members = list(Organisation.objects.members().values_list("pk", flat=True))
-    recipient_by_member, sendings = (
+    recipient_by_member, deliveries = (
         get_organisation_recipients(members),
-        edition.sendings.filter(to=To.MEMBER),
+        edition.deliveries.filter(to=RecipientType.MEMBER),
     )
-    failed = Q(message__state__in=(State.REJECTED, State.CANCELLED)) | Q(written=True, message=None)
+    failed = Q(message__state__in=(State.REJECTED, State.CANCELLED)) | Q(is_queued=True, message=None)
     reached = set(
-        sendings.exclude(address="").exclude(failed & Q(left_on=None)).values_list("organisation", flat=True)
+        deliveries.exclude(address="")
+        .exclude(failed & Q(delivered_on=None))
+        .values_list("organisation", flat=True)
     )
     undeliverable = set(
-        sendings.filter(Q(address="") | Q(message__state=State.REJECTED)).values_list(
+        deliveries.filter(Q(address="") | Q(message__state=State.REJECTED)).values_list(
             "organisation", "address"
         )
     )
@@ -255,47 +260,49 @@ def send_edition(
         raise BusinessRuleError(
             "Publiez d’abord cette édition, et la page « Observatoire » : le message y mène."
         )
-    already_sent = set(edition.sendings.filter(to=To.AUTHORITY).values_list("address", flat=True))
-    sendings = [
-        Sending(edition=edition, to=To.AUTHORITY, address=recipient)
+    already_sent = set(
+        edition.deliveries.filter(to=RecipientType.AUTHORITY).values_list("address", flat=True)
+    )
+    deliveries = [
+        EditionDelivery(edition=edition, to=RecipientType.AUTHORITY, address=recipient)
         for recipient in sorted(set(authorities) - already_sent)
     ]
     if members and (pending := get_pending_member_recipients(edition)):
         summaries = MemberSummaries(edition.year) if edition.kind == Edition.Kind.REPORT else None
-        edition.sendings.filter(organisation__in=pending, address="").delete()
-        sendings += [
-            Sending(
+        edition.deliveries.filter(organisation__in=pending, address="").delete()
+        deliveries += [
+            EditionDelivery(
                 edition=edition,
-                to=To.MEMBER,
+                to=RecipientType.MEMBER,
                 organisation_id=member_id,
                 address=recipient.address if recipient else "",
-                page=summaries.of(member_id) if summaries else [],
+                page=summaries.for_member(member_id) if summaries else [],
             )
             for member_id, recipient in pending.items()
         ]
-    if not sendings:
+    if not deliveries:
         raise BusinessRuleError("Tous l’ont déjà reçue.")
-    Sending.objects.bulk_create(sendings)
+    EditionDelivery.objects.bulk_create(deliveries)
     audit.record(edition, "observatory.send_edition", user=user)
     transaction.on_commit(lambda: write_later.enqueue(edition.pk))
 
 
 def queue_pending_edition_emails(edition_id: int) -> None:
     """Queue the e-mails of an edition that are not queued yet, one transaction and one PDF at a time."""
-    pending = Sending.objects.filter(edition=edition_id, written=False).exclude(address="")
+    pending = EditionDelivery.objects.filter(edition=edition_id, is_queued=False).exclude(address="")
     edition, page_url = Edition.objects.defer("content").get(pk=edition_id), ObservatoryPage.address()
     if not (page_url and edition.published_on):
         return
-    for sending_id in list(pending.values_list("pk", flat=True)):
+    for delivery_id in list(pending.values_list("pk", flat=True)):
         with transaction.atomic():
             if (
-                sending := pending.select_for_update(of=("self",))
+                delivery := pending.select_for_update(of=("self",))
                 .select_related("organisation")
-                .filter(pk=sending_id)
+                .filter(pk=delivery_id)
                 .first()
             ):
-                sending.edition = edition
-                _queue_edition_email(sending, page_url)
+                delivery.edition = edition
+                _queue_edition_email(delivery, page_url)
 
 
 @resumable
@@ -304,52 +311,57 @@ def write_later(edition_id: int) -> None:
     queue_pending_edition_emails(edition_id)
 
 
-def _queue_edition_email(sending: Sending, page_url: str) -> None:
+def _queue_edition_email(delivery: EditionDelivery, page_url: str) -> None:
     edition, attachments = (
-        sending.edition,
-        [rendering.render_member_summary_pdf(sending)] if sending.page else [],
+        delivery.edition,
+        [rendering.render_member_summary_pdf(delivery)] if delivery.page else [],
     )
-    if sending.to == To.AUTHORITY and edition.file.size <= MAX_ATTACHED_PDF_BYTES:
+    if delivery.to == RecipientType.AUTHORITY and edition.file.size <= MAX_ATTACHED_PDF_BYTES:
         with edition.file.open("rb") as file:
             attachments = [
                 AttachmentFile(f"{edition.kind}-{edition.year}.pdf", "application/pdf", file.read())
             ]
-    sending.message = queue_email(
-        kind="observatory.requested" if sending.to == To.REQUEST else "observatory.edition",
-        to=sending.address,
+    delivery.message = queue_email(
+        kind="observatory.requested" if delivery.to == RecipientType.REQUEST else "observatory.edition",
+        to=delivery.address,
         template="observatory/edition",
         context={
-            "sending": sending,
+            "delivery": delivery,
             "path": f"{page_url}rapports/{edition.pk}/",
-            "own": MemberReportLink(sending, _get_link_recipient(sending)).path if sending.page else "",
+            "own": MemberReportLink(delivery, _get_link_recipient(delivery)).path if delivery.page else "",
         },
         attachments=attachments,
-        recipient=sending.organisation,
-        key=f"observatory.edition:{sending.pk}",
+        recipient=delivery.organisation,
+        key=f"observatory.edition:{delivery.pk}",
     )
-    sending.written = True
-    sending.save(update_fields=["message", "written"])
+    delivery.is_queued = True
+    delivery.save(update_fields=["message", "is_queued"])
 
 
 @transaction.atomic
 def request_edition(*, edition: Edition, address: str, name: str) -> None:
     """E-mail an edition to a visitor who requested it and record the delivery, once per address and day."""
-    lookup = {"edition": edition, "to": To.REQUEST, "address": address.lower(), "asked_on": today()}
-    if not Sending.objects.filter(**lookup).exists():
+    lookup = {
+        "edition": edition,
+        "to": RecipientType.REQUEST,
+        "address": address.lower(),
+        "asked_on": today(),
+    }
+    if not EditionDelivery.objects.filter(**lookup).exists():
         page_url = cast(str, ObservatoryPage.address())  # Visitors reach the request form from that page.
-        _queue_edition_email(Sending.objects.create(name=name, **lookup), page_url)
+        _queue_edition_email(EditionDelivery.objects.create(name=name, **lookup), page_url)
 
 
 def update_edition_deliveries() -> None:
     """Record the date on which a mail server accepted each e-mail, and queue those a stopped worker left."""
-    for sending in Sending.objects.filter(left_on=None, message__state=State.ACCEPTED).values(
+    for delivery in EditionDelivery.objects.filter(delivered_on=None, message__state=State.ACCEPTED).values(
         "pk", "message__settled_at"
     ):
-        Sending.objects.filter(pk=sending["pk"]).update(
-            left_on=timezone.localdate(sending["message__settled_at"])
+        EditionDelivery.objects.filter(pk=delivery["pk"]).update(
+            delivered_on=timezone.localdate(delivery["message__settled_at"])
         )
     for edition_id in set(
-        Sending.objects.filter(written=False).exclude(address="").values_list("edition", flat=True)
+        EditionDelivery.objects.filter(is_queued=False).exclude(address="").values_list("edition", flat=True)
     ):
         queue_pending_edition_emails(edition_id)
 
@@ -397,7 +409,7 @@ def save_chapter(
     *,
     chapter: Chapter,
     text: str,
-    seen: str | None = None,
+    displayed_version: str | None = None,
     user: User | None = None,
     **assignment: User | date | None,
 ) -> None:
@@ -406,7 +418,8 @@ def save_chapter(
     The owner is notified when someone else changes the assignment.
 
     Args:
-        seen: The get_chapter_digest() of the text that the user started from. None skips the check.
+        displayed_version: The get_chapter_digest() of the text that the user started from. None skips the
+            check.
         **assignment: `owner` and `due_on`.
 
     Raises:
@@ -414,7 +427,7 @@ def save_chapter(
     """
     chapter = Chapter.objects.select_for_update(of=("self",)).get(pk=chapter.pk)
     if text != chapter.text:
-        if seen not in (None, get_chapter_digest(chapter)):
+        if displayed_version not in (None, get_chapter_digest(chapter)):
             raise BusinessRuleError(
                 f"{chapter.written_by or 'Quelqu’un'} a changé ce texte entre-temps : il est plus bas, "
                 "dans l’aperçu. Le vôtre n’est pas enregistré ; enregistrez à nouveau pour le garder."
@@ -468,8 +481,8 @@ def save_highlight(*, highlight: Highlight) -> None:
     """Save a highlight under the year of its date, unless it is new and duplicates an existing one."""
     ObservatorySettings.locked()
     duplicate_lookup: dict[str, str | date] = (
-        {"starred": highlight.starred}
-        if highlight.starred
+        {"source_key": highlight.source_key}
+        if highlight.source_key
         else {"title": highlight.title, "on": highlight.on}
     )
     if highlight.pk or not Highlight.objects.filter(**duplicate_lookup).exists():

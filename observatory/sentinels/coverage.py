@@ -16,5 +16,5 @@ def get_organisations_without_sentinel() -> QuerySet[Organisation]:
     concerned = Q(pk__in=Organisation.objects.authorised().values("pk")) | Q(
         type__code__in=EXTRA_ORGANISATION_TYPES
     )
-    covered = Sentinel.objects.serving().values("organisation")
+    covered = Sentinel.objects.in_office().values("organisation")
     return Organisation.objects.open().filter(concerned).exclude(pk__in=covered)

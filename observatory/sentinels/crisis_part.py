@@ -23,24 +23,24 @@ class SentinelsPart(crisis_kit.CrisisPart):
         )
         return not (is_already_surveyed or services.get_opening_error())
 
-    def prepare(self, crisis, said):
+    def prepare(self, crisis, data):
         if not self.should_open_cycle(crisis):
             return []
-        asked = Sentinel.objects.serving().values("organisation").distinct().count()
+        asked = Sentinel.objects.in_office().values("organisation").distinct().count()
         return [
             f"Les sentinelles de {format_count(asked, 'structure')} "
             "sont interrogées aussitôt, puis tous les 15 "
             "jours."
         ]
 
-    def announce(self, crisis, said, user):
+    def announce(self, crisis, data, user):
         if Sentinel.objects.exists():
             ObservatorySettings.locked()
             if self.should_open_cycle(crisis):
                 services.open_cycle(user=user)
 
     def prepare_end(self, crisis):
-        if not Sentinel.objects.serving().exists():
+        if not Sentinel.objects.in_office().exists():
             return []
         cadence = ObservatorySettings.current().get_cadence_display().lower()
         return [f"Les sentinelles reprennent leur rythme habituel : {cadence}."]

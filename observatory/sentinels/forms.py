@@ -17,8 +17,8 @@ class AnswerForm(forms.Form):
     """
 
     def __init__(self, data=None, *, cycle, organisation, **options):
-        self.nothing = data is not None and NOTHING_TO_REPORT in data
-        super().__init__({} if self.nothing else data, **options)
+        self.has_nothing_to_report = data is not None and NOTHING_TO_REPORT in data
+        super().__init__({} if self.has_nothing_to_report else data, **options)
         self.before = get_unresolved_difficulties(cycle, organisation)
         reported = Difficulty.objects.filter(answer__cycle=cycle, answer__organisation=organisation)
         reported = {difficulty.theme: difficulty for difficulty in reported}
@@ -30,7 +30,7 @@ class AnswerForm(forms.Form):
                 coerce=int,
                 empty_value=None,
                 initial=current.severity if current and (earlier or current.severity) else None,
-                required=bool(earlier) and not self.nothing,
+                required=bool(earlier) and not self.has_nothing_to_report,
                 error_messages={"required": "Dites si c’est résolu, ou ce qu’il en est."},
                 widget=forms.RadioSelect,
             )
@@ -59,12 +59,12 @@ class AnswerForm(forms.Form):
         for theme in Difficulty.Theme.values:
             if data.get(f"{theme}_text") and theme in data and data[theme] is None:
                 self.add_error(theme, "Choisissez une gravité, ou effacez le texte.")
-        if not (self.errors or self.nothing or self.said()):
+        if not (self.errors or self.has_nothing_to_report or self.get_difficulties()):
             self.add_error(
                 None, "Ouvrez un thème et choisissez une gravité, ou répondez « Rien à signaler »."
             )
 
-    def said(self) -> dict[str, tuple[int, str]]:
+    def get_difficulties(self) -> dict[str, tuple[int, str]]:
         """Return (severity, text) by theme, as record_answer() expects."""
         data = self.cleaned_data
         return {

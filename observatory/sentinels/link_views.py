@@ -18,7 +18,7 @@ from observatory.sentinels.services import SentinelLink
 class BaseSentinelLinkView(PersonalLinkMixin, FormView):
     link_class = SentinelLink
     target_name = "sentinel"
-    invalid_link_template = "observatory/sentinel/over.html"
+    invalid_link_template = "observatory/sentinel/link_expired.html"
     invalid_link_status = 410
 
     def get_context_data(self, **kwargs):
@@ -65,7 +65,7 @@ class SentinelAnswerView(BaseSentinelLinkView):
             services.record_answer(
                 cycle=self.cycle,
                 organisation=self.sentinel.organisation,
-                said=form.said(),
+                reported=form.get_difficulties(),
                 sentinel=self.sentinel,
             )
         except BusinessRuleError as error:

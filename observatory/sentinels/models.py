@@ -16,7 +16,7 @@ from observatory.sentinels import rules
 
 
 class SentinelQuerySet(DatedQuerySet):
-    def serving(self, on: date | None = None) -> Self:
+    def in_office(self, on: date | None = None) -> Self:
         """Filter to the sentinels to survey: in office, not departed, and of an open organisation."""
         day = on or today()
         still_open = Q(organisation__closed_on=None) | Q(organisation__closed_on__gt=day)
@@ -27,14 +27,14 @@ class Sentinel(Dated):
     """A person appointed to answer surveys for an organisation, as its correspondent or deputy."""
 
     class Role(models.TextChoices):
-        HOLDER = "holder", "Correspondant"
+        CORRESPONDENT = "holder", "Correspondant"
         DEPUTY = "deputy", "Suppléant"
 
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, related_name="sentinels", verbose_name="structure"
     )
     person = models.ForeignKey(Person, models.PROTECT, related_name="+", verbose_name="personne")
-    role = models.CharField("rôle", max_length=10, choices=Role, default=Role.HOLDER)
+    role = models.CharField("rôle", max_length=10, choices=Role, default=Role.CORRESPONDENT)
     #: The successor proposed by a departing sentinel, kept until staff appoint or decline that person.
     successor_name = models.CharField("relais proposé", max_length=160, blank=True, editable=False)
     successor_email = models.EmailField("son adresse e-mail", blank=True, editable=False)
@@ -148,7 +148,7 @@ class Difficulty(models.Model):
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="difficulties", verbose_name="réponse")
     theme = models.CharField("thème", max_length=15, choices=Theme)
     severity = models.PositiveSmallIntegerField("gravité", choices=Severity)
-    lasting = models.BooleanField("déjà signalée", default=False)
+    is_ongoing = models.BooleanField("déjà signalée", default=False)
     was_severe = models.BooleanField("dite grave", default=False)
     text = models.TextField("précisions", max_length=500, blank=True)
 

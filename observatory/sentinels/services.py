@@ -38,7 +38,7 @@ class SentinelLink(PersonalLink):
 
     @classmethod
     def get_queryset(cls) -> QuerySet[Sentinel]:
-        return Sentinel.objects.serving().select_related("person", "organisation")
+        return Sentinel.objects.in_office().select_related("person", "organisation")
 
     def get_recipient(self) -> Person:
         return self.target.person
@@ -53,7 +53,7 @@ def get_sentinels_by_organisation(on: date | None = None) -> dict[int, list[Sent
     """Return the serving sentinels by organisation primary key, the correspondent before the deputy."""
     sentinels = defaultdict(list)
     for sentinel in (
-        Sentinel.objects.serving(on)
+        Sentinel.objects.in_office(on)
         .select_related("person", "organisation")
         .prefetch_related("person__emails")
     ):
@@ -77,7 +77,7 @@ def get_opening_error(on: date | None = None) -> str:
             f"Le {str(latest).lower()} "
             f"{'date d’aujourd’hui' if latest.figures else 'attend encore ses réponses'}."
         )
-    return "" if Sentinel.objects.serving(on).exists() else NO_SENTINEL_MESSAGE
+    return "" if Sentinel.objects.in_office(on).exists() else NO_SENTINEL_MESSAGE
 
 
 @transaction.atomic
@@ -112,9 +112,9 @@ def send_survey_emails(cycle: Cycle, on: date) -> None:
     for answer in cycle.answers.filter(answered_at=None):
         # If both sentinels share an e-mail address, only the correspondent is e-mailed.
         sentinel_by_email: dict[str, Sentinel] = {}
-        for one in sentinels.get(answer.organisation_id, ()):
-            sentinel_by_email.setdefault(one.person.preferred_email, one)
-        recipients = [one for address, one in sentinel_by_email.items() if address]
+        for sentinel in sentinels.get(answer.organisation_id, ()):
+            sentinel_by_email.setdefault(sentinel.person.preferred_email, sentinel)
+        recipients = [sentinel for address, sentinel in sentinel_by_email.items() if address]
         for sentinel in recipients if reminding else recipients[:1]:
             _queue_survey_email(answer, cycle, sentinel, reminding)
 
@@ -185,7 +185,7 @@ def record_answer(
     *,
     cycle: Cycle,
     organisation: Organisation,
-    said: dict[str, tuple[int, str]],
+    reported: dict[str, tuple[int, str]],
     sentinel: Sentinel | None = None,
     user: User | None = None,
 ) -> Answer:
@@ -195,8 +195,8 @@ def record_answer(
     sentinels are cancelled.
 
     Args:
-        said: (severity, text) by theme. Empty means nothing to report. An unresolved difficulty that is left
-            out is marked as solved.
+        reported: (severity, text) by theme. Empty means nothing to report. An unresolved difficulty that is
+            left out is marked as solved.
         sentinel: The sentinel who answered through their link.
         user: The staff member who took the answer by telephone.
 
@@ -209,13 +209,13 @@ def record_answer(
     defaults = {"answered_at": timezone.now(), "sentinel": sentinel, "noted_by": user}
     answer, _ = Answer.objects.update_or_create(cycle=cycle, organisation=organisation, defaults=defaults)
     unresolved = get_unresolved_difficulties(cycle, organisation)
-    said = dict.fromkeys(unresolved, (Severity.SOLVED, "")) | said
-    omitted = answer.difficulties.exclude(theme__in=said)
+    reported = dict.fromkeys(unresolved, (Severity.SOLVED, "")) | reported
+    omitted = answer.difficulties.exclude(theme__in=reported)
     # A difficulty that the coordinator or an authority was notified of is marked as solved, not deleted.
     omitted.filter(Q(was_severe=True) | Q(forwardings__isnull=False)).update(severity=Severity.SOLVED)
     omitted.filter(was_severe=False, forwardings=None).delete()
-    for theme, (severity, text) in said.items():
-        values = {"severity": severity, "text": text, "lasting": theme in unresolved}
+    for theme, (severity, text) in reported.items():
+        values = {"severity": severity, "text": text, "is_ongoing": theme in unresolved}
         values |= {"was_severe": True} if severity == Severity.SEVERE else {}
         difficulty, _ = Difficulty.objects.update_or_create(answer=answer, theme=theme, defaults=values)
         if severity == Severity.SEVERE:
@@ -327,7 +327,7 @@ def get_cycle_figures(cycle: Cycle) -> dict:
         rules.AnswerSummary(
             answer.organisation.department.name if answer.organisation.department else "",
             {
-                difficulty.get_theme_display(): difficulty.lasting
+                difficulty.get_theme_display(): difficulty.is_ongoing
                 for difficulty in answer.difficulties.all()
                 if difficulty.severity
             },
@@ -363,13 +363,15 @@ def get_anonymity_error(cycle: Cycle, text: str) -> str:
 
 
 @transaction.atomic
-def publish_synthesis(*, cycle: Cycle, text: str, seen: dict | None = None, user: User | None = None) -> None:
+def publish_synthesis(
+    *, cycle: Cycle, text: str, displayed_version: dict | None = None, user: User | None = None
+) -> None:
     """Publish the synthesis of a cycle, or correct its text.
 
     The first publication freezes the figures and, if the observatory page is live, notifies the sentinels.
 
     Args:
-        seen: The figures that the user reviewed. None skips the check.
+        displayed_version: The figures that the user reviewed. None skips the check.
 
     Raises:
         BusinessRuleError: There are too few answers, the figures changed since they were reviewed, or the
@@ -380,7 +382,7 @@ def publish_synthesis(*, cycle: Cycle, text: str, seen: dict | None = None, user
     figures, first_time = get_cycle_figures(cycle), not cycle.figures
     if figures["answers"] < rules.MIN_ANSWERS_TO_PUBLISH:
         raise BusinessRuleError(TOO_FEW_ANSWERS_MESSAGE)
-    if seen not in (None, figures):
+    if displayed_version not in (None, figures):
         raise BusinessRuleError(ANSWERS_CHANGED_MESSAGE)
     if reason := get_anonymity_error(cycle, text):
         raise BusinessRuleError(reason)

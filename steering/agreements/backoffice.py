@@ -41,16 +41,16 @@ def decision_field() -> ResolutionChoiceField:
 
 
 class AgreementForm(KindForm):
-    ONLY = {
-        **dict.fromkeys(("organisation", "other_parties", "signed_on", "tacit"), SIGNED_KINDS),
+    KINDS_SHOWING_FIELD = {
+        **dict.fromkeys(("organisation", "other_parties", "signed_on", "renews_tacitly"), SIGNED_KINDS),
         **dict.fromkeys(("amount", "project"), KINDS_WITH_AMOUNT),
-        **dict.fromkeys(("procedure", "public"), Agreement.SHOWN),
+        **dict.fromkeys(("procedure", "public"), Agreement.PUBLIC_KINDS),
     }
-    NEEDED = {
-        "person": (Kind.APPOINTMENT, *Agreement.SHOWN),
+    KINDS_REQUIRING_FIELD = {
+        "person": (Kind.APPOINTMENT, *Agreement.PUBLIC_KINDS),
         "procedure": (Kind.NETWORK,),
     }
-    LABELS = {"person": {Kind.APPOINTMENT: "Personne nommée", Kind.UNIT: "Qui la coordonne"}}
+    FIELD_LABELS_BY_KIND = {"person": {Kind.APPOINTMENT: "Personne nommée", Kind.UNIT: "Qui la coordonne"}}
 
     decision = decision_field()
 
@@ -125,17 +125,17 @@ class EndView(TransitionView):
 
 class AgreementDetailView(child_tables.DetailViewWithChildTables):
     def get_summary(self):
-        return f"{self.object.get_kind_display()} · {self.object.standing}"
+        return f"{self.object.get_kind_display()} · {self.object.status_display}"
 
     def get_notices(self):
         agreement, notices = self.object, []
-        if agreement.alert and not agreement.is_settled:
+        if agreement.renewal_alert_level and not agreement.is_settled:
             notices.append(
                 Notice(
                     f"Son terme est le {french_date(agreement.ends_on)}, et rien n’est décidé de sa suite."
                 )
             )
-        if agreement.kind != Kind.APPOINTMENT and not agreement.papers.exists():
+        if agreement.kind != Kind.APPOINTMENT and not agreement.attachments.exists():
             notices.append(Notice("Son texte n’est pas joint.", "info"))
         if agreement.kind == Kind.APPOINTMENT:
             others = Agreement.objects.filter(
@@ -190,7 +190,7 @@ class AgreementViewSet(RecordViewSet):
             MultiFieldPanel(
                 [
                     FieldRowPanel(list(map(FieldPanel, ("signed_on", "start_on", "last_on")))),
-                    *map(FieldPanel, ("tacit", "notice_months", "owner")),
+                    *map(FieldPanel, ("renews_tacitly", "notice_months", "owner")),
                 ],
                 heading="Durée",
             ),
@@ -203,10 +203,10 @@ class AgreementViewSet(RecordViewSet):
         Column("parties", label="Avec", classname="bo-wide"),
         AbsoluteDateColumn("ends_on", label="Jusqu’au", sort_key="last_on"),
         StatusTagColumn(
-            "standing",
+            "status_display",
             label="État",
             width="9rem",
-            primary=lambda one: one.standing in ("À renouveler", "Échue"),
+            primary=lambda agreement: agreement.status_display in ("À renouveler", "Échue"),
         ),
     ]
     export = [
@@ -216,24 +216,24 @@ class AgreementViewSet(RecordViewSet):
         ("Montant", "amount"),
         ("À partir du", "start_on"),
         ("Jusqu’au", "ends_on"),
-        ("État", "standing"),
+        ("État", "status_display"),
     ]
     sections = [
         (
             "Ce qui est convenu",
             [
                 "organisation", "other_parties", ("Personne", "person"), "purpose", "procedure",
-                ("Montant", lambda one: "" if one.amount is None else euros(one.amount)), "project",
-                "decision",
-                ("Prise par", lambda one: one.decision and one.decision.item.meeting), ("Décision",
-                "decided_by"), ("Sur le site", lambda one: one.public or ""),
+                ("Montant", lambda agreement: "" if agreement.amount is None else euros(agreement.amount)),
+                "project", "decision",
+                ("Prise par", lambda agreement: agreement.decision and agreement.decision.item.meeting),
+                ("Décision", "decided_by"), ("Sur le site", lambda agreement: agreement.public or ""),
             ],
         ),
         (
             "Durée",
             [
-                "signed_on", "start_on", ("Jusqu’au", "ends_on"), ("Reconduction tacite", "tacit"), "owner",
-                "renews", ("Renouvelée par", lambda one: getattr(one, "renewal", None)),
+                "signed_on", "start_on", ("Jusqu’au", "ends_on"), ("Reconduction tacite", "renews_tacitly"),
+                "owner", "renews", ("Renouvelée par", lambda agreement: getattr(agreement, "renewal", None)),
             ],
         ),
     ]  # fmt: skip

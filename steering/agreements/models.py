@@ -28,12 +28,12 @@ from steering.fields import amount_field, long_text_field, optional_foreign_key
 class AgreementQuerySet(models.QuerySet):
     def in_force(self) -> Self:
         on = today()
-        return self.filter(Q(last_on=None) | Q(last_on__gte=on) | Q(tacit=True), start_on__lte=on)
+        return self.filter(Q(last_on=None) | Q(last_on__gte=on) | Q(renews_tacitly=True), start_on__lte=on)
 
     def to_renew(self) -> list["Agreement"]:
         """Return the agreements whose end is near or past, with no decision yet about renewal."""
         undecided = self.filter(last_on__isnull=False, not_renewed=False, renewal=None).order_by("last_on")
-        return [agreement for agreement in undecided if agreement.alert]
+        return [agreement for agreement in undecided if agreement.renewal_alert_level]
 
 
 class Agreement(models.Model):
@@ -47,7 +47,7 @@ class Agreement(models.Model):
         DATA = "donnees", "Échange de données"
         APPOINTMENT = "nomination", "Nomination"
 
-    ABOUT = {
+    KIND_DESCRIPTIONS = {
         Kind.PARTNERSHIP: "Avec une institution, une association, un cancéropôle.",
         Kind.NETWORK: "Gériatrie, douleur, soins palliatifs : qui appeler, comment travailler ensemble.",
         Kind.UNIT: "Oncogériatrie, réseau pédiatrique, pathologistes : chacune a qui la coordonne.",
@@ -58,7 +58,7 @@ class Agreement(models.Model):
         Kind.APPOINTMENT: "Le coordonnateur du réseau, et la décision qui le nomme.",
     }
     #: The kinds that the public site may show.
-    SHOWN = (Kind.UNIT, Kind.NETWORK)
+    PUBLIC_KINDS = (Kind.UNIT, Kind.NETWORK)
 
     kind = models.CharField("nature", max_length=12, choices=Kind, editable=False)
     title = models.CharField("intitulé", max_length=160)
@@ -79,7 +79,7 @@ class Agreement(models.Model):
     signed_on = optional_date_field("signature le")
     start_on = models.DateField("à partir du", validators=[validate_plausible_date])
     last_on = optional_date_field("jusqu’au", help_text="Ce jour compris. Vide : sans fin.")
-    tacit = models.BooleanField("reconduction tacite, d’année en année", default=False)
+    renews_tacitly = models.BooleanField("reconduction tacite, d’année en année", default=False)
     notice_months = models.PositiveSmallIntegerField(
         "alerte, en mois avant la fin", default=4, validators=[MinValueValidator(1), MaxValueValidator(24)],
         help_text="Comptez le préavis, et le temps de réunir l’instance. Un second e-mail part à trente "
@@ -130,10 +130,10 @@ class Agreement(models.Model):
         same = {name: getattr(self, name) for name in ("kind", "title", "start_on", "organisation_id")}
         if self.start_on and Agreement.objects.filter(**same).exclude(pk=self.pk).exists():
             raise ValidationError({"title": "Une fiche a déjà cet intitulé et ce premier jour."})
-        if self.tacit and not self.last_on:
+        if self.renews_tacitly and not self.last_on:
             raise ValidationError({"last_on": "Donnez la fin de la première période."})
-        if self.tacit and (self.not_renewed or hasattr(self, "renewal")):
-            raise ValidationError({"tacit": "Sa fin est décidée : elle ne se reconduit plus."})
+        if self.renews_tacitly and (self.not_renewed or hasattr(self, "renewal")):
+            raise ValidationError({"renews_tacitly": "Sa fin est décidée : elle ne se reconduit plus."})
 
     @property
     def parties(self) -> str:
@@ -143,10 +143,10 @@ class Agreement(models.Model):
     @property
     def ends_on(self) -> date | None:
         """The last day of the current term, allowing for tacit renewal. None if open-ended."""
-        return agreement_terms.get_term_end(self.last_on, self.tacit, today())
+        return agreement_terms.get_term_end(self.last_on, self.renews_tacitly, today())
 
     @property
-    def alert(self) -> int | None:
+    def renewal_alert_level(self) -> int | None:
         """The current alert: 1 from the start of the notice period, 2 from 30 days before the end."""
         alerts = {1: relativedelta(months=-self.notice_months), 2: relativedelta(days=-30)}
         return get_due_reminder(alerts, self.ends_on, today()) if self.ends_on else None
@@ -157,13 +157,13 @@ class Agreement(models.Model):
         return self.not_renewed or hasattr(self, "renewal")
 
     @property
-    def standing(self) -> str:
+    def status_display(self) -> str:
         """The status label, in French."""
         if self.ends_on and self.ends_on < today():
             return "Renouvelée" if hasattr(self, "renewal") else "Terminée" if self.not_renewed else "Échue"
         if self.start_on > today():
             return "À venir"
-        return "À renouveler" if self.alert and not self.is_settled else "En vigueur"
+        return "À renouveler" if self.renewal_alert_level and not self.is_settled else "En vigueur"
 
     def get_backoffice_url(self):
         return reverse("agreement:inspect", args=[self.pk])

@@ -23,8 +23,8 @@ if TYPE_CHECKING:
 
 
 FIELDS_COPIED_ON_RENEWAL = (
-    "kind", "title", "organisation", "other_parties", "person", "purpose", "procedure", "project", "tacit",
-    "notice_months", "owner", "public",
+    "kind", "title", "organisation", "other_parties", "person", "purpose", "procedure", "project",
+    "renews_tacitly", "notice_months", "owner", "public",
 )  # fmt: skip
 
 
@@ -34,7 +34,7 @@ def _set_last_day(agreement: Agreement, last_on: date, action: str, user: User |
             f"Elle commence le {french_date(agreement.start_on)} : choisissez un jour plus tard."
         )
     audit.record(agreement, action, user=user, changes={"last_on": [agreement.last_on, last_on]})
-    agreement.last_on, agreement.tacit = last_on, False
+    agreement.last_on, agreement.renews_tacitly = last_on, False
     agreement.save()
 
 
@@ -59,7 +59,7 @@ def renew_agreement(
         raise BusinessRuleError("Elle est déjà renouvelée.")
     copied = {name: getattr(agreement, name) for name in FIELDS_COPIED_ON_RENEWAL}
     renewal = Agreement(**copied, **terms, start_on=start_on)
-    renewal.tacit = renewal.tacit and renewal.last_on is not None
+    renewal.renews_tacitly = renewal.renews_tacitly and renewal.last_on is not None
     try:
         renewal.full_clean()
     except ValidationError as error:
@@ -67,7 +67,7 @@ def renew_agreement(
     day_before, agreement.not_renewed = start_on - timedelta(days=1), False
     _set_last_day(
         agreement,
-        day_before if agreement.tacit else min(day_before, agreement.last_on or day_before),
+        day_before if agreement.renews_tacitly else min(day_before, agreement.last_on or day_before),
         "steering.renew",
         user,
     )
@@ -93,7 +93,7 @@ def end_agreement(*, agreement: Agreement, last_on: date, user: User | None = No
 def send_agreement_renewal_reminders() -> None:
     for agreement in Agreement.objects.to_renew():
         if agreement.ends_on and agreement.ends_on >= today():
-            outcome = "se reconduit pour un an après le" if agreement.tacit else "prend fin le"
+            outcome = "se reconduit pour un an après le" if agreement.renews_tacitly else "prend fin le"
             sentence = (
                 f"« {agreement} » {outcome} {french_date(agreement.ends_on)}. "
                 "Dites si elle est renouvelée, ou y mettez fin."
@@ -102,5 +102,5 @@ def send_agreement_renewal_reminders() -> None:
                 agreement,
                 f"À renouveler : {agreement}",
                 sentence,
-                key=f"agreement:{agreement.pk}:{agreement.ends_on}:{agreement.alert}",
+                key=f"agreement:{agreement.pk}:{agreement.ends_on}:{agreement.renewal_alert_level}",
             )

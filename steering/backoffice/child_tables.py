@@ -21,7 +21,7 @@ from cms.backoffice.uploaded_documents import FileForm, document_response
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.core.primary_keys import parse_pk
 from steering import services
-from steering.models import Paper, Project
+from steering.models import Attachment, Project
 
 
 @dataclass(frozen=True)
@@ -30,35 +30,35 @@ class ChildTable:
 
     Attributes:
         name: The related name through which the parent record reaches the rows.
-        asked: The form fields, each with its label, or None to use the model's.
+        form_fields: The form fields, each with its label, or None to use the model's.
         columns: By heading, an attribute name or a function that takes the row.
         related: The relations to pass to select_related().
         outcome: Sentences shown with the form about the effects of saving.
-        then: A function called with the row after it is saved.
+        after_save: A function called with the row after it is saved.
     """
 
     name: str
     heading: str
     add_label: str
-    asked: dict
+    form_fields: dict
     columns: dict
     related: tuple = ()
     widgets: dict = field(default_factory=dict)
     outcome: tuple = ()
-    then: Callable | None = None
+    after_save: Callable | None = None
 
 
 def build_attachments_table(heading: str = "Pièces", public: bool = False) -> ChildTable:
     """Return the table of a record's attachments. With `public`, each one can be published on the site."""
 
-    def download(paper):
-        owner = "agreement" if paper.agreement_id else "call" if paper.call_id else "project"
-        return link(paper.title, reverse(f"{owner}:paper", args=[paper.pk]))
+    def download(attachment):
+        owner = "agreement" if attachment.agreement_id else "call" if attachment.call_id else "project"
+        return link(attachment.title, reverse(f"{owner}:attachment", args=[attachment.pk]))
 
     form_fields = dict.fromkeys(["title", "file", *(["public"] if public else [])])
     columns = {"Pièce": download, "Jointe le": "added_on"} | ({"Sur le site": "public"} if public else {})
     return ChildTable(
-        "papers", heading, "Joindre une pièce", form_fields, columns, widgets={"file": forms.FileInput}
+        "attachments", heading, "Joindre une pièce", form_fields, columns, widgets={"file": forms.FileInput}
     )
 
 
@@ -67,7 +67,7 @@ class ChildTableSection(TableSection):
     """A listing with an optional link to add a row. `add` is (label, URL)."""
 
     add: tuple = ()
-    template_name = "backoffice/steering/lines.html"
+    template_name = "backoffice/steering/child_table.html"
 
 
 class DetailViewWithChildTables(RecordInspectView):
@@ -123,7 +123,7 @@ class ChildRowView(TransitionView):
         is_public = (
             isinstance(self.object, Project)
             and self.object.public
-            and self.lines.name not in ("papers", "participants")
+            and self.lines.name not in ("attachments", "participants")
         )
         warning = (
             "Cette fiche est sur le site : ce que vous écrivez y paraît, sauf la personne et l’échéance."
@@ -135,14 +135,16 @@ class ChildRowView(TransitionView):
         form = forms.modelform_factory(
             type(self.line),
             form=FileForm,
-            fields=list(lines.asked),
-            labels={name: label for name, label in lines.asked.items() if label},
+            fields=list(lines.form_fields),
+            labels={name: label for name, label in lines.form_fields.items() if label},
             widgets=lines.widgets,
             formfield_callback=formfield_for_dbfield,
         )(instance=self.line, **self.get_form_kwargs())
         if self.line.pk:
             help_text = (
-                "Le fichier est effacé." if isinstance(self.line, Paper) else "L’historique en garde trace."
+                "Le fichier est effacé."
+                if isinstance(self.line, Attachment)
+                else "L’historique en garde trace."
             )
             form.fields["removed"] = forms.BooleanField(label="Retirer", required=False, help_text=help_text)
         return form
@@ -152,8 +154,8 @@ class ChildRowView(TransitionView):
             services.delete_child_row(record=self.object, line=self.line, user=self.request.user)
         else:
             services.save_child_row(record=self.object, line=self.line, user=self.request.user)
-            if self.lines.then:
-                self.lines.then(self.line)
+            if self.lines.after_save:
+                self.lines.after_save(self.line)
         return self.object
 
 
@@ -164,11 +166,13 @@ class AttachmentDownloadView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        paper = get_object_or_404(Paper.objects.exclude(**{self.model._meta.model_name: None}), pk=pk)
-        return document_response(paper.file, paper.title)
+        attachment = get_object_or_404(
+            Attachment.objects.exclude(**{self.model._meta.model_name: None}), pk=pk
+        )
+        return document_response(attachment.file, attachment.title)
 
 
 SCREENS = (
     ("ligne/<slug:what>/<int:pk>/", ChildRowView, "line"),
-    ("piece/<int:pk>/", AttachmentDownloadView, "paper"),
+    ("piece/<int:pk>/", AttachmentDownloadView, "attachment"),
 )

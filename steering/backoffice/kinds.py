@@ -25,25 +25,24 @@ class OwnedForm(WagtailAdminModelForm):
 class KindForm(OwnedForm):
     """A form that removes, requires and relabels fields according to the kind of its instance."""
 
-    #: By field name: the kinds that have the field (ONLY), the kinds that require it (NEEDED), and its label
-    #: for particular kinds (LABELS).
-    ONLY, NEEDED, LABELS = {}, {}, {}
+    #: Each of these is keyed by field name.
+    KINDS_SHOWING_FIELD, KINDS_REQUIRING_FIELD, FIELD_LABELS_BY_KIND = {}, {}, {}
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         kind = self.instance.kind
         for name in list(self.fields):
             field = self.fields[name]
-            field.required = field.required or kind in self.NEEDED.get(name, ())
-            field.label = self.LABELS.get(name, {}).get(kind, field.label)
-            if kind not in self.ONLY.get(name, (kind,)):
+            field.required = field.required or kind in self.KINDS_REQUIRING_FIELD.get(name, ())
+            field.label = self.FIELD_LABELS_BY_KIND.get(name, {}).get(kind, field.label)
+            if kind not in self.KINDS_SHOWING_FIELD.get(name, (kind,)):
                 del self.fields[name]
 
 
 class KindCreateView(RecordCreateView):
     """A create view that takes the kind from `?nature=`.
 
-    Without that parameter, it lists the kinds with their descriptions from the model's ABOUT.
+    Without that parameter, it lists the kinds with their descriptions from the model's KIND_DESCRIPTIONS.
     """
 
     @property
@@ -55,7 +54,7 @@ class KindCreateView(RecordCreateView):
         if self.kind:
             return super().get(request, *args, **kwargs)
         context = {
-            "kinds": self.model.ABOUT.items(),
+            "kinds": self.model.KIND_DESCRIPTIONS.items(),
             "page_title": self.page_title,
             "header_title": self.page_title,
             "header_icon": self.header_icon,

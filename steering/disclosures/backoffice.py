@@ -14,21 +14,21 @@ class DisclosureViewSet(RecordViewSet):
     add_label = "Noter une transmission"
     list_filter = ("level",)
     select_related = ("agreement", "project")
-    search_fields = ("recipient", "what", "purpose")
+    search_fields = ("recipient", "data_description", "purpose")
     panels = [
-        "on", "recipient", "what", "purpose", FieldPanel("level", widget=forms.RadioSelect), "basis",
-        "agreement",
+        "on", "recipient", "data_description", "purpose", FieldPanel("level", widget=forms.RadioSelect),
+        "basis", "agreement",
         "project",
     ]  # fmt: skip
     list_display = [
         "__str__",
-        Column("what", label="Quelles données"),
+        Column("data_description", label="Quelles données"),
         Column("get_level_display", label="Détail", classname="bo-wide"),
     ]
     export = [
         ("Transmises le", "on"),
         ("À qui", "recipient"),
-        ("Quelles données", "what"),
+        ("Quelles données", "data_description"),
         ("Pour quoi faire", "purpose"),
         ("Détail", "get_level_display"),
         ("À quel titre", "basis"),
@@ -36,7 +36,10 @@ class DisclosureViewSet(RecordViewSet):
         ("Étude", "project"),
     ]
     sections = [
-        ("Transmission", ["what", "purpose", "level", "basis", ("Convention", "agreement"), "project"])
+        (
+            "Transmission",
+            ["data_description", "purpose", "level", "basis", ("Convention", "agreement"), "project"],
+        )
     ]
 
 

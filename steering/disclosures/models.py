@@ -18,7 +18,9 @@ class Disclosure(models.Model):
 
     on = models.DateField("transmises le", default=today, validators=[validate_plausible_date])
     recipient = models.CharField("à qui", max_length=200)
-    what = long_text_field("quelles données", blank=False, help_text="Leur nature et leur période.")
+    data_description = long_text_field(
+        "quelles données", blank=False, help_text="Leur nature et leur période."
+    )
     purpose = long_text_field("pour quoi faire", blank=False)
     level = models.CharField("détail", max_length=10, choices=Level, default=Level.REGION)
     basis = models.CharField(

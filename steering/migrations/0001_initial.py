@@ -7,7 +7,7 @@ import cms.storage.private_storage
 import django.core.validators
 import django.db.models.deletion
 import observatory.texts
-import steering.regularity.models
+import steering.editorial_calendar.models
 import wagtail.contrib.routable_page.models
 from decimal import Decimal
 from django.conf import settings
@@ -42,8 +42,8 @@ class Migration(migrations.Migration):
                 ('kind', models.CharField(choices=[('partenariat', 'Partenariat'), ('reseau', 'Réseau lié'), ('unite', 'Unité hébergée'), ('subvention', 'Subvention'), ('label', 'Label de l’INCa'), ('hebergement', 'Hébergement ou prestation'), ('donnees', 'Échange de données'), ('nomination', 'Nomination')], editable=False, max_length=12, verbose_name='nature')),
                 ('title', models.CharField(max_length=160, verbose_name='intitulé')),
                 ('other_parties', models.CharField(blank=True, max_length=250, verbose_name='autres signataires')),
-                ('purpose', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.without_patient], verbose_name='objet')),
-                ('procedure', models.TextField(blank=True, help_text='Qui joindre, quand, et comment.', max_length=3000, validators=[observatory.texts.without_patient], verbose_name='en pratique')),
+                ('purpose', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='objet')),
+                ('procedure', models.TextField(blank=True, help_text='Qui joindre, quand, et comment.', max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='en pratique')),
                 ('amount', models.DecimalField(blank=True, decimal_places=2, max_digits=11, null=True, validators=[django.core.validators.MinValueValidator(Decimal('0'))], verbose_name='montant, en euros')),
                 ('decided_by', models.CharField(blank=True, help_text='«\xa0Le président, le 3 mars 2026\xa0».', max_length=200, verbose_name='ou bien, autre décision')),
                 ('signed_on', models.DateField(blank=True, null=True, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='signature le')),
@@ -70,11 +70,11 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('projet', 'Projet'), ('plan', 'Plan d’actions commun'), ('etude', 'Étude'), ('evaluation', 'Évaluation externe'), ('relecture', 'Relecture nationale'), ('suivi', 'Suivi partagé avec la ville')], editable=False, max_length=12, verbose_name='nature')),
                 ('title', models.CharField(max_length=160, verbose_name='intitulé')),
-                ('summary', models.TextField(max_length=3000, validators=[observatory.texts.without_patient], verbose_name='objet')),
-                ('method', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.without_patient], verbose_name='méthode')),
+                ('summary', models.TextField(max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='objet')),
+                ('method', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='méthode')),
                 ('evaluator', models.CharField(blank=True, max_length=200, verbose_name='évaluateur')),
                 ('legal_frame', models.CharField(blank=True, help_text='Méthodologie de référence de la CNIL, avis d’un comité.', max_length=200, verbose_name='cadre')),
-                ('results', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.without_patient], verbose_name='résultats')),
+                ('results', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='résultats')),
                 ('public', models.BooleanField(default=False, help_text='Tout y paraît, avec le nom des financeurs et leurs montants, sauf les personnes, les échéances et les pièces non cochées.', verbose_name='sur le site')),
                 ('body', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='governance.body', verbose_name='instance qui valide')),
                 ('group', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='groups.workinggroup', verbose_name='groupe de pilotage')),
@@ -120,8 +120,8 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('on', models.DateField(default=cms.core.dated.today, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='transmises le')),
                 ('recipient', models.CharField(max_length=200, verbose_name='à qui')),
-                ('what', models.TextField(help_text='Leur nature et leur période.', max_length=3000, validators=[observatory.texts.without_patient], verbose_name='quelles données')),
-                ('purpose', models.TextField(max_length=3000, validators=[observatory.texts.without_patient], verbose_name='pour quoi faire')),
+                ('what', models.TextField(help_text='Leur nature et leur période.', max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='quelles données')),
+                ('purpose', models.TextField(max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='pour quoi faire')),
                 ('level', models.CharField(choices=[('region', 'Des totaux, sans nom'), ('structures', 'Des chiffres par structure'), ('personnes', 'Des noms ou des coordonnées de professionnels')], default='region', max_length=10, verbose_name='détail')),
                 ('basis', models.CharField(blank=True, help_text='Une obligation légale, l’accord des intéressés.', max_length=200, verbose_name='à quel titre')),
                 ('agreement', models.ForeignKey(blank=True, limit_choices_to={'kind': 'donnees'}, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='steering.agreement', verbose_name='ou bien, convention')),
@@ -218,7 +218,7 @@ class Migration(migrations.Migration):
                 ('kind', models.CharField(choices=[('page', 'Page ou rubrique'), ('lettre', 'Lettre d’information'), ('chiffre', 'Indicateur à saisir')], editable=False, max_length=8, verbose_name='nature')),
                 ('every', models.CharField(blank=True, choices=[('weekly', 'Chaque semaine'), ('fortnightly', 'Toutes les deux semaines'), ('monthly', 'Chaque mois'), ('quarterly', 'Chaque trimestre'), ('yearly', 'Chaque année')], max_length=12, verbose_name='rythme')),
                 ('since', models.DateField(default=cms.core.dated.today, editable=False, verbose_name='depuis le')),
-                ('indicator', models.ForeignKey(blank=True, limit_choices_to=steering.regularity.models.typed_by_hand, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='observatory.indicator', verbose_name='indicateur')),
+                ('indicator', models.ForeignKey(blank=True, limit_choices_to=steering.editorial_calendar.models.typed_by_hand, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='observatory.indicator', verbose_name='indicateur')),
                 ('letter', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to='letters.letter', verbose_name='lettre')),
                 ('owner', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='qui s’en charge')),
                 ('page', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='+', to=settings.WAGTAIL_PAGE_MODEL, verbose_name='page')),
@@ -233,10 +233,10 @@ class Migration(migrations.Migration):
             name='Step',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('title', models.CharField(max_length=250, validators=[observatory.texts.without_patient], verbose_name='quoi')),
+                ('title', models.CharField(max_length=250, validators=[observatory.texts.validate_no_patient_data], verbose_name='quoi')),
                 ('due_on', models.DateField(blank=True, null=True, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='pour le')),
                 ('done_on', models.DateField(blank=True, null=True, validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='fait le')),
-                ('outcome', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.without_patient], verbose_name='ce qui a été fait')),
+                ('outcome', models.TextField(blank=True, max_length=3000, validators=[observatory.texts.validate_no_patient_data], verbose_name='ce qui a été fait')),
                 ('project', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='steps', to='steering.project', verbose_name='projet')),
                 ('responsible', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='people.person', verbose_name='qui s’en charge')),
             ],

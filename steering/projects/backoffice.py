@@ -23,12 +23,12 @@ PERSON_CHOOSER = person_chooser.widget_class
 
 PHASES = child_tables.ChildTable(
     "phases", "Phases", "Ajouter une phase", dict.fromkeys(["name", "on"]),
-    {"Phase": lambda one: f"{one} (prévue)" if one.is_planned else str(one), "À partir du": "on"},
+    {"Phase": lambda phase: f"{phase} (prévue)" if phase.is_planned else str(phase), "À partir du": "on"},
 )  # fmt: skip
 PARTNERS = child_tables.ChildTable(
     "partners", "Partenaires et membres engagés", "Ajouter un partenaire", dict.fromkeys(["organisation",
-    "brings"]),
-    {"Organisation": "organisation", "Son rôle, ses moyens": "brings"}, related=("organisation",),
+    "contribution"]),
+    {"Organisation": "organisation", "Son rôle, ses moyens": "contribution"}, related=("organisation",),
 )  # fmt: skip
 PARTICIPANTS = child_tables.ChildTable(
     "participants", "Médecins participants", "Ajouter un médecin", dict.fromkeys(["person", "start_on",
@@ -42,7 +42,7 @@ ATTACHMENT_HEADINGS = {Kind.EVALUATION: "Rapport et pièces", Kind.FOLLOW_UP: "F
 
 def build_steps_table(kind: str) -> child_tables.ChildTable:
     """Return the table of a project's steps, labelled for its kind."""
-    heading, singular_label = Project.STEPS[kind]
+    heading, singular_label = Project.STEP_HEADINGS[kind]
     labels = {
         Kind.REVIEW: {"title": "Ce qui est à relire", "responsible": "Correspondant", "done_on": "Rendu le"},
         Kind.EVALUATION: {"title": "Recommandation"},
@@ -65,19 +65,22 @@ def build_steps_table(kind: str) -> child_tables.ChildTable:
             "Tant que ce n’est pas fait, la personne choisie reçoit un e-mail, si sa fiche a une adresse, "
             "puis une relance après l’échéance.",
         ),
-        then=notify_responsible,
+        after_save=notify_responsible,
     )
 
 
 class ProjectForm(KindForm):
-    ONLY = {
+    KINDS_SHOWING_FIELD = {
         "evaluator": (Kind.EVALUATION,),
         "legal_frame": (Kind.STUDY,),
         "method": (Kind.STUDY, Kind.EVALUATION, Kind.FOLLOW_UP),
         "body": (Kind.PROJECT, Kind.PLAN, Kind.STUDY, Kind.EVALUATION),
     }
-    NEEDED = {**dict.fromkeys(("body", "group", "lead"), (Kind.PROJECT,)), "evaluator": (Kind.EVALUATION,)}
-    LABELS = {"results": {Kind.EVALUATION: "Conclusions", Kind.REVIEW: "Avis transmis"}}
+    KINDS_REQUIRING_FIELD = {
+        **dict.fromkeys(("body", "group", "lead"), (Kind.PROJECT,)),
+        "evaluator": (Kind.EVALUATION,),
+    }
+    FIELD_LABELS_BY_KIND = {"results": {Kind.EVALUATION: "Conclusions", Kind.REVIEW: "Avis transmis"}}
 
 
 class ProjectDetailView(child_tables.DetailViewWithChildTables):
@@ -187,7 +190,7 @@ def make_euro_accessor(name: str) -> Callable[[Call], str]:
 
 class CallDetailView(child_tables.DetailViewWithChildTables):
     def get_summary(self):
-        return self.object.standing
+        return self.object.status_display
 
 
 class CallViewSet(RecordViewSet):
@@ -201,9 +204,11 @@ class CallViewSet(RecordViewSet):
     screens = child_tables.SCREENS
     edit_handler = ObjectList(
         [
-            *map(FieldPanel, ("title", "funder", "url", "closes_on", "project", "owner", "dropped")),
-            FieldRowPanel([FieldPanel("submitted_on"), FieldPanel("asked")], heading="Notre dossier"),
-            FieldRowPanel([FieldPanel("decided_on"), FieldPanel("granted")], heading="Leur réponse"),
+            *map(FieldPanel, ("title", "funder", "url", "closes_on", "project", "owner", "is_dropped")),
+            FieldRowPanel(
+                [FieldPanel("submitted_on"), FieldPanel("requested_amount")], heading="Notre dossier"
+            ),
+            FieldRowPanel([FieldPanel("decided_on"), FieldPanel("granted_amount")], heading="Leur réponse"),
             FieldPanel("agreement"),
         ],
         base_form_class=OwnedForm,
@@ -212,16 +217,18 @@ class CallViewSet(RecordViewSet):
         "title",
         Column("funder", label="Financeur", classname="bo-wide"),
         AbsoluteDateColumn("closes_on", label="Date limite", sort_key="closes_on"),
-        StatusTagColumn("standing", label="État", primary=lambda one: one.standing == "À déposer"),
+        StatusTagColumn(
+            "status_display", label="État", primary=lambda call: call.status_display == "À déposer"
+        ),
     ]
     export = [
         ("Appel", "title"),
         ("Financeur", "funder"),
         ("Date limite", "closes_on"),
         ("Projet", "project"),
-        ("État", "standing"),
-        ("Demandé", "asked"),
-        ("Accordé", "granted"),
+        ("État", "status_display"),
+        ("Demandé", "requested_amount"),
+        ("Accordé", "granted_amount"),
     ]
     sections = [
         ("Appel", ["funder", "url", "closes_on", "project", "owner"]),
@@ -229,9 +236,9 @@ class CallViewSet(RecordViewSet):
             "Dossier",
             [
                 "submitted_on",
-                ("Demandé", make_euro_accessor("asked")),
+                ("Demandé", make_euro_accessor("requested_amount")),
                 "decided_on",
-                ("Accordé", make_euro_accessor("granted")),
+                ("Accordé", make_euro_accessor("granted_amount")),
                 "agreement",
             ],
         ),

@@ -19,7 +19,7 @@ from care.entries.models.entries import optional_date_field
 from cms.backoffice.fields import validate_plausible_date
 from cms.core.account_field import account_field
 from cms.core.dated import today
-from observatory.texts import without_patient
+from observatory.texts import validate_no_patient_data
 from steering.fields import amount_field, long_text_field, optional_foreign_key
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ class Project(models.Model):
         REVIEW = "relecture", "Relecture nationale"
         FOLLOW_UP = "suivi", "Suivi partagé avec la ville"
 
-    ABOUT = {
+    KIND_DESCRIPTIONS = {
         Kind.PROJECT: "Ses phases, qui le pilote, ses partenaires, son financement, ses livrables.",
         Kind.PLAN: "Des membres mettent des moyens en commun : qui apporte quoi, qui fait quoi.",
         Kind.STUDY: "Une étude du réseau : sa méthode, son cadre, ses résultats.",
@@ -53,7 +53,7 @@ class Project(models.Model):
         Kind.FOLLOW_UP: "Les médecins qui y prennent part, les fiches de suivi vierges. Jamais un patient.",
     }
     #: For each kind, the heading of its steps and the name of a single step.
-    STEPS = {
+    STEP_HEADINGS = {
         Kind.PROJECT: ("Livrables", "un livrable"),
         Kind.PLAN: ("Actions", "une action"),
         Kind.STUDY: ("Livrables et publications", "un livrable"),
@@ -103,7 +103,7 @@ class Project(models.Model):
 
     @property
     def steps_heading(self) -> str:
-        return self.STEPS[self.kind][0]
+        return self.STEP_HEADINGS[self.kind][0]
 
     def funding(self) -> list[tuple[Agreement | Call, Organisation | str, Decimal]]:
         """Return the funding sources, as (agreement or call, funder, amount in euros).
@@ -113,9 +113,9 @@ class Project(models.Model):
         paid = self.agreements.filter(kind__in=("subvention", "label"), amount__gt=0).select_related(
             "organisation"
         )
-        won = self.calls.filter(granted__gt=0).exclude(agreement__in=paid)
+        won = self.calls.filter(granted_amount__gt=0).exclude(agreement__in=paid)
         return [(source, source.organisation or source.other_parties, source.amount) for source in paid] + [
-            (source, source.funder, source.granted) for source in won
+            (source, source.funder, source.granted_amount) for source in won
         ]
 
     def get_backoffice_url(self):
@@ -136,8 +136,8 @@ class Phase(models.Model):
         ENDED = "termine", "Terminé"
         DROPPED = "abandonne", "Abandonné"
 
-    OVER = (Name.ENDED, Name.DROPPED)
-    SAME = ("name", "on")
+    FINAL_PHASES = (Name.ENDED, Name.DROPPED)
+    UNIQUE_FIELDS = ("name", "on")
 
     project = project_foreign_key("phases")
     name = models.CharField("phase", max_length=12, choices=Name)
@@ -159,13 +159,13 @@ class Phase(models.Model):
 
 
 class Partner(models.Model):
-    SAME = ("organisation",)
+    UNIQUE_FIELDS = ("organisation",)
 
     project = project_foreign_key("partners")
     organisation = models.ForeignKey(
         Organisation, models.PROTECT, related_name="+", verbose_name="organisation"
     )
-    brings = models.CharField("son rôle, ses moyens", max_length=250, blank=True)
+    contribution = models.CharField("son rôle, ses moyens", max_length=250, blank=True)
 
     class Meta:
         verbose_name = "partenaire"
@@ -179,17 +179,17 @@ class Partner(models.Model):
 class StepQuerySet(FollowUpTaskQuerySet):
     def open(self) -> Self:
         """Return the steps that are not done, except those of a project that is over."""
-        over = Project.objects.with_progress().filter(phase__in=Phase.OVER).values("pk")
+        over = Project.objects.with_progress().filter(phase__in=Phase.FINAL_PHASES).values("pk")
         return super().open().exclude(project__in=over)
 
 
 class Step(FollowUpTask):
     """A task of a project: a deliverable, an action, a recommendation or a correspondent's review."""
 
-    SAME = ("title", "responsible")
+    UNIQUE_FIELDS = ("title", "responsible")
 
     project = project_foreign_key("steps")
-    title = models.CharField("quoi", max_length=250, validators=[without_patient])
+    title = models.CharField("quoi", max_length=250, validators=[validate_no_patient_data])
     responsible = optional_foreign_key(Person, "qui s’en charge", models.SET_NULL)
     outcome = long_text_field("ce qui a été fait")
 
@@ -217,7 +217,7 @@ class Step(FollowUpTask):
 class Participant(models.Model):
     """A community doctor who takes part in a shared follow-up programme."""
 
-    SAME = ("person", "last_on")
+    UNIQUE_FIELDS = ("person", "last_on")
 
     project = project_foreign_key("participants")
     person = models.ForeignKey(Person, models.CASCADE, related_name="+", verbose_name="médecin")
@@ -243,7 +243,7 @@ class Participant(models.Model):
 class CallQuerySet(models.QuerySet):
     def to_answer(self) -> Self:
         """Filter to the open calls that the network has neither applied to nor dropped."""
-        return self.filter(submitted_on=None, dropped=False, closes_on__gte=today())
+        return self.filter(submitted_on=None, is_dropped=False, closes_on__gte=today())
 
 
 class Call(models.Model):
@@ -259,11 +259,11 @@ class Call(models.Model):
     )
     project = optional_foreign_key(Project, "projet présenté", related_name="calls")
     owner = account_field("suivi par", editable=True)
-    dropped = models.BooleanField("le réseau n’y répond pas", default=False)
+    is_dropped = models.BooleanField("le réseau n’y répond pas", default=False)
     submitted_on = optional_date_field("dossier déposé le")
-    asked = amount_field("demandé, en euros")
+    requested_amount = amount_field("demandé, en euros")
     decided_on = optional_date_field("réponse reçue le")
-    granted = amount_field("accordé, en euros", help_text="0 pour un refus.")
+    granted_amount = amount_field("accordé, en euros", help_text="0 pour un refus.")
     agreement = optional_foreign_key(
         "steering.Agreement",
         "convention qui en résulte",
@@ -282,21 +282,23 @@ class Call(models.Model):
         return self.title
 
     def clean(self):
-        if self.dropped and self.submitted_on:
-            raise ValidationError({"dropped": "Un dossier est déposé : décochez, ou effacez sa date."})
-        if (self.decided_on is None) != (self.granted is None):
-            raise ValidationError({"granted": "Donnez le jour de la réponse et le montant, 0 pour un refus."})
+        if self.is_dropped and self.submitted_on:
+            raise ValidationError({"is_dropped": "Un dossier est déposé : décochez, ou effacez sa date."})
+        if (self.decided_on is None) != (self.granted_amount is None):
+            raise ValidationError(
+                {"granted_amount": "Donnez le jour de la réponse et le montant, 0 pour un refus."}
+            )
         if self.decided_on and not (self.submitted_on and self.submitted_on <= self.decided_on):
             raise ValidationError({"submitted_on": "Le dépôt du dossier vient avant la réponse."})
 
     @property
-    def standing(self) -> str:
+    def status_display(self) -> str:
         """The status label, in French."""
         if self.decided_on:
-            return "Retenu" if self.granted else "Refusé"
+            return "Retenu" if self.granted_amount else "Refusé"
         if self.submitted_on:
             return "Déposé"
-        return "Écarté" if self.dropped else "Date passée" if self.closes_on < today() else "À déposer"
+        return "Écarté" if self.is_dropped else "Date passée" if self.closes_on < today() else "À déposer"
 
     def get_backoffice_url(self):
         return reverse("call:inspect", args=[self.pk])

@@ -74,7 +74,7 @@ def test_a_gp_finds_the_board_in_three_taps_and_adds_it_to_their_calendar(open_p
         rodez = making.facility("Hôpital du Rouergue", **RODEZ)
         making.board("RCP du jeudi", rodez, cutoff_hours=48)
         making.board("RCP du vendredi", rodez, "vendredi 12 h 30", cutoff_hours=24, phone="05 36 49 00 01")
-        making.board("RCP de Toulouse", rhythm="jeudi 8 h", cutoff_hours=12)
+        making.board("RCP de Toulouse", schedule="jeudi 8 h", cutoff_hours=12)
         page = open_page(NARROW, has_touch=True)
         page.goto("/")
         for name in ("Quelle RCP pour ce dossier", "Digestif", "Aveyron"):

@@ -7,7 +7,7 @@ from association.membership.representatives.services import representatives
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from observatory.indicators.services import install_default_indicators
-from observatory.models import Edition, Return
+from observatory.models import Edition, Submission
 from observatory.reports.services import queue_pending_edition_emails
 from tests import factories
 from tests.care import making as care
@@ -46,7 +46,7 @@ def test_submission_is_prefilled_from_last_year_and_sent_back(year, signed_in, e
     expect(page.get_by_text("vos données sont envoyées")).to_be_visible()
 
     staff = enter(Role.OBSERVATORY_MANAGER)
-    staff.goto(Return.objects.get().get_backoffice_url())
+    staff.goto(Submission.objects.get().get_backoffice_url())
     staff.get_by_label("Ce qui est à corriger").fill("Les inclusions sont à la direction de la recherche.")
     sound(staff, fits=True)
     staff.get_by_role("button", name="Renvoyer pour correction").click()

@@ -64,7 +64,7 @@ def test_a_procedure_is_printed_then_acknowledged_by_a_representative(site, ente
     procedure = knowing.published(site, family="procedure", title="Alerte")
     factories.representative(factories.person(email="anne@chu.invalid"), factories.member().organisation)
     staff = enter(Role.GOVERNANCE_SECRETARY)
-    staff.goto("/admin/readinground/new/")
+    staff.goto("/admin/acknowledgementround/new/")
     staff.get_by_label("Texte").select_option("Alerte, version 1")
     staff.get_by_label("Les représentants des membres").check()
     confirm(staff, "Envoyer la demande")

@@ -12,7 +12,7 @@ from association.organisations.models import (
     TumourSite,
 )
 from care.boards.rules.quorum import parse_quorum
-from care.boards.rules.schedule import clean_rhythm
+from care.boards.rules.schedule import clean_schedule
 from care.entries.services import batches, changes
 from care.entries.values import get_entry_field_label
 from care.models import (
@@ -21,10 +21,10 @@ from care.models import (
     CareService,
     CentreAttachment,
     Change,
+    DirectoryContact,
     DirectorySettings,
     FacilitiesPage,
     HelpPage,
-    Keeper,
     TumorBoard,
 )
 from tests import factories
@@ -66,7 +66,7 @@ def secretary(organisation, email="maryse@3c.invalid"):
     """Create the account of a directory contact for the organisation's boards."""
     user = factories.UserFactory(email=email)
     person = factories.person(email=email, user=user)
-    Keeper.objects.create(person=person, organisation=organisation, start_on=LONG_AGO)
+    DirectoryContact.objects.create(person=person, organisation=organisation, start_on=LONG_AGO)
     return user
 
 
@@ -77,7 +77,7 @@ def sites(*codes):
 def values(
     title="RCP digestive",
     organisation=None,
-    rhythm="jeudi 17 h 30",
+    schedule="jeudi 17 h 30",
     site="digestif",
     code="202",
     quorum=TRIO,
@@ -86,7 +86,7 @@ def values(
     return {
         "title": title,
         "organisation": (organisation or facility()).pk,
-        "rhythm": clean_rhythm(rhythm),
+        "schedule": clean_schedule(schedule),
         "sites": sites(site),
         "code": BoardCode.objects.get(code=code).pk,
         "quorum": parse_quorum(quorum),
@@ -103,7 +103,7 @@ def board(*args, **fields):
     return _published(draft(*args, **fields))
 
 
-def cares(*codes):
+def care_types(*codes):
     return sorted(SupportiveCare.objects.filter(code__in=codes).values_list("pk", flat=True))
 
 
@@ -111,7 +111,7 @@ def service_draft(
     title="Psychologue", organisation=None, kind="soins-de-support", care="psychologique", **fields
 ):
     """Create a service entered by staff that awaits the next batch."""
-    defaults = {"cares": cares(care), "price": "gratuit"} if kind == "soins-de-support" else {}
+    defaults = {"care_types": care_types(care), "price": "gratuit"} if kind == "soins-de-support" else {}
     identity = {"title": title, "kind": kind, "organisation": (organisation or facility()).pk}
     return changes.create_entry(model=CareService, values=identity | defaults | fields, checked=True)
 
@@ -126,8 +126,8 @@ def in_town(title="Claire Fabre, psychologue", **fields):
     practice = {"postcode": "48000", "city": "Mende", "phone": "04 65 71 00 42", "price": "payant"}
     defaults = {
         "kind": "soins-de-support",
-        "cares": cares("psychologique"),
-        "keeper_email": "claire@ville.invalid",
+        "care_types": care_types("psychologique"),
+        "contact_email": "claire@ville.invalid",
     }
     values = {"title": title, "organisation": None} | defaults | practice | fields
     return _published(changes.create_entry(model=CareService, values=values, checked=True))
@@ -140,10 +140,10 @@ def _published(entry):
     return entry
 
 
-def validate(refusals=()):
+def validate(refusal_reasons=()):
     """Record the health authority's answer to the pending changes."""
     return batches.record_answer(
-        batch=batches.make_batch(), refusals=dict(refusals), signatory="A. Durand, ARS"
+        batch=batches.make_batch(), refusal_reasons=dict(refusal_reasons), signatory="A. Durand, ARS"
     )
 
 
@@ -171,7 +171,7 @@ def batch_of_312():
     organisation, rare_rhythm = facility(), "5e dimanche, 8 h"
     secretary(organisation)
     DirectorySettings.objects.create(strict=True)
-    board_values = values(organisation=organisation, rhythm=rare_rhythm)
+    board_values = values(organisation=organisation, schedule=rare_rhythm)
     del board_values["title"], board_values["sites"], board_values["organisation"], board_values["code"]
     boards = [
         TumorBoard.objects.create(
@@ -180,7 +180,7 @@ def batch_of_312():
         )
         for number in range(52)
     ]  # fmt: skip
-    fields = ("place", "access", "papers", "cost", "secretariat", "charter_version")
+    fields = ("place", "access", "required_documents", "cost", "secretariat", "charter_version")
     Change.objects.bulk_create(
         Change(
             entry=tumour_board,

@@ -52,23 +52,23 @@ def test_staff_edit_does_not_verify_draft_and_url_omits_initial_name():
 
 
 def test_handover_refuses_draft_limits_emails_and_hides_suspended_board(site, client):
-    board, other = making.board(), making.board("Voisine", rhythm="mardi 8 h")
+    board, other = making.board(), making.board("Voisine", schedule="mardi 8 h")
     making.secretary(other.organisation)
     with pytest.raises(BusinessRuleError, match="publiée"):
-        sessions.cancel_sessions(session=session(making.draft(), 2027, 3, 4), taken_by=other)
+        sessions.cancel_sessions(session=session(making.draft(), 2027, 3, 4), substitute_board=other)
     for _ in range(3):
-        sessions.cancel_sessions(session=session(board, 2027, 3, 4), taken_by=other)
+        sessions.cancel_sessions(session=session(board, 2027, 3, 4), substitute_board=other)
         sessions.restore_sessions(session=session(board, 2027, 3, 4))
     assert Message.objects.count() == 2
-    sessions.cancel_sessions(session=session(board, 2027, 3, 4), taken_by=other)
+    sessions.cancel_sessions(session=session(board, 2027, 3, 4), substitute_board=other)
     changes.propose(entry=other, values={"suspended_from": "2027-03-01"}, checked=True)
     assert "Voisine" not in shown(client.get(f"/rcp/{board.slug}/"))
 
 
 def test_handovers_are_limited_per_account_per_day(site, set_rate_limit):
     set_rate_limit("board_handover", "1/d/key")
-    board, other = making.board(), making.board("Voisine", rhythm="mardi 8 h")
-    handover = {"taken_by": other, "user": factories.UserFactory()}
+    board, other = making.board(), making.board("Voisine", schedule="mardi 8 h")
+    handover = {"substitute_board": other, "user": factories.UserFactory()}
     sessions.cancel_sessions(session=session(board, 2027, 3, 4), **handover)
     with pytest.raises(BusinessRuleError, match="continuez demain"):
         sessions.cancel_sessions(session=session(board, 2027, 3, 11), **handover)
@@ -98,7 +98,7 @@ def test_rejecting_one_suspension_date_rejects_both():
     )
     lines = list(board.changes.all())
     form = ChangeReviewForm({f"line_{lines[1].pk}": "Trop long"}, lines=lines)
-    assert form.is_valid() and len(form.refusals()) == 2
+    assert form.is_valid() and len(form.refusal_reasons()) == 2
 
 
 def test_3c_loses_boards_of_facility_that_left():

@@ -13,10 +13,10 @@ from association.membership.confirmations.services.confirmations import Confirma
 from association.merging.services.merging import merge
 from association.organisations.models import Organisation, TreatmentLicence
 from association.privacy.services.former_contacts import get_former_contacts
-from care.boards.rules.schedule import clean_rhythm
+from care.boards.rules.schedule import clean_schedule
 from care.entries.services import batches, changes, confirmations
 from care.gaps import Gaps
-from care.models import BoardCode, CentreAttachment, Keeper, TumorBoard
+from care.models import BoardCode, CentreAttachment, DirectoryContact, TumorBoard
 from care.tasks import remind_directory_contacts
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
@@ -59,7 +59,7 @@ def test_secretary_declares_board_owned_by_3c_and_checked_by_network(maryse, boa
     form_data = {
         "title": "RCP sein",
         "organisation": board.organisation_id,
-        "rhythm": "1er et 3e mardi 17h30",
+        "schedule": "1er et 3e mardi 17h30",
         "sites": making.sites("senologie"),
         "code": BoardCode.objects.get(code="211").pk,
     }
@@ -110,12 +110,12 @@ def test_secretary_edits_own_3c_data_only_and_not_after_leaving(maryse, board):
     cancel = reverse("espace_board_session", args=[board.pk, "annuler"])
     maryse.post(cancel, {"session": other.sessions.first().pk})
     maryse.post(reverse("espace_boards_confirm"), {"rcp": [other.pk, "x"]})
-    assert not other.sessions.filter(by_hand=True).exists() and not other.confirmations.exists()
+    assert not other.sessions.filter(is_manual=True).exists() and not other.confirmations.exists()
     url = reverse("espace_board_change", args=[board.pk])
     assert "organisation" in send(maryse, url, organisation=other.organisation_id).context["form"].errors
     send(maryse, url, notes="Écrit par elle", centre=other.organisation_id)
     assert fresh(board).notes == "" and not board.changes.exists()
-    Keeper.objects.update(end_on=factories.today())
+    DirectoryContact.objects.update(end_on=factories.today())
     assert maryse.get(url).status_code == 404
     assert "Mes RCP" not in shown(maryse.get(reverse("espace_home")))
 
@@ -130,8 +130,10 @@ def test_staff_cancel_session_on_behalf_of_secretary(board, staff_client):
 
 def test_new_contact_is_notified_once(board, staff_client):
     staff, person = staff_client(Role.DIRECTORY_MANAGER), factories.person(email="neuve@3c.invalid")
-    send(staff, reverse("keeper:add"), person=person.pk, organisation=board.centre_id)
-    send(staff, reverse("keeper:edit", args=[Keeper.objects.get().pk]), end_on="2028-01-01")
+    send(staff, reverse("directorycontact:add"), person=person.pk, organisation=board.centre_id)
+    send(
+        staff, reverse("directorycontact:edit", args=[DirectoryContact.objects.get().pk]), end_on="2028-01-01"
+    )
     assert "/espace/rcp/" in Message.objects.get(address="neuve@3c.invalid").text
 
 
@@ -170,10 +172,12 @@ def test_contact_is_reminded_at_11_and_12_months_then_listed_to_call(board, cloc
     for day in ((1, 31), (2, 1), (2, 2), (3, 1), (4, 1)):
         clock.move_to(at(2028, *day, 6).timestamp())
         remind_directory_contacts()
-        counts.append((Message.objects.filter(kind="care.reminder").count(), len(Gaps().to_call().rows)))
+        counts.append(
+            (Message.objects.filter(kind="care.reminder").count(), len(Gaps().get_boards_to_call().rows))
+        )
     assert counts == [(0, 0), (1, 0), (1, 0), (2, 0), (2, 1)]
-    confirmations.confirm_entries(entries=[board], way="told")
-    assert Gaps().to_call().rows == []
+    confirmations.confirm_entries(entries=[board], method="told")
+    assert Gaps().get_boards_to_call().rows == []
 
 
 def test_annual_review_is_requested_and_submitted(board, clock, client, staff):
@@ -185,7 +189,7 @@ def test_annual_review_is_requested_and_submitted(board, clock, client, staff):
     assert Message.objects.get(kind="care.review").subject == "Bilan 2027 de vos RCP"
     client.force_login(maryse)
     assert "1 RCP sans réponse" in shown(client.get(reverse("espace_home")))
-    answers = {"quorum_met": "mostly", "rhythm_kept": "always", "guidelines": "TNCD"}
+    answers = {"quorum_met": "mostly", "schedule_followed": "always", "guidelines": "TNCD"}
     client.post(reverse("espace_board_review", args=[board.pk]), answers)
     assert "sans réponse" not in shown(client.get(reverse("espace_home")))
     assert board.reviews.get().year == 2027
@@ -252,7 +256,7 @@ def test_board_gaps_are_reported_and_exported(board, staff_client):
 
 def test_query_count_is_independent_of_board_count(maryse, board, staff):
     def costs():
-        maryse.force_login(Keeper.objects.get().person.user)
+        maryse.force_login(DirectoryContact.objects.get().person.user)
         query_counts = [count_page_queries(maryse, reverse("espace_boards"))]
         maryse.force_login(officer)
         return [
@@ -272,15 +276,15 @@ def test_query_count_is_independent_of_board_count(maryse, board, staff):
 
 
 def test_secretary_requests_previews_and_withdraws_schedule_change(maryse, board):
-    rhythm = "jeudi 17h30 jusqu'au 31 août 2027 ; mardi 8h à partir du 1/9/2027"
-    page = send(maryse, reverse("espace_board_change", args=[board.pk]), rhythm=rhythm)
+    schedule = "jeudi 17h30 jusqu'au 31 août 2027 ; mardi 8h à partir du 1/9/2027"
+    page = send(maryse, reverse("espace_board_change", args=[board.pk]), schedule=schedule)
     assert "mardi 7 septembre, mardi 14 septembre" in shown(page)
     data = {"demande": board.changes.get().pk}
     url = reverse("espace_board_take_back", args=[board.pk])
     assert "La demande est retirée" in shown(maryse.post(url, data, follow=True))
     assert not board.changes.exists()
     assert "déjà été traitée" in shown(maryse.post(url, data, follow=True))
-    changes.propose(entry=board, values={"rhythm": clean_rhythm(rhythm)}, checked=True)
+    changes.propose(entry=board, values={"schedule": clean_schedule(schedule)}, checked=True)
     assert [making.days_held(board, 2027, month) for month in (8, 9)] == [[5, 12, 19, 26], [7, 14, 21, 28]]
 
 

@@ -134,7 +134,7 @@ def test_inactive_facility_needs_no_confirmation_and_is_in_change_feed(hospital,
     update(hospital, **state)
     assert get_unconfirmed_entries(TumorBoard.objects.all(), 11) == []
     assert get_entry_status(fresh(board)) == status
-    assert [event.what for event in changes_since(TODAY)] == [news]
+    assert [event.description for event in changes_since(TODAY)] == [news]
 
 
 def test_closed_facility_boards_leave_yearly_confirmation_and_gap_report(hospital, update):
@@ -192,7 +192,7 @@ def test_batch_sent_before_the_closure_warns_the_authority_and_publishes_nothing
         "ne sera pas publiée"
         in batch_documents.get_table_rows(batch, batch_documents.get_batch_lines(batch))[0][0]
     )
-    batches.record_answer(batch=batch, refusals={}, signatory="A. Durand, ARS")
+    batches.record_answer(batch=batch, refusal_reasons={}, signatory="A. Durand, ARS")
     assert not TumorBoard.objects.public() and not Message.objects.filter(kind="care.published")
 
 

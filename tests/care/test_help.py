@@ -10,7 +10,7 @@ from care.care_services.needs import NEEDS
 from care.entries.services import changes
 from care.models import DirectorySettings, LeafletPrint
 from care.sharing import leaflets
-from care.sharing.services import compare_prints
+from care.sharing.services import check_printed_leaflets
 from cms.backoffice.roles import Role
 from cms.site.pages.models import NetworkSettings
 from cms.site.search.synonyms import get_synonyms
@@ -146,7 +146,11 @@ def test_trials_are_filtered_by_tumour_site_with_open_ones_first(client):
         ("C", "os", True),
     ):
         making.service(
-            title, kind="essais", sites=making.sites(site), recruiting=is_open, trial_number=f"NCT{title[0]}"
+            title,
+            kind="essais",
+            sites=making.sites(site),
+            is_recruiting=is_open,
+            trial_number=f"NCT{title[0]}",
         )
     assert search_titles(client, "type=essais&localisation=thorax") == ["B ouvert", "A clos"]
     assert search_titles(client, "besoin=nctc") == ["C"]
@@ -157,7 +161,7 @@ def test_professional_and_staff_data_is_never_public(client, django_capture_on_c
     secrets = {
         "professional_phone": "05 36 49 00 66", "professional_email": "secret@x.invalid",
         "referral": "secret",
-        "notes": "secret", "keeper_email": "secret@y.invalid", "crisis_access": "secret",
+        "notes": "secret", "contact_email": "secret@y.invalid", "crisis_access": "secret",
     }  # fmt: skip
     with django_capture_on_commit_callbacks(execute=True):
         service = making.service(organisation=making.facility(**MENDE), **secrets)
@@ -251,9 +255,11 @@ def test_poster_fits_one_page_and_adds_services_facility_lacks(client):
     hospital = making.facility(long_name[:150], **MENDE, phone="04 65 71 00 01")
     making.service("Notre psychologue", hospital, open_to_all=False)
     other = making.facility(long_name[1:150], **MARVEJOLS, phone="04 65 71 00 02")
-    care_ids = making.cares(*{code for need in NEEDS.values() for code in need.cares} - {"soins-palliatifs"})
+    care_ids = making.care_types(
+        *{code for need in NEEDS.values() for code in need.care_types} - {"soins-palliatifs"}
+    )
     for care in care_ids:
-        making.service(f"{care} {long_name}"[:120], other, cares=[care], price="rembourse")
+        making.service(f"{care} {long_name}"[:120], other, care_types=[care], price="rembourse")
     making.service(long_name[1:120], other, "information")
     making.service("Chez eux seulement", making.facility(**MENDE), care="douleur", open_to_all=False)
     poster = read_leaflet(client, f"affiche-{hospital.slug}")
@@ -280,12 +286,14 @@ def test_staff_are_notified_when_printed_content_changes(staff_client):
         making.service(organisation=making.facility(**MENDE)),
         staff_client(Role.DIRECTORY_MANAGER),
     )
-    manager_client.post(reverse("leafletprint:add"), {"name": "departement-48", "where": "Accueil"})
+    manager_client.post(
+        reverse("leafletprint:add"), {"name": "departement-48", "distribution_note": "Accueil"}
+    )
     changes.propose(entry=service, values={"access": "Pas sur le papier"}, checked=True)
-    compare_prints()
+    check_printed_leaflets()
     assert "à réimprimer" not in manager_client.get("/admin/").text
     changes.propose(entry=service, values={"phone": "04 65 71 00 09"}, checked=True)
-    compare_prints()
+    check_printed_leaflets()
     assert "Lozère (1 ligne modifiée)" in shown(manager_client.get("/admin/"))
     assert str(service) in manager_client.get(LeafletPrint.objects.get().get_backoffice_url()).text
     manager_client.post(reverse("leafletprint:reimprime", args=[LeafletPrint.objects.get().pk]))

@@ -26,5 +26,5 @@ def test_public_holidays_depend_on_the_department(day, departments):
 @pytest.mark.parametrize(("department", "state"), [("68", "holiday"), ("31", "planned")])
 def test_board_skips_good_friday_in_alsace_only(site, clock, department, state):
     facility = making.facility(department_id=department)
-    board = making.board(organisation=facility, rhythm="tous les vendredis, 12 h")
+    board = making.board(organisation=facility, schedule="tous les vendredis, 12 h")
     assert board.sessions.get(planned_on=GOOD_FRIDAY).state == state

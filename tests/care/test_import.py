@@ -42,7 +42,7 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
 
 
 @pytest.mark.parametrize(
-    ("cells", "state", "said"),
+    ("cells", "state", "expected_message"),
     [
         ({"Code": "213"}, "refused", "prenez « Os, tissus mous, myélome (209) »"),
         ({"Code": "457"}, "refused", "n’est pas un code de RCP"),
@@ -52,9 +52,9 @@ def test_row_creates_board_with_sessions_pending_approval(hospital):
         ({"Quorum": "oncologie, chirurgie"}, "new", "présent en radiothérapie"),
     ],
 )
-def test_preview_reports_errors(cells, state, said):
+def test_preview_reports_errors(cells, state, expected_message):
     row = staged("boards", LINE | cells).rows.get()
-    assert row.state == state and said in join_row_messages(row)
+    assert row.state == state and expected_message in join_row_messages(row)
 
 
 def test_room_change_is_immediate_kind_change_pending_both_undoable(hospital):

@@ -72,11 +72,11 @@ def test_need_parser_accepts_any_text(text):
 
 
 def test_needs_and_kinds_have_valid_references(db):
-    cares = set(SupportiveCare.objects.values_list("code", flat=True))
-    assert {code for need in NEEDS.values() for code in need.cares} == cares
+    care_types = set(SupportiveCare.objects.values_list("code", flat=True))
+    assert {code for need in NEEDS.values() for code in need.care_types} == care_types
     assert {code for need in NEEDS.values() for code in need.kinds} <= set(KINDS)
     field_names = {name for kind in KINDS.values() for name in (*kind.fields, *kind.required)}
-    assert field_names <= {*CareService.SUPPLY, *CareService.PRACTICAL}
+    assert field_names <= {*CareService.SUPPLY_FIELDS, *CareService.PRACTICAL_FIELDS}
 
 
 def test_service_area_is_normalised_and_gives_its_departments():

@@ -36,7 +36,7 @@ def get_listed_organisations(client, query):
 
 def test_finder_orders_boards_by_next_open_submission_deadline(client, clock):
     making.board("RCP A", cutoff_hours=48)
-    making.board("RCP B", rhythm="vendredi 12 h 30", cutoff_hours=24)
+    making.board("RCP B", schedule="vendredi 12 h 30", cutoff_hours=24)
     making.board("RCP sein", site="senologie", code="211")
     clock.move_to(at(2027, 6, 2, 9).timestamp())
     response = client.get(FINDER)
@@ -49,9 +49,9 @@ def test_finder_orders_boards_by_next_open_submission_deadline(client, clock):
 def test_finder_shows_replacement_board_and_widens_empty_search(client, clock):
     board, other = (
         making.board(organisation=making.facility(**RODEZ)),
-        making.board("RCP voisine", rhythm="mardi 8 h"),
+        making.board("RCP voisine", schedule="mardi 8 h"),
     )
-    sessions.cancel_sessions(session=making.session(board, 2027, 3, 4), taken_by=other)
+    sessions.cancel_sessions(session=making.session(board, 2027, 3, 4), substitute_board=other)
     near = client.get(f"{FINDER}&departement=12")
     assert len(near.context["offers"]) == 1 and "relais pris par" in shown(near)
     assert "Aucune séance ouverte dans ce département" in shown(client.get(f"{FINDER}&departement=48"))
@@ -127,7 +127,7 @@ def test_query_count_is_independent_of_board_count(client):
     for _ in range(3):
         other = making.facility(None, "ME030")
         making.centre(other)
-        making.board(organisation=other, centre=centre.pk, rhythm="1er lundi 8 h")
+        making.board(organisation=other, centre=centre.pk, schedule="1er lundi 8 h")
     assert {path: count_page_queries(client, path) for path in paths} == baseline
 
 
@@ -156,7 +156,7 @@ def test_restricted_fields_are_absent_from_public_output(client):
     making.validate()
     thorax = CancerActivity.objects.get(code="ME026")
     declared = DeclaredActivity.objects.create(organisation=hospital, activity=thorax, year=2026, count=38)
-    assert declared.verdict == "Sous le seuil de 40"
+    assert declared.threshold_status == "Sous le seuil de 40"
     index_rebuild.rebuild()
     paths = [
         "/rcp/", FINDER, f"/rcp/{board.slug}/", "/rcp/carte/lieux/", "/rcp/carte/dessin/", "/etablissements/",

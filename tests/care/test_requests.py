@@ -3,7 +3,7 @@
 import pytest
 
 from care.coverage.documents import open_needs
-from care.models import Keeper, RegionalNeed
+from care.models import DirectoryContact, RegionalNeed
 from cms.backoffice.roles import Role
 from cms.mail.models import Message
 from tests import factories
@@ -37,9 +37,9 @@ def test_answer_notifies_requester_once_or_facility_if_they_left(asking, staff_c
     assert not open_needs().exists()
     for _ in range(2):
         manager_client.post(url, {"state": "en-cours", "outcome": "Un cahier des charges suit."})
-    Keeper.objects.all().delete()
+    DirectoryContact.objects.all().delete()
     manager_client.post(url, {"state": "aboutie", "outcome": "Elle est créée."})
-    assert get_answer_notifications() == [need.asked_by.email, "accueil@hopital.invalid"]
+    assert get_answer_notifications() == [need.requested_by.email, "accueil@hopital.invalid"]
     assert RegionalNeed.objects.get().closed_on
 
 

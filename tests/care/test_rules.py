@@ -11,7 +11,7 @@ from care.boards.rules import quorum
 from care.boards.rules.schedule import (
     LAST_IN_MONTH,
     ScheduleClause,
-    clean_rhythm,
+    clean_schedule,
     get_scheduled_days,
     parse_schedule,
 )
@@ -48,13 +48,13 @@ def normalize_spaces(text):
     ],
 )
 def test_rhythm_is_parsed_from_french_text(typed, written, days_of_june_2027):
-    assert normalize_spaces(clean_rhythm(typed)) == written
+    assert normalize_spaces(clean_schedule(typed)) == written
     days = get_scheduled_days(parse_schedule(typed), date(2027, 6, 1), date(2027, 6, 30))
     assert [day.day for day in days] == days_of_june_2027
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("typed", "expected_message"),
     [
         ("un mardi sur deux, 18 h", "Ajoutez la date d’une séance"),
         ("un mardi sur deux, 18 h, à partir du 07/01/2027", "est un jeudi"),
@@ -86,9 +86,9 @@ def test_rhythm_is_parsed_from_french_text(typed, written, days_of_june_2027):
         ("jeudi 8 h dès le 1/9/2027 jusqu’au 1/8/2027", "vient après"),
     ],
 )
-def test_ambiguous_rhythm_is_rejected(typed, said):
-    with pytest.raises(ValueError, match=said.replace(" ", r"\s")):
-        clean_rhythm(typed)
+def test_ambiguous_rhythm_is_rejected(typed, expected_message):
+    with pytest.raises(ValueError, match=expected_message.replace(" ", r"\s")):
+        clean_schedule(typed)
 
 
 def subsets_strategy(values, **sizes):
@@ -98,8 +98,8 @@ def subsets_strategy(values, **sizes):
 
 
 clauses = st.builds(
-    lambda weekdays, begins, weeks, off, first: ScheduleClause(
-        weekdays, begins, off=off, first=first, **weeks
+    lambda weekdays, begins, weeks, excluded_months, first: ScheduleClause(
+        weekdays, begins, excluded_months=excluded_months, first=first, **weeks
     ),
     subsets_strategy(range(7), min_size=1, max_size=3),
     st.builds(time, st.integers(5, 22), st.integers(0, 59)),
@@ -123,18 +123,18 @@ def test_formatted_rhythm_round_trips(clause):
 )
 def test_any_text_parses_as_rhythm_or_gives_error_message(text):
     try:
-        normalised = clean_rhythm(text)
+        normalised = clean_schedule(text)
     except ValueError as error:
         assert str(error).endswith(".")
     else:
-        assert clean_rhythm(normalised) == normalised
+        assert clean_schedule(normalised) == normalised
 
 
 FIRST, LAST_DAY = date(2027, 3, 1), date(2027, 5, 30)
-acts = st.tuples(st.sampled_from(["move", "cancel", "add"]), st.integers(0, 99), st.dates(FIRST, LAST_DAY))
+actions = st.tuples(st.sampled_from(["move", "cancel", "add"]), st.integers(0, 99), st.dates(FIRST, LAST_DAY))
 
 
-@given(st.lists(clauses | acts, min_size=1, max_size=12), clauses)
+@given(st.lists(clauses | actions, min_size=1, max_size=12), clauses)
 def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
     sessions, keys = {}, iter(range(10**6))
     for step in [clause, *story]:
@@ -143,19 +143,19 @@ def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
         else:
             action, index, day = step
             key = next(keys) if action == "add" or not sessions else list(sessions)[index % len(sessions)]
-            previous = sessions.get(key) or ExistingSession(key, None, day, by_hand=True)
+            previous = sessions.get(key) or ExistingSession(key, None, day, is_manual=True)
             day = previous.day if action == "cancel" else day
             if not any(other.day == day for other in sessions.values() if other.key != key):
-                sessions[key] = ExistingSession(key, previous.planned_on, day, by_hand=True)
+                sessions[key] = ExistingSession(key, previous.planned_on, day, is_manual=True)
         before, days = dict(sessions), get_scheduled_days([clause], FIRST, LAST_DAY)
         new, removed = reconcile_sessions(list(sessions.values()), days)
         sessions = {key: planned_session for key, planned_session in sessions.items() if key not in removed}
-        sessions |= {(key := next(keys)): ExistingSession(key, day, day, by_hand=False) for day in new}
+        sessions |= {(key := next(keys)): ExistingSession(key, day, day, is_manual=False) for day in new}
 
         assert all(
             key in sessions
             for key, planned_session in before.items()
-            if planned_session.by_hand or planned_session.day in days
+            if planned_session.is_manual or planned_session.day in days
         )
         assert len({planned_session.day for planned_session in sessions.values()}) == len(sessions)
         planned = [
@@ -168,7 +168,7 @@ def test_rhythm_change_never_loses_or_duplicates_sessions(story, clause):
             for day in (planned_session.day, planned_session.planned_on)
         }
         assert all(
-            planned_session.by_hand or planned_session.day in days for planned_session in sessions.values()
+            planned_session.is_manual or planned_session.day in days for planned_session in sessions.values()
         )
         assert reconcile_sessions(list(sessions.values()), days) == ([], [])
 
@@ -202,7 +202,7 @@ def test_confirmation_is_due_again_on_its_anniversary():
 
 
 @pytest.mark.parametrize(
-    ("code", "asked", "found"),
+    ("code", "asked", "expected"),
     [
         ("ME030", {"treatment": Treatment.SURGERY, "organ": Organ.BREAST}, True),
         ("2007-sein", {"organ": Organ.BREAST}, True),
@@ -215,8 +215,8 @@ def test_confirmation_is_due_again_on_its_anniversary():
         ("ME040", {"age": Age.ADULTS, "treatment": Treatment.RADIOTHERAPY}, True),
     ],
 )
-def test_licences_match_care_queries(code, asked, found):
-    assert is_matching_licence(code, **asked) is found
+def test_licences_match_care_queries(code, asked, expected):
+    assert is_matching_licence(code, **asked) is expected
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,7 @@ from care.coverage.measures import Coverage
 from care.entries.services import batches, changes
 from care.entries.services.error_reports import report_error
 from care.entries.values import get_entry_values
-from care.models import CareService, Change, DccDeployment, KeeperLink, RegionalNeed
+from care.models import CareService, Change, ContactLink, DccDeployment, RegionalNeed
 from care.tasks import remind_directory_contacts
 from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
@@ -47,9 +47,9 @@ def link_in(kind):
 
 def join(client, **typed):
     form_data = {
-        "title": "Claire Fabre, psychologue", "keeper_email": "Claire@ville.invalid", "price": "payant",
-        "cares": making.cares("psychologique"), "modality": "sur-place", "postcode": "48000", "city": "mende",
-        "phone": "0465710042", "agrees": "on",
+        "title": "Claire Fabre, psychologue", "contact_email": "Claire@ville.invalid", "price": "payant",
+        "care_types": making.care_types("psychologique"), "modality": "sur-place", "postcode": "48000",
+        "city": "mende", "phone": "0465710042", "agrees": "on",
     }  # fmt: skip
     return client.post(reverse("care_join"), form_data | typed)
 
@@ -71,7 +71,7 @@ def test_request_is_submitted_once_confirmed_and_purged_otherwise(client, clock)
         client.post(link_in("care.join"), {"demande": service.pk})
     opening = Change.objects.get()
     assert opening.state == "proposed" and not re.search("hommes|inclusions|ville.invalid", opening.after)
-    join(client, keeper_email="autre@ville.invalid")
+    join(client, contact_email="autre@ville.invalid")
     queue_raw_email(
         kind="care.batch", to="autre@ville.invalid", subject="Un lot", text="Pour une autre raison"
     )
@@ -82,7 +82,7 @@ def test_request_is_submitted_once_confirmed_and_purged_otherwise(client, clock)
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("typed", "expected_message"),
     [
         ({"agrees": ""}, "id_agrees_error"),
         ({"city": "Nulle-Part"}, "pas reconnue"),
@@ -91,8 +91,8 @@ def test_request_is_submitted_once_confirmed_and_purged_otherwise(client, clock)
         ({"title": "Voir https://x.invalid"}, "sans adresse de site"),
     ],
 )
-def test_invalid_request_is_rejected(client, typed, said):
-    assert said in join(client, **typed).text and not CareService.objects.exists()
+def test_invalid_request_is_rejected(client, typed, expected_message):
+    assert expected_message in join(client, **typed).text and not CareService.objects.exists()
 
 
 @pytest.mark.search_index
@@ -101,10 +101,12 @@ def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_c
         service = making.in_town()
         changes.propose(entry=service, values={"title": "Claire Fabre-Roux, psychologue"}, checked=True)
         changes.propose(
-            entry=service, values={"cares": making.cares("psychologique", "social")}, checked=True
+            entry=service, values={"care_types": making.care_types("psychologique", "social")}, checked=True
         )
-    making.validate({service.changes.get(field="cares").pk: "Mme Fabre n’est pas assistante sociale"})
-    changes.propose(entry=service, values={"cares": making.cares("sexualite", "psychologique")}, checked=True)
+    making.validate({service.changes.get(field="care_types").pk: "Mme Fabre n’est pas assistante sociale"})
+    changes.propose(
+        entry=service, values={"care_types": making.care_types("sexualite", "psychologique")}, checked=True
+    )
     batch = batches.make_batch()
     report_error(organisation=None, entry=service, topic="other", message="Fabre a déménagé", email="")
     named = [path for path, text in get_public_outputs(client, service).items() if "Fabre" in text]
@@ -117,7 +119,7 @@ def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_c
         path for path, text in get_public_outputs(client, service).items() if re.search("Fabre|00.?42", text)
     ]
     stored_rows = [
-        list(model.objects.values()) for model in (CareService, Change, AuditEntry, KeeperLink, Message)
+        list(model.objects.values()) for model in (CareService, Change, AuditEntry, ContactLink, Message)
     ]
     assert not re.search("Fabre|ville.invalid|00 42", repr(stored_rows)) and not batch.lines.exists()
     assert fresh(service).withdrawn_on == factories.today()
@@ -127,14 +129,14 @@ def test_withdrawal_removes_professional_at_once_and_keeps_date(client, django_c
 
 def test_erasure_withdraws_practice_and_keeps_managed_service():
     own, managed_service = (
-        making.in_town(keeper_email="cabinet@ville.invalid"),
-        making.service(keeper_email="claire@ville.invalid"),
+        making.in_town(contact_email="cabinet@ville.invalid"),
+        making.service(contact_email="claire@ville.invalid"),
     )
     erase_person(
         person=factories.person(first_name="Claire", last_name="Fabre", email="claire@ville.invalid")
     )
     assert fresh(own).withdrawn_on and (
-        fresh(managed_service).keeper_email,
+        fresh(managed_service).contact_email,
         fresh(managed_service).closed_on,
     ) == ("", None)
 
@@ -143,7 +145,7 @@ def test_update_link_covers_only_entries_of_its_contact(client, clock):
     hospital = making.facility(email="direction@hopital.invalid")
     making.secretary(hospital)
     own_services = [making.service(title, hospital) for title in ("Un", "Deux")]
-    other = making.service("Trois", hospital, keeper_email="autre@hopital.invalid")
+    other = making.service("Trois", hospital, contact_email="autre@hopital.invalid")
     clock.move_to(at(2028, 2, 2, 6).timestamp())
     remind_directory_contacts()
     remind_directory_contacts()
@@ -157,7 +159,7 @@ def test_update_link_covers_only_entries_of_its_contact(client, clock):
     client.post(link, {"fiche": [record.pk for record in (*own_services, other)]})
     assert [record.confirmations.count() for record in (*own_services, other)] == [1, 1, 0]
     url = f"{link}{own_services[0].pk}/"
-    client.post(url, edit_data(client, url, hours="Le lundi", notes="x", keeper_email="x@x.invalid"))
+    client.post(url, edit_data(client, url, hours="Le lundi", notes="x", contact_email="x@x.invalid"))
     assert [(record.field, record.state) for record in Change.objects.all()] == [("hours", "proposed")]
     assert client.get(f"{link}{other.pk}/").status_code == client.get(f"{url}retrait/").status_code == 404
     with pytest.raises(BusinessRuleError, match="fermeture"):
@@ -175,11 +177,13 @@ def test_stranger_cannot_replace_request_or_extend_old_link(client, clock):
     join(client, phone="04 65 71 00 66")
     stranger_request = CareService.objects.exclude(pk=genuine_request.pk).get()
     client.post(link, {"demande": genuine_request.pk})
-    assert list(CareService.objects.values_list("phone", "awaits_proof")) == [("04 65 71 00 42", False)]
+    assert list(CareService.objects.values_list("phone", "awaits_email_verification")) == [
+        ("04 65 71 00 42", False)
+    ]
     assert "rien n’est transmis" in client.post(link, {"demande": stranger_request.pk}, follow=True).text
     for _ in range(2):
         clock.shift(timedelta(days=60))
-        service_contacts.send_link(address=genuine_request.keeper_email)
+        service_contacts.send_link(address=genuine_request.contact_email)
     assert (client.get(link).status_code, client.get(link_in("care.link")).status_code) == (410, 200)
 
 
@@ -188,7 +192,7 @@ def test_rejected_request_is_purged_after_three_months(client, clock):
     service = CareService.objects.get()
     service_contacts.verify_listing_request(service=service)
     opening = service.changes.get().pk
-    changes.check_proposals(entry=service, read=[opening], refusals={opening: "Pas de diplôme"})
+    changes.check_proposals(entry=service, read=[opening], refusal_reasons={opening: "Pas de diplôme"})
     for days, is_purged in ((89, False), (2, True)):
         clock.shift(timedelta(days=days))
         service_contacts.purge_old_listing_requests()
@@ -196,7 +200,7 @@ def test_rejected_request_is_purged_after_three_months(client, clock):
 
 
 def test_contact_cannot_edit_draft_without_review(client):
-    draft = making.service_draft(price="", keeper_email="a@hopital.invalid")
+    draft = making.service_draft(price="", contact_email="a@hopital.invalid")
     url = f"{DirectoryContactLink(links.renew_contact_link('a@hopital.invalid')).path}{draft.pk}/"
     assert "id_price_error" in client.post(url, edit_data(client, url, summary="Non relu")).text
     client.post(url, edit_data(client, url, summary="Non relu", price="gratuit"))
@@ -211,7 +215,7 @@ def test_the_yearly_confirmation_of_a_member_shows_and_confirms_its_services(cli
     link = ConfirmationLink(confirmation, representative).path
     assert "Le mardi matin" in client.get(link).text
     client.post(link, {"exact": "oui"})
-    assert service.confirmations.get().way == "yearly"
+    assert service.confirmations.get().method == "yearly"
 
 
 def test_facility_merge_combines_services_needs_and_dcc_row():
@@ -233,9 +237,10 @@ def test_email_without_entries_receives_no_message(client):
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_service_kind_round_trips_through_validation(kind, office, client):
     sample_values = {
-        "cares": making.cares("douleur"), "price": "gratuit", "towns_served": "48", "delay": "48 heures",
+        "care_types": making.care_types("douleur"), "price": "gratuit", "towns_served": "48",
+        "waiting_time": "48 heures",
         "techniques": "Panel", "trial_number": "NCT1", "sites": making.sites("os"), "summary": "En bref",
-        "recourse": "avis", "access": "Appeler", "review_on": "2028-01-01",
+        "recourse_type": "avis", "access": "Appeler", "review_on": "2028-01-01",
     }  # fmt: skip
     url = f"{reverse('careservice:add')}?nature={kind}"
     required_values = {name: sample_values[name] for name in KINDS[kind].required}
@@ -279,7 +284,7 @@ def test_imported_service_awaits_validation_and_can_be_undone():
 
 
 def test_crisis_directory_opens_at_once_and_is_still_reviewed(office, client, site):
-    form_data = {"kind": "fertilite", "delay": "48 h", "crisis_access": "Urgences seulement"}
+    form_data = {"kind": "fertilite", "waiting_time": "48 h", "crisis_access": "Urgences seulement"}
     confirmed, unconfirmed = making.service("Connu", **form_data), making.service("Muet", **form_data)
     accepted_draft, rejected_draft = (
         making.service_draft("Bon", **form_data),
@@ -316,9 +321,14 @@ def test_need_is_unmet_when_most_of_department_lives_far_away():
         for code in ("fertilite", "domicile", "chimio-domicile")
     )
     assert 76_000 < coverage.population["48"] < 77_000 and 6.0e6 < sum(coverage.population.values()) < 6.3e6
-    assert fertility.beyond[60]["48"] == 0 < fertility.beyond[30]["48"] and fertility.counts == {"48": 1}
+    assert fertility.population_beyond[60]["48"] == 0 < fertility.population_beyond[30][
+        "48"
+    ] and fertility.counts == {"48": 1}
     assert "Gers (100,0 %)" in coverage.finding(fertility) and "Lozère" not in coverage.finding(fertility)
-    assert home.beyond[60]["48"] < 1000 and home.beyond[60]["31"] == coverage.population["31"]
+    assert (
+        home.population_beyond[60]["48"] < 1000
+        and home.population_beyond[60]["31"] == coverage.population["31"]
+    )
     assert coverage.finding(chemo).startswith("Dans tous les départements")
 
 
@@ -352,8 +362,8 @@ def test_withdrawal_removes_own_emails_despite_request_by_stranger():
     service = making.in_town()
     service_contacts.ask_to_confirm(service=service)
     service_contacts.ask_to_join(values=get_entry_values(service) | {"title": "Un inconnu"})
-    assert Message.objects.filter(kind="care.confirm", address=service.keeper_email).exists()
+    assert Message.objects.filter(kind="care.confirm", address=service.contact_email).exists()
     service_contacts.withdraw(service=service)
-    assert [sent_message.kind for sent_message in Message.objects.filter(address=service.keeper_email)] == [
+    assert [sent_message.kind for sent_message in Message.objects.filter(address=service.contact_email)] == [
         "care.join"
     ]

@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import pytest
 from icalendar import Calendar
 
-from care.boards.rules.schedule import clean_rhythm
+from care.boards.rules.schedule import clean_schedule
 from care.boards.services import sessions
 from care.entries.services.changes import propose
 from cms.core.errors import BusinessRuleError
@@ -52,16 +52,16 @@ def test_manual_changes_survive_new_time_and_weekday(board):
     sessions.move_session(session=session(board, 2027, 5, 6), day=date(2027, 5, 5), hour=time(17, 30))
     sessions.cancel_sessions(session=session(board, 2027, 5, 20))
     session_pk = session(board, 2027, 5, 13).pk
-    change(board, rhythm=clean_rhythm("jeudi 18 h"))
+    change(board, schedule=clean_schedule("jeudi 18 h"))
     assert days_held(board, 2027, 5) == [5, 13, 27]
     assert board.sessions.get(pk=session_pk).starts_at == at(2027, 5, 13, 18)
-    change(board, rhythm=clean_rhythm("mercredi 18 h"))
+    change(board, schedule=clean_schedule("mercredi 18 h"))
     assert days_held(board, 2027, 5) == [5, 12, 26]
 
 
 def test_planning_keeps_past_sessions_and_extends_a_year_ahead(board, clock):
     clock.move_to(at(2027, 3, 11, 18).timestamp())
-    change(board, rhythm=clean_rhythm("lundi 8 h"), cutoff_hours=24)
+    change(board, schedule=clean_schedule("lundi 8 h"), cutoff_hours=24)
     assert days_held(board, 2027, 3) == [4, 11, 15, 22]  # the 29th is Easter Monday
     assert session(board, 2027, 3, 11).closes_at == at(2027, 3, 9, 17, 30)
     clock.move_to(at(2027, 6, 1, 3).timestamp())
@@ -70,10 +70,10 @@ def test_planning_keeps_past_sessions_and_extends_a_year_ahead(board, clock):
 
 
 def test_handover_notifies_other_secretary_and_can_be_undone(board):
-    other = making.board("RCP voisine", rhythm="mardi 8 h")
+    other = making.board("RCP voisine", schedule="mardi 8 h")
     making.secretary(other.organisation, "voisine@3c.invalid")
     count = sessions.cancel_sessions(
-        session=session(board, 2027, 8, 5), until=date(2027, 8, 19), taken_by=other
+        session=session(board, 2027, 8, 5), until=date(2027, 8, 19), substitute_board=other
     )
     assert (count, days_held(board, 2027, 8)) == (3, [26])
     assert "19 août" in Message.objects.get(address="voisine@3c.invalid").text
@@ -93,9 +93,9 @@ def test_restoring_many_sessions_plans_once(board, monkeypatch):
 
 
 def test_board_without_august_sessions_cannot_take_over(board):
-    other_board = making.board("RCP voisine", rhythm="mardi 8 h sauf en août")
+    other_board = making.board("RCP voisine", schedule="mardi 8 h sauf en août")
     with pytest.raises(BusinessRuleError, match="pas de séance"):
-        sessions.cancel_sessions(session=session(board, 2027, 8, 12), taken_by=other_board)
+        sessions.cancel_sessions(session=session(board, 2027, 8, 12), substitute_board=other_board)
 
 
 def test_added_session_can_be_deleted(board):
@@ -105,11 +105,11 @@ def test_added_session_can_be_deleted(board):
 
 
 @pytest.mark.parametrize(
-    ("day", "said"),
+    ("day", "expected_message"),
     [(date(2027, 3, 18), "déjà une séance"), (date(2027, 2, 26), "à venir"), (date(2029, 1, 4), "un an")],
 )
-def test_invalid_session_move_is_rejected(board, day, said):
-    with pytest.raises(BusinessRuleError, match=said):
+def test_invalid_session_move_is_rejected(board, day, expected_message):
+    with pytest.raises(BusinessRuleError, match=expected_message):
         sessions.move_session(session=session(board, 2027, 3, 11), day=day, hour=time(8))
 
 
@@ -129,4 +129,4 @@ def test_suspension_and_facility_closure_pause_sessions_without_deleting(board):
     board.organisation.save()
     sessions.plan_all_sessions()
     assert days_held(board, 2027, 3) == [4, 11]
-    assert session(board, 2027, 3, 18).remark == "Suspendue"
+    assert session(board, 2027, 3, 18).status_note == "Suspendue"

@@ -32,10 +32,10 @@ def ask(board, **values):
     changes.propose(entry=board, values=values, checked=False)
 
 
-def check(board, **refusals):
+def check(board, **refusal_reasons):
     lines = {line.field: line.pk for line in board.changes.filter(state="proposed")}
-    refusals = {lines[name]: reason for name, reason in refusals.items()}
-    changes.check_proposals(entry=board, read=lines.values(), refusals=refusals)
+    refusal_reasons = {lines[name]: reason for name, reason in refusal_reasons.items()}
+    changes.check_proposals(entry=board, read=lines.values(), refusal_reasons=refusal_reasons)
 
 
 def get_batch_link(batch):
@@ -84,7 +84,7 @@ def test_validation_excludes_later_edits():
     board = making.draft()
     batch = batches.make_batch()
     ask(board, kind="recours")
-    batches.record_answer(batch=batch, refusals={}, signatory="ARS")
+    batches.record_answer(batch=batch, refusal_reasons={}, signatory="ARS")
     assert fresh(board).kind == "standard"
     assert board.changes.get(field="kind").state == "proposed"
 
@@ -112,7 +112,7 @@ def test_network_approves_only_reviewed_values():
     reviewed_ids = [board.changes.get().pk]
     ask(board, place="Tout autre chose")
     with pytest.raises(BusinessRuleError, match="relisez"):
-        changes.check_proposals(entry=board, read=reviewed_ids, refusals={})
+        changes.check_proposals(entry=board, read=reviewed_ids, refusal_reasons={})
 
 
 def test_partly_approved_batch_matches_on_page_export_and_pdf(site, client):
@@ -206,7 +206,10 @@ def test_concurrent_link_and_staff_answers_record_one_answer():
         making.draft()
         batch = batches.make_batch()
         answers = [
-            lambda who=who: batches.record_answer(batch=batch, refusals={}, signatory=who) for who in "AB"
+            lambda signatory=signatory: batches.record_answer(
+                batch=batch, refusal_reasons={}, signatory=signatory
+            )
+            for signatory in "AB"
         ]
         return run_race(*answers, before=[(batches, "_lock_entries")])
 
@@ -222,7 +225,7 @@ def test_link_replaced_during_submission_records_no_answer():
     stale_batch = fresh(batch)
     get_batch_link(batch)
     with pytest.raises(BusinessRuleError, match="remplacé"):
-        batches.record_answer(batch=stale_batch, refusals={}, signatory="ARS")
+        batches.record_answer(batch=stale_batch, refusal_reasons={}, signatory="ARS")
     assert AuditEntry.objects.filter(values__sent_to=["moi@exemple.invalid", "ars@exemple.invalid"]).exists()
 
 
@@ -230,5 +233,5 @@ def test_professional_withdrawal_keeps_batch_link_recipient():
     ask(board := making.board(), kind="recours")
     check(board)
     get_batch_link(batches.make_batch())
-    service_contacts.withdraw(service=making.in_town(keeper_email="ars@exemple.invalid"))
+    service_contacts.withdraw(service=making.in_town(contact_email="ars@exemple.invalid"))
     assert Message.objects.get(kind="care.batch").address == "ars@exemple.invalid"

@@ -11,7 +11,7 @@ from association.membership.models import Signature
 from cms.core.dated import today
 from cms.site.pages.models import NewsPage
 from knowledge.models import GuidelineVersion
-from observatory.models import FinanceLine, PracticeMeasure, SeenTotal
+from observatory.models import FinanceLine, FortnightTotal, PracticeMeasure
 from training.catalogue.models import Course
 from training.registration.models import Opinion
 
@@ -102,9 +102,9 @@ class Screens:
 
 def marks(s):
     ratings = [
-        opinion.useful
+        opinion.usefulness
         for opinion in Opinion.objects.filter(moment="hot", session__starts_at__year=s.year)
-        if opinion.useful
+        if opinion.usefulness
     ]
     return sum(ratings), len(ratings)
 
@@ -125,7 +125,7 @@ def finances(s, *kinds):
 def measures(s):
     return tuple(
         s.sum_measure(PracticeMeasure.objects.filter(audit__ended_on__year=s.year), name)
-        for name in ("met", "sample")
+        for name in ("compliant_count", "sample")
     )
 
 
@@ -212,4 +212,4 @@ OF_ALL_YEARS = {
 
 
 def of_all_fortnights(columns):
-    return tuple(SeenTotal.objects.delivered().aggregate(total=Sum(name))["total"] for name in columns)
+    return tuple(FortnightTotal.objects.delivered().aggregate(total=Sum(name))["total"] for name in columns)

@@ -155,7 +155,7 @@ class TestRealAndInvented(DemoTestCase):
     def test_the_observatory_shows_two_lockdowns_a_late_centre_and_one_alert(self):
         for day in (date(2020, 4, 20), date(2020, 11, 23)):
             series = Series(rules.get_fortnight(day))
-            assert series.verdicts(series.scopes[REGION])[0].level == "alert"
+            assert series.get_assessments(series.scopes[REGION])[0].level == "alert"
         bulletin = Bulletin.objects.first()
         assert bulletin.recent[0]["boards"] < bulletin.headline["boards"]
         # On some dates, the invented counts of a cancer site happen to raise an alert too.

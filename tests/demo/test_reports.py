@@ -4,9 +4,9 @@ from django.core.management import call_command
 
 from association.people.models import User
 from cms.core.dated import today
-from observatory.indicators.figures import Readings
+from observatory.indicators.figures import YearMeasurements
 from observatory.indicators.sources import SOURCES
-from observatory.models import Edition, Indicator, Report, Return
+from observatory.models import Edition, Indicator, Report, Submission
 from tests.demo.loaded import DemoTestCase
 from tests.demo.screen_figures import OF_ALL_YEARS, OF_THIS_YEAR, Screens, of_all_fortnights
 
@@ -15,7 +15,7 @@ class TestReports(DemoTestCase):
     def test_two_reports_are_approved_and_one_is_being_written(self):
         reports = Edition.objects.published().filter(kind="rapport").exclude(resolution=None)
         assert ([record.year for record in reports], Report.objects.first().year) == ([2025, 2024], 2026)
-        submissions = list(Return.objects.filter(collection__year=2026).select_related("collection"))
+        submissions = list(Submission.objects.filter(collection__year=2026).select_related("collection"))
         assert (
             len(submissions),
             sum(bool(record.submitted_on) for record in submissions),
@@ -29,7 +29,7 @@ class TestReports(DemoTestCase):
 
 def counted(code, year):
     """Return the one or two numbers that the report would print. A missing value counts as zero."""
-    value = Readings(year).of(Indicator.objects.get(code=code)).value
+    value = YearMeasurements(year).for_indicator(Indicator.objects.get(code=code)).value
     return tuple(number for number in value or () if number is not None)
 
 

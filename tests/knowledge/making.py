@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from association.people.services.declarations import declare_interests
 from cms.site.pages.models import Theme
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.services import publication, reviews
 from knowledge.models import GuidelineAuthor, GuidelineIndexPage, GuidelinePage
 from tests import factories
@@ -68,40 +68,40 @@ def draft(site, *, authors=None, title="Cancer du côlon", slug=None, **fields):
 
 
 def get_guideline_status(page):
-    return GuidelineStanding.objects.select_related("page", "current").get(page_id=page.pk)
+    return GuidelineLifecycle.objects.select_related("page", "current_version").get(page_id=page.pk)
 
 
-def reviewed(standing, on=None):
+def reviewed(lifecycle, on=None):
     """Answer and close both reviews on the given day."""
-    reviews.submit(standing=standing)
+    reviews.submit(lifecycle=lifecycle)
     for stage in ("internal", "external"):
-        review = reviews.request_review(standing=standing, stage=stage, person=factories.person(), on=on)
-        reviews.record_review_answer(standing=standing, review=review, answer="favourable", on=on)
-        reviews.close_review(standing=standing)
+        review = reviews.request_review(lifecycle=lifecycle, stage=stage, person=factories.person(), on=on)
+        reviews.record_review_answer(lifecycle=lifecycle, review=review, answer="favourable", on=on)
+        reviews.close_review(lifecycle=lifecycle)
     if on:
-        GuidelineStanding.objects.filter(pk=standing.pk).update(reviews_closed_on=on)
-    return get_guideline_status(standing.page)
+        GuidelineLifecycle.objects.filter(pk=lifecycle.pk).update(reviews_closed_on=on)
+    return get_guideline_status(lifecycle.page)
 
 
-def validated(standing, on=None, **fields):
-    publication.validate(standing=reviewed(standing, on), body="Conseil scientifique", on=on, **fields)
-    return get_guideline_status(standing.page)
+def validated(lifecycle, on=None, **fields):
+    publication.validate(lifecycle=reviewed(lifecycle, on), body="Conseil scientifique", on=on, **fields)
+    return get_guideline_status(lifecycle.page)
 
 
 def published(site, *, on=None, review_due=None, **fields):
     """Publish a guideline validated on the given day (default: today), and return its status record."""
     status = validated(draft(site, **fields), on, review_due=review_due)
-    publication.publish(standing=status)
+    publication.publish(lifecycle=status)
     return get_guideline_status(status.page)
 
 
-def next_version(standing):
+def next_version(lifecycle):
     """Open, review, validate and publish the next version of a guideline."""
-    publication.revise(standing=standing, trigger="evidence", reason="Nouvelle recommandation")
-    page = get_guideline_status(standing.page).page
+    publication.revise(lifecycle=lifecycle, trigger="evidence", reason="Nouvelle recommandation")
+    page = get_guideline_status(lifecycle.page).page
     page = page.get_latest_revision_as_object()
     page.introduction = "La version suivante."
     page.save_revision()
-    standing = validated(get_guideline_status(page))
-    publication.publish(standing=standing)
+    lifecycle = validated(get_guideline_status(page))
+    publication.publish(lifecycle=lifecycle)
     return get_guideline_status(page)

@@ -22,10 +22,14 @@ def drug(name="Démotinib", localisations=(), **fields):
     return new_drug
 
 
-def sheet(index, of, variant="patients", **fields):
+def sheet(index, drug_record, variant="patients", **fields):
     label = DrugSheetPage.Variant(variant).label
-    values = {"title": f"{of} : {label.lower()}", "slug": f"{of.pk}-{variant}", "sections": SECTIONS} | fields
-    return publish(index, DrugSheetPage(drug=of, variant=variant, **values))
+    values = {
+        "title": f"{drug_record} : {label.lower()}",
+        "slug": f"{drug_record.pk}-{variant}",
+        "sections": SECTIONS,
+    } | fields
+    return publish(index, DrugSheetPage(drug=drug_record, variant=variant, **values))
 
 
 def many_drugs(index, count):

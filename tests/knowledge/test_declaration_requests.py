@@ -20,7 +20,7 @@ pytestmark = pytest.mark.django_db
 ASK = "Demander les déclarations d’intérêts"
 
 
-def letters():
+def request_emails():
     return Message.objects.filter(kind="people.declaration_request")
 
 
@@ -34,7 +34,7 @@ def test_author_declares_interests_through_requested_link(site, officer, client)
     assert "Marty" in officer.get(request_url).text
     assert "Sansadresse n’a pas d’adresse" in officer.post(request_url, follow=True).text
     officer.post(request_url)
-    message = letters().get()  # At most one request is sent per day.
+    message = request_emails().get()  # At most one request is sent per day.
     assert message.address == "jeanne@exemple.invalid" and message.secret
 
     client.logout()
@@ -74,4 +74,4 @@ def test_declaration_list_sends_requests_to_people_without_one(staff_client):
     secretary.post(reverse("declaration_ask", args=[undeclared.pk]))
     rejection = secretary.post(reverse("declaration_ask", args=[up_to_date.pk]), follow=True).text
     assert "est à jour" in rejection
-    assert letters().get().address == undeclared.preferred_email
+    assert request_emails().get().address == undeclared.preferred_email

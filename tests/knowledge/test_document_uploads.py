@@ -71,9 +71,9 @@ def test_type_detection_does_not_decompress_the_file(method):
         tracemalloc.stop()
 
 
-def add(client, name, content, door="wagtaildocs:add", title="Guide"):
+def add(client, name, content, url_name="wagtaildocs:add", title="Guide"):
     data = {"title": title, "tags": "", "collection": Collection.get_first_root_node().pk}
-    return client.post(reverse(door), data | {"file": SimpleUploadedFile(name, content)})
+    return client.post(reverse(url_name), data | {"file": SimpleUploadedFile(name, content)})
 
 
 @pytest.mark.parametrize("what", DISGUISED)
@@ -153,18 +153,18 @@ def test_library_rejects_disguised_file(officer, media):
     assert not Document.objects.exists()
 
 
-@pytest.mark.parametrize("door", ["wagtaildocs:add", "resources:add"])
-def test_oversized_document_is_rejected_and_videos_have_higher_limit(officer, media, monkeypatch, door):
+@pytest.mark.parametrize("url_name", ["wagtaildocs:add", "resources:add"])
+def test_oversized_document_is_rejected_and_videos_have_higher_limit(officer, media, monkeypatch, url_name):
     monkeypatch.setattr(upload_validation, "MAX_DOCUMENT_BYTES", len(files.MP4) - 1)
-    extra_fields = NOTICE if door == "resources:add" else {}
+    extra_fields = NOTICE if url_name == "resources:add" else {}
     data = {"title": "Guide", "tags": "", "collection": Collection.get_first_root_node().pk} | extra_fields
     oversized = files.PDF + bytes(len(files.MP4))
-    response = officer.post(reverse(door), data | {"file": SimpleUploadedFile("guide.pdf", oversized)})
+    response = officer.post(reverse(url_name), data | {"file": SimpleUploadedFile("guide.pdf", oversized)})
     assert response.status_code == 200
     assert "Ce fichier dépasse" in response.text
     assert not Document.objects.exists()
     assert not list(media.iterdir())
-    response = officer.post(reverse(door), data | {"file": SimpleUploadedFile("film.mp4", files.MP4)})
+    response = officer.post(reverse(url_name), data | {"file": SimpleUploadedFile("film.mp4", files.MP4)})
     assert response.status_code == 302
     assert Document.objects.get().file_size == len(files.MP4)
 
@@ -177,9 +177,9 @@ def test_oversized_video_is_rejected(officer, media, settings):
     assert not Document.objects.exists()
 
 
-@pytest.mark.parametrize("door", ["wagtaildocs:add", "wagtaildocs:add_multiple", "resources:add"])
-def test_upload_form_states_its_limits(officer, db, door):
-    page = officer.get(reverse(door)).text
+@pytest.mark.parametrize("url_name", ["wagtaildocs:add", "wagtaildocs:add_multiple", "resources:add"])
+def test_upload_form_states_its_limits(officer, db, url_name):
+    page = officer.get(reverse(url_name)).text
     assert "20 Mo au plus" in page
     assert "un film MP4 ou WebM, 300 Mo, soit une vingtaine de minutes" in page
 

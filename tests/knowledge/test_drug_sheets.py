@@ -131,11 +131,11 @@ def test_only_one_drug_sheet_is_live_per_drug_and_audience(index):
     assert DrugSheetPage.objects.live().count() == 2
 
 
-def form_of(of, variant="patients", **changes):
+def get_form_data(drug_record, variant="patients", **changes):
     return nested_form_data(
         {
-            "title": "Une fiche", "slug": "une-fiche", "drug": str(of.pk), "variant": variant, "summary": "",
-            "pdf": "", "version": "", "validated_on": "", "validator": "", "issued_on": "",
+            "title": "Une fiche", "slug": "une-fiche", "drug": str(drug_record.pk), "variant": variant,
+            "summary": "", "pdf": "", "version": "", "validated_on": "", "validator": "", "issued_on": "",
             "sections": streamfield([]), "contacts": streamfield([]),
             "guidelines": streamfield([]),
             "audience": "patients", "owner": "", "review_due": "", "seo_title": "", "search_description": "",
@@ -145,11 +145,13 @@ def form_of(of, variant="patients", **changes):
     )  # fmt: skip
 
 
-def scheduled(index, of, slug, minutes, **fields):
+def scheduled(index, drug_record, slug, minutes, **fields):
     """Create a draft drug sheet whose scheduled publication was due `minutes` minutes ago."""
     due = timezone.now() - timedelta(minutes=minutes)
     page = index.add_child(
-        instance=DrugSheetPage(title=slug, slug=slug, drug=of, variant="patients", live=False, **fields)
+        instance=DrugSheetPage(
+            title=slug, slug=slug, drug=drug_record, variant="patients", live=False, **fields
+        )
     )
     page.go_live_at = due
     Revision.objects.filter(pk=page.save_revision().pk).update(approved_go_live_at=due)
@@ -164,7 +166,7 @@ def test_conflicting_scheduled_drug_sheet_is_skipped_and_owner_notified(index, s
     call_command("publish_scheduled", verbosity=0)
     live = DrugSheetPage.objects.filter(live=True)
     assert {page.slug for page in live} == {first.slug, other.slug}
-    message = Message.objects.get(kind="knowledge.sheet_not_published")
+    message = Message.objects.get(kind="knowledge.drug_sheet_not_published")
     assert message.address == owner.email
     assert second.title in message.subject
     call_command("publish_scheduled", verbosity=0)
@@ -192,18 +194,18 @@ def complete(today, phone="0561000000"):
 def test_publishing_requires_contact_validator_and_validation_date(index, editor):
     sheet_drug, today = drug(), timezone.localdate()
     url = reverse("wagtailadmin_pages:add", args=["knowledge", "drugsheetpage", index.pk])
-    response = editor.post(url, form_of(sheet_drug))
+    response = editor.post(url, get_form_data(sheet_drug))
     assert response.context["form"].errors.keys() == {
         "sections", "contacts", "validator", "validated_on", "review_due"
     }  # fmt: skip
     assert "Dites quel groupe ou quelle instance l’a validée" in response.text
     already_due = complete(today) | {"review_due": str(today)}
     for invalid_fields in (complete(today, phone=""), already_due, complete(today + timedelta(days=1))):
-        assert editor.post(url, form_of(sheet_drug, **invalid_fields)).context["form"].errors.keys() & {
+        assert editor.post(url, get_form_data(sheet_drug, **invalid_fields)).context["form"].errors.keys() & {
             "contacts", "review_due", "validated_on"
         }  # fmt: skip
     # An incomplete draft is saved, lists what is missing, and cannot be published any other way.
-    draft = {key: value for key, value in form_of(sheet_drug).items() if key != "action-publish"}
+    draft = {key: value for key, value in get_form_data(sheet_drug).items() if key != "action-publish"}
     editor.post(url, draft)
     page = DrugSheetPage.objects.get()
     edit = editor.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
@@ -216,9 +218,9 @@ def test_publishing_requires_contact_validator_and_validation_date(index, editor
 def test_form_publishes_first_drug_sheet_and_rejects_duplicate(index, editor):
     sheet_drug = drug()
     url = reverse("wagtailadmin_pages:add", args=["knowledge", "drugsheetpage", index.pk])
-    editor.post(url, form_of(sheet_drug, **complete(timezone.localdate())))
+    editor.post(url, get_form_data(sheet_drug, **complete(timezone.localdate())))
     assert DrugSheetPage.objects.live().get().drug == sheet_drug
-    response = editor.post(url, form_of(sheet_drug, slug="encore"))
+    response = editor.post(url, get_form_data(sheet_drug, slug="encore"))
     assert "déjà publiée pour ce public" in response.text
     assert DrugSheetPage.objects.count() == 1
 
@@ -264,9 +266,11 @@ def test_staff_manage_drugs_and_count_drug_sheets_by_year(index, officer):
     sheet(index, drug("Autremab"), issued_on="2015-06-01")
     assert "Démotinib" in officer.get(reverse("drugs:index"), {"q": "demo"}).text
     assert "Fiche professionnels" in officer.get(reverse("drugs:inspect", args=[sheet_drug.pk])).text
-    report = officer.get(reverse("knowledge_sheets_by_year"))
+    report = officer.get(reverse("knowledge_drug_sheets_by_year"))
     assert "3 fiches en ligne" in report.text
-    table = b"".join(officer.get(reverse("knowledge_sheets_by_year"), {"export": "csv"})).decode("utf-8-sig")
+    table = b"".join(officer.get(reverse("knowledge_drug_sheets_by_year"), {"export": "csv"})).decode(
+        "utf-8-sig"
+    )
     assert "2015;1;1;2;2;1;3" in table
     assert "2014;1;0;1;1;0;1" in table
 

@@ -25,7 +25,7 @@ TABLE = (
 def test_both_pdfs_contain_published_text_not_draft(site, client):
     body = [("paragraph", "<h3>Bilan</h3><ol><li>Scanner<ul><li>injecté</li></ul></li></ol>"), CALLOUT, TABLE]
     status = making.published(site, body=body)
-    publication.revise(standing=status, trigger="due", reason="Échéance")
+    publication.revise(lifecycle=status, trigger="due", reason="Échéance")
     status.page.introduction = "Brouillon secret"
     status.page.save_revision()
     full_pdf, summary_pdf = (
@@ -70,7 +70,7 @@ def test_long_summary_shrinks_then_overflows_without_loss(site, client):
 
 def test_pdf_flags_withdrawal_and_empty_summary_is_not_offered(site, client):
     status = making.published(site, situations=[], patient_summary="")
-    publication.withdraw(standing=status, reason="Remplacé")
+    publication.withdraw(lifecycle=status, reason="Remplacé")
     assert "ne doit plus être suivi" in read(client.get(f"{status.page.url}a-imprimer/").content).words
     assert "en-une-page" not in client.get(status.page.url).text
     assert client.get(f"{status.page.url}en-une-page/").status_code == 404
@@ -92,8 +92,8 @@ def test_dispatch_reaches_general_practitioners_and_partners_once(site, editor):
     record_preference(who=doctors[3], letter=None, wants=False, source="link")
     partner = factories.OrganisationFactory(email="ligue@partenaire.invalid")
     Partnership.objects.create(organisation=partner, kind="association", start_on=factories.today())
-    for circles in (["membres"], ["ville", "partenaires"], ["ville"]):
-        editor.post(f"/admin/referentiels/diffuser/{status.pk}/", {"circles": circles})
+    for audiences in (["membres"], ["ville", "partenaires"], ["ville"]):
+        editor.post(f"/admin/referentiels/diffuser/{status.pk}/", {"audiences": audiences})
     messages = Message.objects.filter(kind="knowledge.dispatch").order_by("pk")
     assert [(message.address.split("@")[0], "en-une-page" in message.text) for message in messages] == [
         ("membre", False), ("autre", True), ("ligue", False),

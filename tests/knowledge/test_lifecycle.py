@@ -14,26 +14,26 @@ from tests import factories
 from tests.knowledge import making
 
 
-def live(standing):
-    return GuidelinePage.objects.get(pk=standing.page_id).live
+def live(lifecycle):
+    return GuidelinePage.objects.get(pk=lifecycle.page_id).live
 
 
 def test_guideline_goes_from_draft_to_published(site, client):
     status = making.draft(site)
     assert status.state == "drafting"
     assert client.get(status.page.url).status_code == 404
-    reviews.submit(standing=status)
+    reviews.submit(lifecycle=status)
     assert making.get_guideline_status(status.page).state == "internal_review"
     for stage, expected_state in (("internal", "external_review"), ("external", "external_review")):
         reviewer = factories.person(last_name=f"Relecteur {stage}")
-        review = reviews.request_review(standing=status, stage=stage, person=reviewer)
-        reviews.record_review_answer(standing=status, review=review, answer="remarks", comment="Relire p. 3")
-        reviews.close_review(standing=status)
+        review = reviews.request_review(lifecycle=status, stage=stage, person=reviewer)
+        reviews.record_review_answer(lifecycle=status, review=review, answer="remarks", comment="Relire p. 3")
+        reviews.close_review(lifecycle=status)
         assert making.get_guideline_status(status.page).state == expected_state
     assert not live(status)
-    publication.validate(standing=status, body="Conseil scientifique")
+    publication.validate(lifecycle=status, body="Conseil scientifique")
     assert not live(status)
-    version = publication.publish(standing=status)
+    version = publication.publish(lifecycle=status)
     assert version.number == 1
     page = client.get(status.page.url).text
     assert "Conseil scientifique" in page
@@ -45,10 +45,10 @@ def test_guideline_goes_from_draft_to_published(site, client):
 
 def test_closing_review_requires_an_answer(site):
     status = making.draft(site)
-    reviews.submit(standing=status)
-    reviews.request_review(standing=status, stage="internal", person=factories.person())
+    reviews.submit(lifecycle=status)
+    reviews.request_review(lifecycle=status, stage="internal", person=factories.person())
     with pytest.raises(BusinessRuleError, match="Aucun relecteur n’a répondu"):
-        reviews.close_review(standing=status)
+        reviews.close_review(lifecycle=status)
 
 
 def test_revision_saved_after_review_cannot_be_validated(site):
@@ -58,36 +58,36 @@ def test_revision_saved_after_review_cannot_be_validated(site):
     stale_page.introduction = "Texte que personne n’a relu"
     stale_page.save_revision()
     with pytest.raises(BusinessRuleError, match="a changé depuis qu’il a été soumis"):
-        publication.validate(standing=status, body="Conseil scientifique")
-    reviews.send_back(standing=status, reason="Texte changé")
-    publication.publish(standing=making.validated(making.get_guideline_status(status.page)))
+        publication.validate(lifecycle=status, body="Conseil scientifique")
+    reviews.send_back(lifecycle=status, reason="Texte changé")
+    publication.publish(lifecycle=making.validated(making.get_guideline_status(status.page)))
 
 
 def test_review_cannot_close_on_revision_not_sent_to_reviewers(site):
     status = making.draft(site)
     stale_page = status.page.get_latest_revision_as_object()
-    reviews.submit(standing=status)
-    review = reviews.request_review(standing=status, stage="internal", person=factories.person())
-    reviews.record_review_answer(standing=status, review=review, answer="favourable")
+    reviews.submit(lifecycle=status)
+    review = reviews.request_review(lifecycle=status, stage="internal", person=factories.person())
+    reviews.record_review_answer(lifecycle=status, review=review, answer="favourable")
     stale_page.save_revision()
     with pytest.raises(BusinessRuleError, match="a changé depuis qu’il a été soumis"):
-        reviews.close_review(standing=status)
+        reviews.close_review(lifecycle=status)
 
 
 def test_author_cannot_be_external_reviewer(site):
     person = making.author()
     status = making.draft(site, authors=[person])
     with pytest.raises(BusinessRuleError, match="est auteur"):
-        reviews.request_review(standing=status, stage="external", person=person)
+        reviews.request_review(lifecycle=status, stage="external", person=person)
 
 
 def test_validation_is_refused_in_draft_and_during_internal_review(site):
     status = making.draft(site)
     with pytest.raises(BusinessRuleError):
-        publication.validate(standing=status, body="CS")
-    reviews.submit(standing=status)
+        publication.validate(lifecycle=status, body="CS")
+    reviews.submit(lifecycle=status)
     with pytest.raises(BusinessRuleError):
-        publication.validate(standing=status, body="CS")
+        publication.validate(lifecycle=status, body="CS")
 
 
 @pytest.mark.parametrize("ago", [None, 366])
@@ -95,9 +95,9 @@ def test_validation_is_refused_while_an_author_has_no_current_declaration(site, 
     person = making.author(declared=ago is not None, ago=ago or 0, first_name="Lise", last_name="Oubli")
     status = making.reviewed(making.draft(site, authors=[making.author(), person]))
     with pytest.raises(BusinessRuleError, match="Lise Oubli n’a pas de déclaration d’intérêts à jour"):
-        publication.validate(standing=status, body="Conseil scientifique")
+        publication.validate(lifecycle=status, body="Conseil scientifique")
     making.declare_interests(person=person, nothing_to_declare=True, source="paper")
-    publication.validate(standing=status, body="Conseil scientifique")
+    publication.validate(lifecycle=status, body="Conseil scientifique")
 
 
 def test_publication_is_refused_when_a_declaration_expired_since_the_validation(site):
@@ -105,7 +105,7 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
     yesterday = factories.today() - timedelta(days=1)
     InterestDeclaration.objects.update(declared_on=yesterday - timedelta(days=1), valid_until=yesterday)
     with pytest.raises(BusinessRuleError, match="déclaration d’intérêts"):
-        publication.publish(standing=status)
+        publication.publish(lifecycle=status)
     assert not live(status)
 
 
@@ -130,7 +130,7 @@ def test_publication_is_refused_when_a_declaration_expired_since_the_validation(
 def test_validation_error_lists_missing_content(site, fields, words):
     status = making.reviewed(making.draft(site, **fields))
     with pytest.raises(BusinessRuleError, match=words):
-        publication.validate(standing=status, body="Conseil scientifique")
+        publication.validate(lifecycle=status, body="Conseil scientifique")
 
 
 def test_review_due_date_must_be_within_twenty_four_months(site):
@@ -138,29 +138,29 @@ def test_review_due_date_must_be_within_twenty_four_months(site):
     today = factories.today()
     for due in (today, today + timedelta(days=735)):
         with pytest.raises(BusinessRuleError, match="au plus tard"):
-            publication.validate(standing=status, body="CS", review_due=due)
+            publication.validate(lifecycle=status, body="CS", review_due=due)
     with pytest.raises(BusinessRuleError, match="futur"):
-        publication.validate(standing=status, body="CS", on=today + timedelta(days=1))
-    publication.validate(standing=status, body="CS", review_due=today + timedelta(days=100))
-    publication.publish(standing=status)
+        publication.validate(lifecycle=status, body="CS", on=today + timedelta(days=1))
+    publication.validate(lifecycle=status, body="CS", review_due=today + timedelta(days=100))
+    publication.publish(lifecycle=status)
     assert GuidelinePage.objects.get(pk=status.page_id).review_due == today + timedelta(days=100)
 
 
 def test_sending_back_to_authors_requires_reason_and_clears_validation(site):
     status = making.validated(making.draft(site))
     with pytest.raises(BusinessRuleError, match="reprendre"):
-        reviews.send_back(standing=status, reason=" ")
-    reviews.send_back(standing=status, reason="Une source est fausse")
+        reviews.send_back(lifecycle=status, reason=" ")
+    reviews.send_back(lifecycle=status, reason="Une source est fausse")
     status = making.get_guideline_status(status.page)
     assert (status.state, status.validated_on, status.reviews_closed_on) == ("drafting", None, None)
     assert not WorkflowState.objects.active().exists()
-    reviews.submit(standing=status)
+    reviews.submit(lifecycle=status)
 
 
 def test_published_version_stays_live_during_revision(site, client):
     status = making.published(site)
     publication.revise(
-        standing=status, trigger="context", reason="Nouvel appareil", transmitted_to="INCa",
+        lifecycle=status, trigger="context", reason="Nouvel appareil", transmitted_to="INCa",
         transmitted_on=factories.today(),
     )  # fmt: skip
     draft = GuidelinePage.objects.get(pk=status.page_id).get_latest_revision_as_object()
@@ -171,7 +171,7 @@ def test_published_version_stays_live_during_revision(site, client):
     assert "Brouillon de la suite." not in page
     status = making.validated(making.get_guideline_status(status.page))
     assert "Brouillon de la suite." not in client.get(status.page.url).text
-    version = publication.publish(standing=status)
+    version = publication.publish(lifecycle=status)
     assert version.number == 2
     page = client.get(status.page.url).text
     assert "Brouillon de la suite." in page
@@ -193,23 +193,23 @@ def test_earlier_version_is_served_at_its_url_with_a_notice(site, client):
 
 def test_withdrawn_guideline_is_flagged_and_unlisted(site, client):
     status = making.published(site)
-    publication.withdraw(standing=status, reason="Contredit par une étude.")
+    publication.withdraw(lifecycle=status, reason="Contredit par une étude.")
     page = client.get(status.page.url).text
     assert "ne l’utilisez plus" in page
     assert "Contredit par une étude." in page
     index = making.index(site).url
     assert status.page.title not in client.get(index).text
     assert status.page.title in client.get(f"{index}?etat=retire").text
-    publication.revise(standing=status, trigger="other", reason="Le reprendre")
+    publication.revise(lifecycle=status, trigger="other", reason="Le reprendre")
     assert "ne l’utilisez plus" in client.get(status.page.url).text
-    publication.publish(standing=making.validated(making.get_guideline_status(status.page)))
+    publication.publish(lifecycle=making.validated(making.get_guideline_status(status.page)))
     assert "ne l’utilisez plus" not in client.get(status.page.url).text
 
 
 def test_repeated_transition_is_rejected(site):
     status = making.published(site)
     with pytest.raises(BusinessRuleError):
-        publication.publish(standing=status)
-    publication.withdraw(standing=status, reason="Faux")
+        publication.publish(lifecycle=status)
+    publication.withdraw(lifecycle=status, reason="Faux")
     with pytest.raises(BusinessRuleError):
-        publication.withdraw(standing=status, reason="Faux")
+        publication.withdraw(lifecycle=status, reason="Faux")

@@ -22,14 +22,14 @@ from knowledge.guidelines.rules import (
 )
 
 DAYS = st.dates(date(1990, 1, 1), date(2090, 12, 31))
-ACTS = st.lists(st.sampled_from(GuidelineAction), max_size=40)
+ACTIONS = st.lists(st.sampled_from(GuidelineAction), max_size=40)
 
 
-@given(ACTS)
-def test_publication_requires_two_reviews_and_validation(acts):
+@given(ACTIONS)
+def test_publication_requires_two_reviews_and_validation(actions):
     """In any sequence of actions, each publication follows its own reviews and its own validation."""
     state, published, applied = State.DRAFTING, False, []
-    for action in acts:
+    for action in actions:
         new_state = next_state(state, action, published=published)
         assert (new_state is not None) == is_transition_allowed(state, action, published=published)
         if new_state is None:
@@ -54,10 +54,10 @@ def test_publication_requires_two_reviews_and_validation(acts):
         state = new_state
 
 
-@given(ACTS)
-def test_published_guideline_never_returns_to_first_draft(acts):
+@given(ACTIONS)
+def test_published_guideline_never_returns_to_first_draft(actions):
     state, published = State.DRAFTING, False
-    for action in acts:
+    for action in actions:
         new_state = next_state(state, action, published=published)
         if new_state is None:
             continue
@@ -143,7 +143,7 @@ CONTENTS = st.builds(
 
 @given(CONTENTS)
 def test_each_missing_item_is_reported_once_per_occurrence(content):
-    unmet = [item.lack for item in get_unmet_requirements(content)]
+    unmet = [item.requirement for item in get_unmet_requirements(content)]
     valid_count = sum(status in ("valid", "expiring") for _, status in content.declarations)
     assert unmet.count(Requirement.DECLARATION) == len(content.declarations) - valid_count
     assert unmet.count(Requirement.TREE_TEXT) == sum(not text.strip() for _, text in content.trees)

@@ -9,8 +9,8 @@ from tests.association.merging.snapshots import difference, snapshot
 from tests.knowledge import making
 
 
-def absorb(kept, absorbed):
-    return merge(model=type(kept), kept_id=kept.pk, absorbed_id=absorbed.pk, user=None)
+def absorb(survivor, absorbed):
+    return merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
 
 
 def test_merge_updates_author_in_page_drafts_and_versions(site, client):

@@ -16,7 +16,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.site.editorial.links import external_links
 from cms.site.pages.models import NewsPage
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import GuidelinePage, OtherNetwork, SharedItem
 from knowledge.other_networks import feeds
 from knowledge.other_networks.html_cleaning import sanitize_imported_html
@@ -47,12 +47,12 @@ def other_sites(monkeypatch, settings):
     settings.CHECK_EXTERNAL_LINKS = True
     sites = {}
 
-    def content_of(url, most):
+    def fetch_content(url, max_bytes):
         if url not in sites:
             raise external_links.UnreachableURLError("La page n’existe plus (réponse 404).")
         return url, sites[url]
 
-    monkeypatch.setattr(external_links, "fetch_content", content_of)
+    monkeypatch.setattr(external_links, "fetch_content", fetch_content)
     return sites
 
 
@@ -61,13 +61,13 @@ def other_maillage(monkeypatch, settings):
     """Serve the test site as if it belonged to another network."""
     settings.CHECK_EXTERNAL_LINKS = True
 
-    def content_of(url, most):
+    def fetch_content(url, max_bytes):
         parts = urlsplit(url)
         response = Client().get(f"{parts.path}?{parts.query}")
         assert response.status_code == 200, response.content
         return url, response.getvalue()
 
-    monkeypatch.setattr(external_links, "fetch_content", content_of)
+    monkeypatch.setattr(external_links, "fetch_content", fetch_content)
 
 
 def follow(url="https://voisins.invalid/"):
@@ -165,7 +165,7 @@ def test_site_is_fetched_through_its_advertised_feed(db, other_sites):
     other_sites["https://voisins.invalid/flux"] = RSS.encode("iso-8859-1")
     assert (fetch_due_networks(), fetch_due_networks()) == (1, 0)
     item = network.items.get()
-    assert (item.title, item.credit, item.seen) == ("Journée d’étude", "Source : Réseau voisin", False)
+    assert (item.title, item.credit, item.is_seen) == ("Journée d’étude", "Source : Réseau voisin", False)
 
 
 def test_unreadable_site_reports_the_reason(db, other_sites, settings):
@@ -175,7 +175,7 @@ def test_unreadable_site_reports_the_reason(db, other_sites, settings):
     assert fetch_due_networks() == 0
     settings.CHECK_EXTERNAL_LINKS = True
     assert fetch_due_networks() == 2
-    problems = dict(OtherNetwork.objects.values_list("pk", "problem"))
+    problems = dict(OtherNetwork.objects.values_list("pk", "last_error"))
     assert "n’existe plus" in problems[missing.pk] and "RSS" in problems[without_feed.pk]
 
 
@@ -203,11 +203,11 @@ def test_content_of_another_maillage_site_is_imported_with_attribution(site, oth
     with pytest.raises(BusinessRuleError):
         import_as_draft(item=item, user=staff(Role.EDITOR_IN_CHIEF))
 
-    GuidelineStanding.objects.filter(pk=status.pk).update(state="withdrawn", withdrawn_on="2026-01-05")
+    GuidelineLifecycle.objects.filter(pk=status.pk).update(state="withdrawn", withdrawn_on="2026-01-05")
     OtherNetwork.objects.update(due_at="2026-01-05T00:00Z")
     fetch_due_networks()
     item.refresh_from_db()
-    assert not item.seen
+    assert not item.is_seen
     assert "a retiré ce référentiel" in editor.get("/admin/").content.decode()
 
 
@@ -221,7 +221,7 @@ def test_unlicensed_content_imports_only_summary_and_link(site, officer):
     assert page.summary == "Le résumé" and not page.live
     assert "Tout" not in str(page.body) and 'href="https://voisins.invalid/a">A &lt; B</a>' in str(page.body)
     officer.post(reverse("shareditem:seen"))
-    assert not SharedItem.objects.filter(seen=False).exists()
+    assert not SharedItem.objects.filter(is_seen=False).exists()
 
 
 def test_adding_network_needs_only_name_and_domain(officer):

@@ -24,8 +24,8 @@ def draft(site):
     return making.draft(site)
 
 
-def is_live(standing):
-    return Page.objects.get(pk=standing.page_id).live
+def is_live(lifecycle):
+    return Page.objects.get(pk=lifecycle.page_id).live
 
 
 def form(**values):
@@ -122,7 +122,7 @@ def test_copy_and_alias_of_published_guideline_are_not_live(site):
 def test_text_is_locked_during_review(draft, client, staff):
     user = staff(Role.EDITOR_IN_CHIEF)
     draft.page.save_revision(user=user)
-    reviews.submit(standing=draft, user=user)
+    reviews.submit(lifecycle=draft, user=user)
     client.force_login(user)
     url = reverse("wagtailadmin_pages:edit", args=[draft.page_id])
     before = Page.objects.get(pk=draft.page_id).latest_revision_id
@@ -181,18 +181,18 @@ def test_old_revision_cannot_be_republished(site):
     assert page.introduction == "La version suivante."
 
 
-@pytest.mark.parametrize("act", ["approve", "reject"])
-def test_wagtail_workflow_view_also_updates_state(draft, client, staff, act):
+@pytest.mark.parametrize("action", ["approve", "reject"])
+def test_wagtail_workflow_view_also_updates_state(draft, client, staff, action):
     """The editor in chief approves or rejects from Wagtail's list of pages awaiting review."""
     client.force_login(staff(Role.EDITOR_IN_CHIEF))
-    reviews.submit(standing=draft)
+    reviews.submit(lifecycle=draft)
     task = WorkflowState.objects.get().current_task_state
-    url = reverse("wagtailadmin_pages:workflow_action", args=[draft.page_id, act, task.pk])
-    if act == "approve":
+    url = reverse("wagtailadmin_pages:workflow_action", args=[draft.page_id, action, task.pk])
+    if action == "approve":
         client.post(url)
         assert making.get_guideline_status(draft.page).state == "internal_review"
-        review = reviews.request_review(standing=draft, stage="internal", person=factories.person())
-        reviews.record_review_answer(standing=draft, review=review, answer="favourable")
+        review = reviews.request_review(lifecycle=draft, stage="internal", person=factories.person())
+        reviews.record_review_answer(lifecycle=draft, review=review, answer="favourable")
     client.post(url, {"comment": "Vu"})
-    expected = {"approve": "external_review", "reject": "drafting"}[act]
+    expected = {"approve": "external_review", "reject": "drafting"}[action]
     assert making.get_guideline_status(draft.page).state == expected

@@ -76,7 +76,7 @@ def test_page_shows_guideline_metadata(site, client):
         GuidelineAuthor(person=making.author(last_name="Patient"), role="patient", practice="none")
     )
     page.save_revision()
-    making.publication.publish(standing=making.validated(status))
+    making.publication.publish(lifecycle=making.validated(status))
     page = client.get(status.page.url).text
     for expected in (
         "Recommandation adaptée à la région", 'href="https://exemple.invalid/texte"', "Anne Martin",
@@ -144,8 +144,8 @@ def test_reader_feedback_notifies_owner(site, client, staff):
     url = reverse("guideline_feedback", args=[status.page_id])
     assert "Votre avis sur ce référentiel" in client.get(url).text
     data = {
-        "reader": "professional",
-        "useful": "partly",
+        "reader_type": "professional",
+        "usefulness": "partly",
         "message": "Le schéma manque.",
         "name": "",
         "email": "",
@@ -160,9 +160,19 @@ def test_reader_feedback_notifies_owner(site, client, staff):
 def test_spam_and_invalid_feedback_is_not_stored(site, client):
     status = making.published(site)
     url = reverse("guideline_feedback", args=[status.page_id])
-    data = {"reader": "other", "useful": "no", "message": "Achetez", "site_web": "http://spam.invalid"}
+    data = {
+        "reader_type": "other",
+        "usefulness": "no",
+        "message": "Achetez",
+        "site_web": "http://spam.invalid",
+    }
     assert client.post(url, data).status_code == 302
-    for invalid in ({"message": " \u200b "}, {"message": "x" * 4000}, {"reader": "zzz"}, {"email": "non"}):
+    for invalid in (
+        {"message": " \u200b "},
+        {"message": "x" * 4000},
+        {"reader_type": "zzz"},
+        {"email": "non"},
+    ):
         response = client.post(url, data | {"site_web": "", "message": "Bien"} | invalid)
         assert response.status_code == 200, invalid
     assert not GuidelineFeedback.objects.exists()
@@ -172,7 +182,7 @@ def test_feedback_is_rate_limited(site, client, set_rate_limit):
     set_rate_limit("public_form", "10/d/key")
     status = making.published(site)
     url = reverse("guideline_feedback", args=[status.page_id])
-    data = {"reader": "other", "useful": "no", "message": "Bien"}
+    data = {"reader_type": "other", "usefulness": "no", "message": "Bien"}
     status_codes = [client.post(url, data).status_code for _ in range(11)]
     assert status_codes == [302] * 10 + [429]
 
@@ -180,6 +190,6 @@ def test_feedback_is_rate_limited(site, client, set_rate_limit):
 def test_feedback_on_guideline_without_owner_is_emailed_to_network(site, client):
     NetworkSettings.objects.update(email="contact@exemple.invalid")
     status = making.published(site)
-    data = {"reader": "other", "useful": "no", "message": "Bien"}
+    data = {"reader_type": "other", "usefulness": "no", "message": "Bien"}
     client.post(reverse("guideline_feedback", args=[status.page_id]), data)
     assert Message.objects.filter(kind="knowledge.feedback", address="contact@exemple.invalid").exists()

@@ -25,8 +25,8 @@ POSTS = st.builds(
 AUTHORS = st.lists(
     st.builds(
         Author,
-        said=st.sampled_from(["", "hospital", "private", "none"]),
-        posts=st.lists(POSTS, max_size=3).map(tuple),
+        entered_practice=st.sampled_from(["", "hospital", "private", "none"]),
+        workplaces=st.lists(POSTS, max_size=3).map(tuple),
     ),
     max_size=5,
 )
@@ -61,12 +61,12 @@ def written_by(site, *practices):
     return making.get_guideline_status(page), people
 
 
-def sheet(editor, standing):
-    return editor.get(reverse("guideline:inspect", args=[standing.pk])).text
+def detail_page(editor, lifecycle):
+    return editor.get(reverse("guideline:inspect", args=[lifecycle.pk])).text
 
 
 @pytest.mark.parametrize(
-    ("written", "said"),
+    ("written", "entered_practice"),
     [
         (["hospital"] * 7, {NO_PRIVATE}),
         (["private"], {NO_HOSPITAL}),
@@ -75,17 +75,17 @@ def sheet(editor, standing):
         ([], set()),
     ],
 )
-def test_detail_page_lists_unrepresented_practices(site, editor, written, said):
+def test_detail_page_lists_unrepresented_practices(site, editor, written, entered_practice):
     status, _ = written_by(site, *written)
-    page = sheet(editor, status)
-    assert {warning for warning in (NO_PRIVATE, NO_HOSPITAL) if warning in page} == said
+    page = detail_page(editor, status)
+    assert {warning for warning in (NO_PRIVATE, NO_HOSPITAL) if warning in page} == entered_practice
 
 
 def test_workplace_takes_precedence_over_stated_practice(site, editor):
     status, (public_author, private_author) = written_by(site, "hospital", "hospital")
     factories.affiliation(public_author, factories.OrganisationFactory(sector="public"))
     factories.affiliation(private_author, factories.OrganisationFactory(sector="private"))
-    page = sheet(editor, status)
+    page = detail_page(editor, status)
     assert NO_PRIVATE not in page
     assert NO_HOSPITAL not in page
 
@@ -94,7 +94,7 @@ def test_hospital_author_also_self_employed_represents_private_practice(site, ed
     status, (author,) = written_by(site, "hospital")
     factories.affiliation(author, factories.OrganisationFactory(sector="public"), practice_mode="S")
     factories.affiliation(author, practice_mode="L", function="Consultation")
-    assert NO_PRIVATE not in sheet(editor, status)
+    assert NO_PRIVATE not in detail_page(editor, status)
 
 
 def test_ended_post_and_patient_association_represent_no_practice(site, editor):
@@ -103,13 +103,13 @@ def test_ended_post_and_patient_association_represent_no_practice(site, editor):
     patients = OrganisationType.objects.get(code="association-patients")
     factories.affiliation(author, clinic, end_on=date(2023, 1, 1))
     factories.affiliation(author, factories.OrganisationFactory(sector="private", type=patients))
-    assert NO_PRIVATE in sheet(editor, status)
+    assert NO_PRIVATE in detail_page(editor, status)
 
 
 def test_author_at_site_of_clinic_represents_private_practice(site, editor):
     status, (author,) = written_by(site, "hospital")
     clinic = factories.OrganisationFactory(type=OrganisationType.objects.get(code="clinique"))
     factories.affiliation(author, factories.OrganisationFactory(kind="site", parent=clinic))
-    page = sheet(editor, status)
+    page = detail_page(editor, status)
     assert NO_PRIVATE not in page
     assert NO_HOSPITAL in page

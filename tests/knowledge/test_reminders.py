@@ -18,16 +18,16 @@ from tests.public_site import add_member
 
 
 @pytest.fixture
-def standing(site, staff):
+def lifecycle(site, staff):
     """Publish a guideline of a working group. Its owner and the group lead have an e-mail address."""
     group = factories.working_group(name="Digestif d’essai")
     lead = factories.person(first_name="Lou", last_name="Cheffe", email="lead@exemple.invalid")
     factories.group_role(group, lead, "lead")
     factories.group_role(group, factories.person(email="membre@exemple.invalid"), "member")
-    standing = making.published(site, group=group)
+    lifecycle = making.published(site, group=group)
     owner = staff(Role.EDITOR_IN_CHIEF, email="responsable@exemple.invalid")
-    GuidelinePage.objects.filter(pk=standing.page_id).update(owner=owner)
-    return standing
+    GuidelinePage.objects.filter(pk=lifecycle.page_id).update(owner=owner)
+    return lifecycle
 
 
 def written():
@@ -38,8 +38,8 @@ def written():
 BOTH = ["lead@exemple.invalid", "responsable@exemple.invalid"]
 
 
-def test_each_reminder_is_sent_once_to_owner_and_lead(standing):
-    due = standing.current.review_due
+def test_each_reminder_is_sent_once_to_owner_and_lead(lifecycle):
+    due = lifecycle.current_version.review_due
     assert due == get_latest_review_date(factories.today())
     assert reminders.send_revision_reminders(due - relativedelta(months=6) - timedelta(days=1)) == 0
     for number, months in enumerate((6, 3, 1), start=1):
@@ -51,8 +51,8 @@ def test_each_reminder_is_sent_once_to_owner_and_lead(standing):
     assert list(GuidelineReminder.objects.order_by("months").values_list("months", flat=True)) == [1, 3, 6]
 
 
-def test_missed_reminders_are_caught_up_with_one_email(standing):
-    due = standing.current.review_due
+def test_missed_reminders_are_caught_up_with_one_email(lifecycle):
+    due = lifecycle.current_version.review_due
     assert reminders.send_revision_reminders(due - relativedelta(months=3) + timedelta(days=11)) == 1
     assert written() == BOTH
     assert reminders.send_revision_reminders(due + timedelta(days=2)) == 1
@@ -60,8 +60,8 @@ def test_missed_reminders_are_caught_up_with_one_email(standing):
     assert "devait être révisé" in text
 
 
-def test_reminders_are_atomic_when_worker_crashes(standing, monkeypatch):
-    day = standing.current.review_due - relativedelta(months=6)
+def test_reminders_are_atomic_when_worker_crashes(lifecycle, monkeypatch):
+    day = lifecycle.current_version.review_due - relativedelta(months=6)
     original, calls = reminders.queue_email, []
 
     def dies(**message):
@@ -79,35 +79,37 @@ def test_reminders_are_atomic_when_worker_crashes(standing, monkeypatch):
     assert written() == BOTH
 
 
-def test_no_reminder_for_guideline_under_revision(standing):
-    day = standing.current.review_due - relativedelta(months=6)
-    publication.revise(standing=standing, trigger="due", reason="Échéance")
+def test_no_reminder_for_guideline_under_revision(lifecycle):
+    day = lifecycle.current_version.review_due - relativedelta(months=6)
+    publication.revise(lifecycle=lifecycle, trigger="due", reason="Échéance")
     assert reminders.send_revision_reminders(day) == 0
 
 
-def test_new_version_gets_its_own_reminders(standing):
-    reminders.send_revision_reminders(standing.current.review_due - relativedelta(months=6))
-    revised = making.next_version(standing)
-    assert reminders.send_revision_reminders(revised.current.review_due - relativedelta(months=6)) == 1
+def test_new_version_gets_its_own_reminders(lifecycle):
+    reminders.send_revision_reminders(lifecycle.current_version.review_due - relativedelta(months=6))
+    revised = making.next_version(lifecycle)
+    assert (
+        reminders.send_revision_reminders(revised.current_version.review_due - relativedelta(months=6)) == 1
+    )
 
 
-def test_version_is_sent_to_representatives_only_once(standing, site):
+def test_version_is_sent_to_representatives_only_once(lifecycle, site):
     with pytest.raises(BusinessRuleError, match="personne à qui écrire"):
-        dispatch(standing=standing)
+        dispatch(lifecycle=lifecycle)
     organisation = add_member("Clinique")
     for number in range(2):
         person = factories.person(email=f"rep{number}@exemple.invalid")
         organisation.representatives.create(
             person=person, kind=("holder", "deputy")[number], start_on=factories.today()
         )
-    assert dispatch(standing=standing).recipients == 2
+    assert dispatch(lifecycle=lifecycle).recipients == 2
     with pytest.raises(BusinessRuleError, match="déjà"):
-        dispatch(standing=standing)
+        dispatch(lifecycle=lifecycle)
     assert Message.objects.filter(kind="knowledge.dispatch").count() == 2
     assert GuidelineDispatch.objects.count() == 1
 
 
-def test_owner_without_role_is_not_reminded(standing):
-    GuidelinePage.objects.get(pk=standing.page_id).owner.groups.clear()
-    reminders.send_revision_reminders(standing.current.review_due - relativedelta(months=6))
+def test_owner_without_role_is_not_reminded(lifecycle):
+    GuidelinePage.objects.get(pk=lifecycle.page_id).owner.groups.clear()
+    reminders.send_revision_reminders(lifecycle.current_version.review_due - relativedelta(months=6))
     assert written() == ["lead@exemple.invalid"]

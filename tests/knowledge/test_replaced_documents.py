@@ -24,127 +24,127 @@ OLD, NEW = b"%PDF-1.4 ancien", b"%PDF-1.4 nouveau"
 
 
 @pytest.fixture
-def paper(db):
+def guide(db):
     return document("Guide", "guide.pdf", OLD)
 
 
-def replace(paper, content=NEW, filename="autre nom.pdf", **options):
-    return replace_file(document=paper, content=ContentFile(content), filename=filename, user=None, **options)
+def replace(guide, content=NEW, filename="autre nom.pdf", **options):
+    return replace_file(document=guide, content=ContentFile(content), filename=filename, user=None, **options)
 
 
 def test_replacing_file_in_wagtail_edit_view_keeps_url_and_old_version(
-    paper, staff_client, client, django_capture_on_commit_callbacks
+    guide, staff_client, client, django_capture_on_commit_callbacks
 ):
     staff = staff_client(Role.COMMUNICATION_OFFICER)
-    url, etag, old_path = paper.url, etag_of(client, paper.url), paper.file.path
+    url, etag, old_path = guide.url, get_etag(client, guide.url), guide.file.path
     with django_capture_on_commit_callbacks(execute=True):
         response = staff.post(
-            reverse("wagtaildocs:edit", args=[paper.pk]),
+            reverse("wagtaildocs:edit", args=[guide.pk]),
             {
-                "title": "Guide", "tags": "", "collection": paper.collection_id,
+                "title": "Guide", "tags": "", "collection": guide.collection_id,
                 "replacement_note": "Numéro de téléphone corrigé",
                 "file": SimpleUploadedFile("v2 finale.pdf", NEW),
             },
         )  # fmt: skip
     assert response.status_code == 302
-    paper.refresh_from_db()
-    assert paper.url == url
+    guide.refresh_from_db()
+    assert guide.url == url
     assert read(client, url) == NEW
-    assert paper.file_hash == hashlib.sha1(NEW).hexdigest()
-    assert etag_of(client, url) != etag
+    assert guide.file_hash == hashlib.sha1(NEW).hexdigest()
+    assert get_etag(client, url) != etag
     conditional_response = client.get(url, headers={"if-none-match": etag})
     assert conditional_response.status_code == 200
     list(conditional_response.streaming_content)
-    assert not paper.file.storage.exists(old_path)
-    version = paper.versions.get()
+    assert not guide.file.storage.exists(old_path)
+    version = guide.versions.get()
     assert version.note == "Numéro de téléphone corrigé"
     assert version.replaced_by is not None
     with version.file.open("rb") as old_file:
         assert old_file.read() == OLD
-    assert "Voir les versions remplacées" in staff.get(reverse("wagtaildocs:edit", args=[paper.pk])).text
+    assert "Voir les versions remplacées" in staff.get(reverse("wagtaildocs:edit", args=[guide.pk])).text
 
 
-def test_edit_without_new_file_creates_no_version(paper, officer):
+def test_edit_without_new_file_creates_no_version(guide, officer):
     officer.post(
-        reverse("wagtaildocs:edit", args=[paper.pk]),
-        {"title": "Autre titre", "tags": "", "collection": paper.collection_id, "replacement_note": ""},
+        reverse("wagtaildocs:edit", args=[guide.pk]),
+        {"title": "Autre titre", "tags": "", "collection": guide.collection_id, "replacement_note": ""},
     )
-    paper.refresh_from_db()
-    assert paper.title == "Autre titre"
-    assert not paper.versions.exists()
+    guide.refresh_from_db()
+    assert guide.title == "Autre titre"
+    assert not guide.versions.exists()
 
 
-def test_concurrent_title_edit_does_not_undo_replacement(paper, client, django_capture_on_commit_callbacks):
-    fields = {"title": "Guide revu", "tags": "", "collection": paper.collection_id, "replacement_note": ""}
+def test_concurrent_title_edit_does_not_undo_replacement(guide, client, django_capture_on_commit_callbacks):
+    fields = {"title": "Guide revu", "tags": "", "collection": guide.collection_id, "replacement_note": ""}
     stale_form = get_document_form(Document)(
-        fields, instance=Document.objects.get(pk=paper.pk), user=factories.UserFactory(is_superuser=True)
+        fields, instance=Document.objects.get(pk=guide.pk), user=factories.UserFactory(is_superuser=True)
     )
     assert stale_form.is_valid()
     with django_capture_on_commit_callbacks(execute=True):
-        replace(paper)
+        replace(guide)
         stale_form.save()
-    paper.refresh_from_db()
-    assert (paper.title, read(client, paper.url)) == ("Guide revu", NEW)
-    assert paper.file_hash == hashlib.sha1(NEW).hexdigest()
+    guide.refresh_from_db()
+    assert (guide.title, read(client, guide.url)) == ("Guide revu", NEW)
+    assert guide.file_hash == hashlib.sha1(NEW).hexdigest()
 
 
-def test_concurrent_replacements_are_both_kept(paper, client, django_capture_on_commit_callbacks):
-    fields = {"title": "Guide", "tags": "", "collection": paper.collection_id, "replacement_note": ""}
+def test_concurrent_replacements_are_both_kept(guide, client, django_capture_on_commit_callbacks):
+    fields = {"title": "Guide", "tags": "", "collection": guide.collection_id, "replacement_note": ""}
     newest = b"%PDF-1.4 dernier"
     files = {"file": SimpleUploadedFile("dernier.pdf", newest)}
     stale_form = get_document_form(Document)(
-        fields, files, instance=Document.objects.get(pk=paper.pk),
+        fields, files, instance=Document.objects.get(pk=guide.pk),
         user=factories.UserFactory(is_superuser=True),
     )  # fmt: skip
     assert stale_form.is_valid()
     with django_capture_on_commit_callbacks(execute=True):
-        replace(paper)
-        intermediate_path = Document.objects.get(pk=paper.pk).file.path
+        replace(guide)
+        intermediate_path = Document.objects.get(pk=guide.pk).file.path
         stale_form.save()
-    paper.refresh_from_db()
-    assert read(client, paper.url) == newest
-    assert not paper.file.storage.exists(intermediate_path)
+    guide.refresh_from_db()
+    assert read(client, guide.url) == newest
+    assert not guide.file.storage.exists(intermediate_path)
     contents = []
-    for version in paper.versions.order_by("number"):
+    for version in guide.versions.order_by("number"):
         with version.file.open("rb") as file:
             contents.append(file.read())
     assert contents == [OLD, NEW]
 
 
-def test_new_file_type_changes_url_and_old_url_redirects(paper, client):
-    old_url = paper.url
-    paper = replace(paper, filename="guide.ods")
-    assert paper.url.endswith("guide.ods")
+def test_new_file_type_changes_url_and_old_url_redirects(guide, client):
+    old_url = guide.url
+    guide = replace(guide, filename="guide.ods")
+    assert guide.url.endswith("guide.ods")
     response = client.get(old_url)
     assert response.status_code == 302
-    assert response["Location"] == paper.url
-    assert client.get(f"/documents/{paper.pk}/jamais.pdf").status_code == 404
+    assert response["Location"] == guide.url
+    assert client.get(f"/documents/{guide.pk}/jamais.pdf").status_code == 404
     assert client.get("/documents/99999999999999999999/guide.pdf").status_code == 404
 
 
-def test_old_url_of_restricted_document_does_not_leak_its_name(paper, client):
-    old_url = paper.url
-    paper = replace(paper, filename="secret.ods")
-    Document.objects.filter(pk=paper.pk).update(collection=reserved_collection())
+def test_old_url_of_restricted_document_does_not_leak_its_name(guide, client):
+    old_url = guide.url
+    guide = replace(guide, filename="secret.ods")
+    Document.objects.filter(pk=guide.pk).update(collection=reserved_collection())
     response = client.get(old_url)
     assert "secret" not in response.headers.get("Location", "")
     assert response.status_code == 302
 
 
-def test_each_replacement_adds_a_restorable_version(paper, client):
+def test_each_replacement_adds_a_restorable_version(guide, client):
     for number in range(3):
-        paper = replace(paper, b"%%PDF-1.4 %d" % number, note=f"Passage {number}")
-    assert list(paper.versions.order_by("number").values_list("number", flat=True)) == [1, 2, 3]
-    restore_version(version=paper.versions.get(number=1), user=None)
-    assert read(client, paper.url) == OLD
-    assert paper.versions.count() == 4
+        guide = replace(guide, b"%%PDF-1.4 %d" % number, note=f"Passage {number}")
+    assert list(guide.versions.order_by("number").values_list("number", flat=True)) == [1, 2, 3]
+    restore_version(version=guide.versions.get(number=1), user=None)
+    assert read(client, guide.url) == OLD
+    assert guide.versions.count() == 4
     with pytest.raises(BusinessRuleError):
-        restore_version(version=paper.versions.get(number=1), user=None)
+        restore_version(version=guide.versions.get(number=1), user=None)
 
 
-def test_only_staff_can_read_and_restore_versions(paper, staff_client, client):
-    paper = replace(paper)
-    version = paper.versions.get()
+def test_only_staff_can_read_and_restore_versions(guide, staff_client, client):
+    guide = replace(guide)
+    version = guide.versions.get()
     file_url = reverse("knowledge_version_file", args=[version.pk])
     assert client.get(file_url).status_code == 302
     assert client.get(f"/media/{version.file.name}").status_code == 404
@@ -155,38 +155,38 @@ def test_only_staff_can_read_and_restore_versions(paper, staff_client, client):
     assert "autre nom" not in staff.get(reverse("document_versions:index")).text
     assert "Remettre en place" in staff.get(reverse("document_versions:inspect", args=[version.pk])).text
     staff.post(reverse("document_versions:remettre", args=[version.pk]))
-    assert read(client, paper.url) == OLD
+    assert read(client, guide.url) == OLD
 
 
-def test_versions_of_restricted_document_are_restricted(paper, officer):
-    replace(paper)
+def test_versions_of_restricted_document_are_restricted(guide, officer):
+    replace(guide)
     allowed_group = Group.objects.create(name="Bureau")
     restriction = CollectionViewRestriction.objects.create(
-        collection=paper.collection, restriction_type=CollectionViewRestriction.GROUPS
+        collection=guide.collection, restriction_type=CollectionViewRestriction.GROUPS
     )
     restriction.groups.add(allowed_group)
-    response = officer.get(reverse("knowledge_version_file", args=[paper.versions.get().pk]))
+    response = officer.get(reverse("knowledge_version_file", args=[guide.versions.get().pk]))
     assert response.status_code == 403
 
 
-def etag_of(client, address):
+def get_etag(client, address):
     response = client.get(address)
     list(response.streaming_content)  # Consuming the stream closes the file.
     return response["ETag"]
 
 
-def test_missing_file_can_be_replaced(paper, client):
-    paper.file.storage.delete(paper.file.name)
-    paper = replace(paper)
-    assert read(client, paper.url) == NEW
-    assert not paper.versions.exists()
+def test_missing_file_can_be_replaced(guide, client):
+    guide.file.storage.delete(guide.file.name)
+    guide = replace(guide)
+    assert read(client, guide.url) == NEW
+    assert not guide.versions.exists()
 
 
 def test_retention_rule_spares_recent_version_and_deletes_purged_file(
-    paper, django_capture_on_commit_callbacks
+    guide, django_capture_on_commit_callbacks
 ):
-    paper = replace(paper)
-    version = paper.versions.get()
+    guide = replace(guide)
+    version = guide.versions.get()
     stored = version.file
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "knowledge.versions")
     assert not rule.due(version.replaced_at).exists()

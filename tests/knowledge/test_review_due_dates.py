@@ -17,7 +17,7 @@ def due(site, title, day):
     """Publish a guideline whose review is due on `day`."""
     status = making.published(site, title=title)
     validated = {"validated_on": day - timedelta(days=700), "review_due": day}
-    GuidelineVersion.objects.filter(pk=status.current_id).update(**validated)
+    GuidelineVersion.objects.filter(pk=status.current_version_id).update(**validated)
     return status
 
 
@@ -30,7 +30,7 @@ def four(site):
 
 
 @pytest.mark.parametrize(
-    ("terms", "found"),
+    ("terms", "expected"),
     [
         ("due=late", {"Dépassé hier"}),
         ("due=1", {"Le dernier jour"}),
@@ -40,10 +40,10 @@ def four(site):
         ("", {"Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour"}),
     ],
 )
-def test_list_filters_by_review_due_date(four, editor, terms, found):
+def test_list_filters_by_review_due_date(four, editor, terms, expected):
     page = editor.get(f"{LIST}?{terms}").text
     titles = ("Dépassé hier", "Le dernier jour", "Dans trois mois", "Dans six mois et un jour")
-    assert {title for title in titles if title in page} == found
+    assert {title for title in titles if title in page} == expected
 
 
 def test_invalid_due_date_filter_is_tolerated(four, editor):
@@ -52,7 +52,7 @@ def test_invalid_due_date_filter_is_tolerated(four, editor):
 
 def test_withdrawn_guideline_is_not_due_for_review(site, editor):
     status = due(site, "Retiré", today() + relativedelta(months=1))
-    making.publication.withdraw(standing=status, reason="Remplacé")
+    making.publication.withdraw(lifecycle=status, reason="Remplacé")
     assert "Retiré</a>" not in editor.get(f"{LIST}?due=6").text
 
 

@@ -32,12 +32,14 @@ def reviewer(email="relectrice@exemple.invalid", **fields):
 
 def submitted(site, **fields):
     status = making.draft(site, **fields)
-    reviews.submit(standing=status)
+    reviews.submit(lifecycle=status)
     return making.get_guideline_status(status.page)
 
 
-def asked(standing, person=None, stage="internal"):
-    return reviews.request_review(standing=standing, stage=stage, person=person or reviewer(), by_mail=True)
+def asked(lifecycle, person=None, stage="internal"):
+    return reviews.request_review(
+        lifecycle=lifecycle, stage=stage, person=person or reviewer(), is_requested_by_email=True
+    )
 
 
 def link():
@@ -102,13 +104,13 @@ class TestAnswering:
         review = again(review)
         assert (review.answer, review.comment) == ("remarks", "Revoir le bilan.\n\nMerci.")
         assert (review.answered_on, review.answered_online) == (today(), True)
-        actions = AuditEntry.objects.for_instance(review.page.standing).values_list("action", flat=True)
+        actions = AuditEntry.objects.for_instance(review.page.lifecycle).values_list("action", flat=True)
         assert {"knowledge.answer_review", "knowledge.answer_by_link"} <= set(actions)
 
     def test_answer_by_link_allows_closing_the_review(self, review, client):
         client.post(link(), {"answer": "favourable", "comment": ""})
         status = making.get_guideline_status(review.page)
-        reviews.close_review(standing=status)
+        reviews.close_review(lifecycle=status)
         assert making.get_guideline_status(review.page).state == "external_review"
 
     @pytest.mark.parametrize("answer", ["remarks", "unfavourable"])
@@ -119,9 +121,11 @@ class TestAnswering:
         assert "Dites ce qu’il faut reprendre." in response.text
         assert again(review).answered_on is None
 
-    @pytest.mark.parametrize("said", [{}, {"answer": "zzz"}, {"answer": "remarks", "comment": "x" * 6000}])
-    def test_invalid_answer_redisplays_form(self, review, client, said):
-        assert client.post(link(), said).status_code == 200
+    @pytest.mark.parametrize(
+        "form_data", [{}, {"answer": "zzz"}, {"answer": "remarks", "comment": "x" * 6000}]
+    )
+    def test_invalid_answer_redisplays_form(self, review, client, form_data):
+        assert client.post(link(), form_data).status_code == 200
         assert again(review).answered_on is None
 
     def test_answer_to_request_withdrawn_meanwhile_is_rejected(self, review, client):
@@ -146,12 +150,12 @@ class TestLinkExpiry:
 
     def test_link_expires_when_request_is_withdrawn(self, review, client):
         url = link()
-        review_requests.withdraw_request(standing=review.page.standing, review=review)
+        review_requests.withdraw_request(lifecycle=review.page.lifecycle, review=review)
         self.dead(client, url)
 
     def test_new_request_does_not_revive_old_link(self, review, client):
         url, status = link(), making.get_guideline_status(review.page)
-        review_requests.withdraw_request(standing=status, review=review)
+        review_requests.withdraw_request(lifecycle=status, review=review)
         asked(status, review.person)
         self.dead(client, url)
         assert client.get(link()).status_code == 200
@@ -164,7 +168,7 @@ class TestLinkExpiry:
         url = link()
         PersonEmail.objects.filter(person=review.person).update(preferred=False)
         PersonEmail.objects.create(person=review.person, address="neuve@exemple.invalid", preferred=True)
-        review_requests.resend_review_link(standing=review.page.standing, review=review)
+        review_requests.resend_review_link(lifecycle=review.page.lifecycle, review=review)
         self.dead(client, url)
         assert client.get(link()).status_code == 200
 
@@ -179,19 +183,19 @@ class TestLinkExpiry:
     def test_link_expires_when_review_closes(self, review, client):
         client.post(link(), {"answer": "favourable", "comment": ""})
         assert client.get(link()).status_code == 200
-        reviews.close_review(standing=making.get_guideline_status(review.page))
+        reviews.close_review(lifecycle=making.get_guideline_status(review.page))
         self.dead(client, link())
 
     def test_link_expires_when_text_is_sent_back_to_authors(self, review, client):
-        reviews.send_back(standing=making.get_guideline_status(review.page), reason="À reprendre")
+        reviews.send_back(lifecycle=making.get_guideline_status(review.page), reason="À reprendre")
         self.dead(client, link())
 
     def test_link_expires_when_guideline_is_withdrawn(self, site, client):
         status = making.published(site)
-        making.publication.revise(standing=status, trigger="due", reason="Échéance")
-        reviews.submit(standing=making.get_guideline_status(status.page))
+        making.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+        reviews.submit(lifecycle=making.get_guideline_status(status.page))
         asked(making.get_guideline_status(status.page))
-        making.publication.withdraw(standing=status, reason="Abandonné")
+        making.publication.withdraw(lifecycle=status, reason="Abandonné")
         self.dead(client, link())
 
     def test_link_expires_when_reviewer_is_erased(self, review, client):
@@ -208,30 +212,35 @@ class TestLinkExpiry:
 
 
 class TestTheCoordinator:
-    def sheet(self, client, review):
-        return client.get(reverse("guideline:inspect", args=[review.page.standing.pk])).text
+    def detail_page(self, client, review):
+        return client.get(reverse("guideline:inspect", args=[review.page.lifecycle.pk])).text
 
-    def post(self, client, standing, slug, **data):
-        return client.post(reverse(f"guideline:{slug}", args=[standing.pk]), data, follow=True)
+    def post(self, client, lifecycle, slug, **data):
+        return client.post(reverse(f"guideline:{slug}", args=[lifecycle.pk]), data, follow=True)
 
     def test_detail_page_shows_pending_request_then_its_answer(self, site, client, staff_client):
         status, person = submitted(site), reviewer()
         officer = staff_client(Role.COMMUNICATION_OFFICER)
-        data = {"stage": "internal", "person": person.pk, "on": today().isoformat(), "by_mail": "on"}
+        data = {
+            "stage": "internal",
+            "person": person.pk,
+            "on": today().isoformat(),
+            "is_requested_by_email": "on",
+        }
         self.post(officer, status, "demander-relecture", **data)
         review = GuidelineReview.objects.get()
-        page = self.sheet(officer, review)
+        page = self.detail_page(officer, review)
         assert "en attente" in page
         assert "lien jusqu’au" in page
         client.logout()
         client.post(link(), {"answer": "favourable", "comment": ""})
-        page = self.sheet(staff_client(Role.COMMUNICATION_OFFICER), review)
+        page = self.detail_page(staff_client(Role.COMMUNICATION_OFFICER), review)
         assert "par le lien" in page
         assert "Favorable" in page
 
     def test_resending_next_day_keeps_first_link_valid(self, review, officer):
         first_url, officer = link(), officer
-        status = review.page.standing
+        status = review.page.lifecycle
         page = self.post(officer, status, "ecrire-relecteur", review=review.pk).text
         assert "Un message lui est déjà parti aujourd’hui." in page
         GuidelineReview.objects.filter(pk=review.pk).update(sent_at=factories.now() - timedelta(days=1))
@@ -240,19 +249,19 @@ class TestTheCoordinator:
         assert Message.objects.filter(**REQUESTS).order_by("pk").last().subject.startswith("Rappel")
         for url in (first_url, link()):
             assert officer.get(url).status_code == 200
-        assert "2 messages" in self.sheet(officer, review)
+        assert "2 messages" in self.detail_page(officer, review)
 
     def test_withdrawn_request_is_flagged_and_left_out_of_answer_form(self, review, officer):
-        self.post(officer, review.page.standing, "retirer-demande", review=review.pk)
-        assert "demande retirée le" in self.sheet(officer, review)
-        page = officer.get(reverse("guideline:noter-avis", args=[review.page.standing.pk])).text
+        self.post(officer, review.page.lifecycle, "retirer-demande", review=review.pk)
+        assert "demande retirée le" in self.detail_page(officer, review)
+        page = officer.get(reverse("guideline:noter-avis", args=[review.page.lifecycle.pk])).text
         assert "Rose Relit" not in page
 
     def test_answered_request_cannot_be_resent_or_withdrawn(self, review, client):
         client.post(link(), {"answer": "favourable", "comment": ""})
         for action in (review_requests.resend_review_link, review_requests.withdraw_request):
             with pytest.raises(BusinessRuleError, match="n’attend plus de réponse"):
-                action(standing=review.page.standing, review=review)
+                action(lifecycle=review.page.lifecycle, review=review)
 
     def test_emailed_request_to_reviewer_without_email_is_rejected(self, site):
         with pytest.raises(BusinessRuleError, match="n’a pas d’adresse e-mail"):
@@ -261,7 +270,7 @@ class TestTheCoordinator:
 
     def test_review_can_be_requested_without_sending_email(self, site):
         status = submitted(site)
-        reviews.request_review(standing=status, stage="internal", person=reviewer())
+        reviews.request_review(lifecycle=status, stage="internal", person=reviewer())
         assert not Message.objects.filter(**REQUESTS).exists()
 
 
@@ -272,32 +281,32 @@ class TestTheStages:
         first, second = asked(status, internal), asked(status, external, "external")
         assert not Message.objects.filter(**REQUESTS).exists()
         with pytest.raises(BusinessRuleError, match="n’est pas ouverte"):
-            review_requests.resend_review_link(standing=status, review=second)
-        reviews.submit(standing=status)
+            review_requests.resend_review_link(lifecycle=status, review=second)
+        reviews.submit(lifecycle=status)
         assert [email.address for email in Message.objects.filter(**REQUESTS)] == ["dedans@exemple.invalid"]
         review_requests.answer_by_link(review=again(first), answer="favourable")
-        reviews.close_review(standing=making.get_guideline_status(status.page))
+        reviews.close_review(lifecycle=making.get_guideline_status(status.page))
         assert Message.objects.filter(**REQUESTS).count() == 2
         assert client.get(link()).status_code == 200
-        assert again(second).letters == 1
+        assert again(second).emails_sent == 1
 
     def test_pending_reviewer_is_emailed_again_after_correction(self, site, review, client):
         status = making.get_guideline_status(review.page)
-        reviews.send_back(standing=status, reason="À reprendre")
+        reviews.send_back(lifecycle=status, reason="À reprendre")
         page = making.get_guideline_status(review.page).page.get_latest_revision_as_object()
         page.introduction = "Le texte repris."
         page.save_revision()
-        reviews.submit(standing=making.get_guideline_status(review.page))
+        reviews.submit(lifecycle=making.get_guideline_status(review.page))
         assert Message.objects.filter(**REQUESTS).count() == 2
         assert "Le texte repris." in client.get(link()).text
 
     def test_review_link_of_revised_guideline_shows_unpublished_draft(self, site, client):
         status = making.published(site)
-        making.publication.revise(standing=status, trigger="due", reason="Échéance")
+        making.publication.revise(lifecycle=status, trigger="due", reason="Échéance")
         page = making.get_guideline_status(status.page).page.get_latest_revision_as_object()
         page.introduction = "La version suivante."
         page.save_revision()
-        reviews.submit(standing=making.get_guideline_status(page))
+        reviews.submit(lifecycle=making.get_guideline_status(page))
         asked(making.get_guideline_status(page))
         assert "La version suivante." in client.get(link()).text
         assert "La version suivante." not in client.get(status.page.url).text
@@ -317,16 +326,16 @@ class TestMerging:
 
     def test_link_of_merged_reviewers_expires_when_its_email_is_deleted(self, review, client):
         url, survivor = link(), reviewer("autre@exemple.invalid")
-        asked(review.page.standing, survivor)
+        asked(review.page.lifecycle, survivor)
         merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=review.person_id, user=None)
         assert client.get(url).status_code == 200
         survivor.emails.filter(address=review.address).delete()
         assert client.get(url).status_code == 404
 
     def test_merge_keeps_the_active_request(self, review, client):
-        survivor, status = reviewer("autre@exemple.invalid"), review.page.standing
+        survivor, status = reviewer("autre@exemple.invalid"), review.page.lifecycle
         other = asked(status, survivor)
-        review_requests.withdraw_request(standing=status, review=other)
+        review_requests.withdraw_request(lifecycle=status, review=other)
         token = ReviewLink(again(review)).token
         merge(model=type(survivor), kept_id=survivor.pk, absorbed_id=review.person_id, user=None)
         remaining = GuidelineReview.objects.get()

@@ -10,12 +10,12 @@ from tests.knowledge import making
 from tests.queries import count_page_queries
 
 
-def sheet(standing):
-    return reverse("guideline:inspect", args=[standing.pk])
+def detail_page(lifecycle):
+    return reverse("guideline:inspect", args=[lifecycle.pk])
 
 
-def act(standing, slug):
-    return reverse(f"guideline:{slug}", args=[standing.pk])
+def action_url(lifecycle, slug):
+    return reverse(f"guideline:{slug}", args=[lifecycle.pk])
 
 
 def test_list_shows_what_blocks_each_guideline(site, officer):
@@ -42,7 +42,7 @@ def test_list_query_count_is_constant(site, officer):
 
 def test_detail_page_explains_why_publication_is_blocked(site, editor):
     status = making.draft(site, sources=[])
-    page = editor.get(sheet(status)).text
+    page = editor.get(detail_page(status)).text
     assert "Ce qui empêche de publier" in page
     assert "Aucune source nationale ou internationale" in page
     assert "Relecture externe : aucun relecteur n’a répondu." in page
@@ -55,35 +55,37 @@ def test_detail_page_warns_of_missing_specialty(site, editor):
     page = status.page.get_latest_revision_as_object()
     page.required_specialties.add(Specialty.objects.get(code="SM37"))
     page.save_revision()
-    html = editor.get(sheet(status)).text
+    html = editor.get(detail_page(status)).text
     assert "Aucun auteur de ces spécialités attendues" in html
 
 
 def test_editor_takes_draft_to_publication_through_admin_views(site, editor):
     author = making.author(declared=False, last_name="Oubli")
     status = making.draft(site, authors=[author])
-    editor.post(act(status, "soumettre"))
+    editor.post(action_url(status, "soumettre"))
     today = factories.today().isoformat()
     for stage in ("internal", "external"):
         data = {"stage": stage, "person": factories.person().pk, "on": today}
-        editor.post(act(status, "demander-relecture"), data)
+        editor.post(action_url(status, "demander-relecture"), data)
         review = status.page.reviews.get(stage=stage)
-        editor.post(act(status, "noter-avis"), {"review": review.pk, "answer": "favourable", "on": today})
-        editor.post(act(status, "clore-relecture"))
-    refused = editor.post(act(status, "valider"), {"body": "Conseil scientifique", "on": today})
+        editor.post(
+            action_url(status, "noter-avis"), {"review": review.pk, "answer": "favourable", "on": today}
+        )
+        editor.post(action_url(status, "clore-relecture"))
+    refused = editor.post(action_url(status, "valider"), {"body": "Conseil scientifique", "on": today})
     assert "Oubli n’a pas de déclaration d’intérêts à jour" in refused.text
     making.declare_interests(person=author, nothing_to_declare=True, source="paper")
-    editor.post(act(status, "valider"), {"body": "Conseil scientifique", "on": today})
-    editor.post(act(status, "publier"))
+    editor.post(action_url(status, "valider"), {"body": "Conseil scientifique", "on": today})
+    editor.post(action_url(status, "publier"))
     assert making.get_guideline_status(status.page).state == "published"
-    assert editor.get(sheet(status)).status_code == 200
+    assert editor.get(detail_page(status)).status_code == 200
 
 
 def test_page_editor_links_to_detail_page_and_actions(site, editor):
     status = making.validated(making.draft(site))
     page = editor.get(reverse("wagtailadmin_pages:edit", args=[status.page_id])).text
-    assert sheet(status) in page
-    assert act(status, "publier") in page
+    assert detail_page(status) in page
+    assert action_url(status, "publier") in page
     assert "son texte ne change plus" in page
     listing = editor.get(reverse("wagtailadmin_explore", args=[making.index(site).pk])).text
     assert "Suivi du référentiel" in listing
@@ -96,23 +98,23 @@ def test_guideline_editor_can_choose_authors_by_name(site, officer):
 
 def test_dispatch_page_reports_when_there_is_no_recipient(site, editor):
     status = making.published(site)
-    page = editor.get(act(status, "diffuser")).text
+    page = editor.get(action_url(status, "diffuser")).text
     assert "Il ne reste personne" in page
 
 
 def test_withdrawal_requires_reason_and_revision_shows_its_reason(site, editor):
     status = making.published(site)
-    editor.post(act(status, "retirer"), {"reason": ""})
+    editor.post(action_url(status, "retirer"), {"reason": ""})
     assert making.get_guideline_status(status.page).state == "published"
-    editor.post(act(status, "reviser"), {"trigger": "due", "reason": "Échéance"})
+    editor.post(action_url(status, "reviser"), {"trigger": "due", "reason": "Échéance"})
     assert making.get_guideline_status(status.page).state == "under_revision"
-    assert "Échéance" in editor.get(sheet(status)).text
+    assert "Échéance" in editor.get(detail_page(status)).text
 
 
 def test_feedback_is_read_and_handled_once(site, officer):
     status = making.published(site)
     feedback = GuidelineFeedback.objects.create(
-        page=status.page, version=1, reader="patient", useful="no", message="Trop long"
+        page=status.page, version=1, reader_type="patient", usefulness="no", message="Trop long"
     )
     assert "Trop long" in officer.get(reverse("guidelinefeedback:inspect", args=[feedback.pk])).text
     url = reverse("guidelinefeedback:traiter", args=[feedback.pk])
@@ -124,6 +126,6 @@ def test_feedback_is_read_and_handled_once(site, officer):
 
 def test_dashboard_shows_pending_tasks(site, editor):
     status = making.draft(site)
-    reviews.submit(standing=status)
+    reviews.submit(lifecycle=status)
     page = editor.get(reverse("wagtailadmin_home")).text
     assert "Référentiels en relecture ou à publier" in page

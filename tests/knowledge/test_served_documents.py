@@ -9,9 +9,9 @@ from tests import files
 from tests.public_site import document
 
 
-def ask(paper):
+def ask(document):
     """Return the response after consuming its content."""
-    response = Client().get(paper.url)
+    response = Client().get(document.url)
     response.body = b"".join(response.streaming_content) if response.streaming else response.content
     return response
 

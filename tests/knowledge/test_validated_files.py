@@ -48,11 +48,14 @@ def test_image_unused_by_validated_content_can_be_changed(site, editor):
     assert Image.objects.get().width == 300
 
 
-@pytest.mark.parametrize(("who", "may"), [("officer", False), ("editor", True)])
-def test_changing_drug_sheet_file_requires_publish_permission(site, request, who, may):
+@pytest.mark.parametrize(("client_fixture", "may"), [("officer", False), ("editor", True)])
+def test_changing_drug_sheet_file_requires_publish_permission(site, request, client_fixture, may):
     file = document("Démotinib", "demotinib.pdf", b"%PDF-1.4 ancien")
     sheets.sheet(sheets.drug_index(site), sheets.drug(), pdf=file, validated_on="2026-05-12")
-    client, new = request.getfixturevalue(who), SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf")
+    client, new = (
+        request.getfixturevalue(client_fixture),
+        SimpleUploadedFile("neuf.pdf", b"%PDF-1.4 tout neuf"),
+    )
     page = replace(client, "wagtaildocs", file, new)
     assert ("montre ce fichier" in page.text) is not may
     assert (Document.objects.get().file_size == new.size) is may
@@ -78,7 +81,7 @@ def test_decision_tree_is_locked_during_review(site, editor, published_before):
     tree = ("tree", {"title": "Bilan", "image": image, "text": "<p>Si A, alors B.</p>"})
     if published_before:
         status = making.published(site)
-        publication.revise(standing=status, trigger="evidence", reason="Nouvelle recommandation")
+        publication.revise(lifecycle=status, trigger="evidence", reason="Nouvelle recommandation")
         page = status.page.get_latest_revision_as_object()
         page.trees = [tree]
         page.save_revision()

@@ -74,4 +74,4 @@ def run(client):
 
 def _disable_rate_limit():
     """Disable the hourly upload limit, which the drill exceeds."""
-    return patch("observatory.deposits.views.is_rate_limited", return_value=False)
+    return patch("observatory.uploads.views.is_rate_limited", return_value=False)

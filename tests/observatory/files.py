@@ -78,7 +78,7 @@ SHAPES = {
     "trial board": lambda head, rows: [head, *rows, [MONDAY, "RCP TEST", 3, 1, 1, "non"]],
     "days across": lambda head, rows: [
         [head[1], *(r[0] for r in rows), "Total"],
-        *([r[1], *(r[2] if r is one else "" for one in rows), r[2]] for r in rows),
+        *([r[1], *(r[2] if r is column_row else "" for column_row in rows), r[2]] for r in rows),
     ],
     "periods": lambda head, rows: [
         ["Du", "Au", head[1], "Nb réunions", head[2]],

@@ -9,20 +9,20 @@ from association.membership.representatives.services import get_organisation_rec
 from care.models import TumorBoard
 from observatory.activity import rules
 from observatory.activity import services as activity_services
-from observatory.deposits import services
-from observatory.deposits.drafts import Draft
-from observatory.deposits.plans import ImportOptions
-from observatory.deposits.rules.tables import Line, Table
 from observatory.indicators.rules import Value
 from observatory.indicators.services import install_default_indicators, record_value
 from observatory.models import Cycle, FinanceLine, Indicator, ObservatoryPage, Sentinel
 from observatory.reports import services as reports_services
 from observatory.reports.services import MemberReportLink
-from observatory.returns import services as return_links
-from observatory.returns import services as returns_services
-from observatory.returns.services import SubmissionLink
 from observatory.sentinels import services as sentinels_services
 from observatory.sentinels.services import SentinelLink
+from observatory.submissions import services as return_links
+from observatory.submissions import services as returns_services
+from observatory.submissions.services import SubmissionLink
+from observatory.uploads import services
+from observatory.uploads.drafts import Draft
+from observatory.uploads.plans import ImportOptions
+from observatory.uploads.rules.tables import Line, Table
 from tests import factories
 from tests.care import making as care
 from tests.public_site import add
@@ -43,11 +43,13 @@ def board(title="RCP digestive", centre=None, organisation=None):
     )  # fmt: skip
 
 
-def deposit(meetings, first_on, last_on, meanings=("cases",), **options):
+def deposit(meetings, first_on, last_on, column_types=("cases",), **options):
     """Record (board, day, *values) tuples as an extract covering `first_on` to `last_on`."""
     lines = [Line(2, day, None, str(tumor_board.pk), tuple(values)) for tumor_board, day, *values in meetings]
-    draft = Draft(Table([(name, name) for name in meanings], lines), "0" * 64)
-    choices = ImportOptions(list(meanings), {label: int(label) for label in draft.labels}, first_on, last_on)
+    draft = Draft(Table([(name, name) for name in column_types], lines), "0" * 64)
+    choices = ImportOptions(
+        list(column_types), {label: int(label) for label in draft.labels}, first_on, last_on
+    )
     return services.record(draft=draft, choices=choices, **options)
 
 
@@ -81,15 +83,15 @@ def sentinel(organisation=None, email=None, role="holder"):
     )
 
 
-def link(one):
-    return SentinelLink(one).path
+def link(sentinel):
+    return SentinelLink(sentinel).path
 
 
-def answer(cycle, one, **said):
+def answer(cycle, sentinel, **reported):
     """Record a sentinel's answer, given as theme=severity: answer(cycle, sentinel, chirurgie=2)."""
-    said = {theme: (severity, "") for theme, severity in said.items()}
+    reported = {theme: (severity, "") for theme, severity in reported.items()}
     return sentinels_services.record_answer(
-        cycle=cycle, organisation=one.organisation, said=said, sentinel=one
+        cycle=cycle, organisation=sentinel.organisation, reported=reported, sentinel=sentinel
     )
 
 

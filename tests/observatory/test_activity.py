@@ -14,12 +14,12 @@ from cms.mail.models import Message
 from observatory.activity import rules
 from observatory.activity import services as activity_services
 from observatory.activity.series import REGION, Series
-from observatory.deposits import services
-from observatory.deposits.directory import BoardDirectory
-from observatory.deposits.forms import ImportOptionsForm
 from observatory.forwarding.services import forward
-from observatory.models import Alert, Bulletin, ExcludedPeriod, Forwarding, MeetingCount, SeenTotal
+from observatory.models import Alert, Bulletin, ExcludedPeriod, FortnightTotal, Forwarding, MeetingCount
 from observatory.tasks import monitor_activity
+from observatory.uploads import services
+from observatory.uploads.directory import BoardDirectory
+from observatory.uploads.forms import ImportOptionsForm
 from tests import factories
 from tests.care import making as care
 from tests.cms.backoffice.forms import shown
@@ -151,7 +151,7 @@ def test_count_below_five_is_not_published(site):
 def test_late_contributor_is_reminded_once(manager):
     late_board, current_board = making.board(centre=care.centre(display_name="3C Sud")), making.board()
     care.secretary(late_board.centre)
-    making.deliver({NOW + 1: {late_board: 20}}, by_keeper=True)
+    making.deliver({NOW + 1: {late_board: 20}}, by_directory_contact=True)
     making.deliver({NOW + 1: {current_board: 20}, NOW + 2: {current_board: 20}})
     activity_services.send_submission_reminders(date(2027, 2, 28))
     assert not mails("late")
@@ -211,8 +211,11 @@ def test_results_of_2020_study_are_reproduced_at_scale(site):
     def verdicts(measure):
         series = Series(33, measure)
         return [
-            (item.level, round(item.comparison.same / item.comparison.same_before * 100) - 100)
-            for item in series.verdicts(series.scopes[REGION])
+            (
+                item.level,
+                round(item.comparison.common_total / item.comparison.common_total_before * 100) - 100,
+            )
+            for item in series.get_assessments(series.scopes[REGION])
         ]
 
     assert verdicts("cases") == [("alert", -33), ("alert", -23), ("alert", -23), *[("normal", 0)] * 3]
@@ -227,11 +230,11 @@ def test_working_days_leave_out_the_local_holidays_of_most_boards(site, departme
     boards = [making.board(organisation=care.facility(department_id=code)) for code in departments]
     making.deliver({number: dict.fromkeys(boards, 90) for number in (fortnight - 26, fortnight)})
     series = Series(fortnight)
-    assert series.verdicts(series.scopes[REGION])[0].comparison.working_days == working_days
+    assert series.get_assessments(series.scopes[REGION])[0].comparison.working_days == working_days
 
 
 @pytest.mark.parametrize(("department", "is_whole"), [("68", True), ("31", False)])
 def test_counts_up_to_the_eve_of_good_friday_complete_a_fortnight_in_alsace(site, department, is_whole):
     board = making.board(organisation=care.facility(department_id=department))
     making.deposit([(board, date(2026, 3, 26), 12)], date(2026, 3, 23), date(2026, 4, 2))
-    assert SeenTotal.objects.get().whole is is_whole
+    assert FortnightTotal.objects.get().is_complete is is_whole

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from care.models import CentreAttachment, TumorBoard
 from knowledge.guidelines.services import publication
 from observatory.indicators import rules, services
-from observatory.indicators.figures import Figures, Readings
+from observatory.indicators.figures import Figures, YearMeasurements
 from observatory.indicators.rules import ExpectedResponse, Unit, Value, describe_response_rate
 from observatory.indicators.sources import SOURCES
 from observatory.models import Indicator, IndicatorValue, Lesson, PracticeAudit, Target
@@ -22,7 +22,7 @@ from tests.care import making as care
 from tests.knowledge import making as knowledge
 from tests.observatory import making
 from tests.observatory.test_activity import read
-from tests.observatory.test_verdicts import plain
+from tests.observatory.test_assessments import plain
 from tests.queries import count_page_queries
 from tests.racing import run_race, without_locks
 
@@ -34,7 +34,7 @@ def usual(manager):
 
 
 def figure(code, year=2026):
-    return Figures(year).of(Indicator.objects.get(code=code))
+    return Figures(year).for_indicator(Indicator.objects.get(code=code))
 
 
 def test_ratios_are_pooled_not_averaged():
@@ -60,13 +60,17 @@ def test_total_reports_completeness_punctuality_and_coverage():
 
 
 def test_changes_are_described_in_text():
-    def said(now, before, unit=Unit.COUNT):
+    def describe_change(now, before, unit=Unit.COUNT):
         return plain(
             rules.format_indicator_change(rules.get_change(Decimal(now), Decimal(before), unit), unit)
         )
 
-    assert (said(49_120, 42_592), said(49_120, 6_559)) == ("+15,3 %", "+648,9 %")
-    assert (said(99_999, 100_000), said(3, 0), said(50, 54, Unit.PERCENT)) == ("stable", "", "−4,0 points")
+    assert (describe_change(49_120, 42_592), describe_change(49_120, 6_559)) == ("+15,3 %", "+648,9 %")
+    assert (
+        describe_change(99_999, 100_000),
+        describe_change(3, 0),
+        describe_change(50, 54, Unit.PERCENT),
+    ) == ("stable", "", "−4,0 points")
 
 
 def test_small_cell_is_masked_with_a_complementary_cell():
@@ -147,7 +151,7 @@ def test_dashboard_masks_small_patient_counts(usual):
         making.value("essais.inclusions", 2026, number, organisation=care.centre(display_name=f"3C {name}"))
     making.value("annonce.acces", 2026, 2, 40)
     content = EditionContent("tableau", 2026)
-    (table,) = [candidate for chapter in content.whole()["chapters"] for candidate in chapter["tables"]]
+    (table,) = [candidate for chapter in content.serialize()["chapters"] for candidate in chapter["tables"]]
     assert sorted(table["rows"]) == [["3C A", "95"], ["3C B", "masqué"], ["3C C", "masqué"]]
     assert content.by_code["essais.inclusions"]["value"] == "120"
     assert [content.by_code["annonce.acces"][name] for name in ("value", "number")] == ["masqué", ""]
@@ -213,7 +217,7 @@ def test_guideline_criteria_become_audit_measures_with_follow_up(manager, usual,
     assert "1 critère sous la cible, et aucune suite" in read(manager, audit.get_backoffice_url())
     Lesson.objects.create(audit=audit, title="Bilans incomplets", action="Une liste à cocher.")
     making.report(2026)
-    content = str(EditionContent("rapport", 2026).whole())
+    content = str(EditionContent("rapport", 2026).serialize())
     assert "'Bilan complet', '85\\xa0%'" in content
     assert "Une liste à cocher." in content
 
@@ -240,7 +244,7 @@ def test_concurrent_values_leave_one_active():
     def race(year):
         actions = [lambda number=number: making.value("pps.remis", year, number) for number in (1, 2)]
         run_race(*actions, before=[(IndicatorValue, "save")])
-        return IndicatorValue.objects.standing().filter(year=year).count()
+        return IndicatorValue.objects.current().filter(year=year).count()
 
     assert race(2025) == 1
     with without_locks():
@@ -254,10 +258,12 @@ def test_centre_submission_replaces_computed_value(usual):
     making.value("rcp.dossiers", 2026, 4000, organisation=submitting)
     assert figure("rcp.dossiers").number == 4028
     tables = [
-        item for chapter in EditionContent("tableau", 2026).whole()["chapters"] for item in chapter["tables"]
+        item
+        for chapter in EditionContent("tableau", 2026).serialize()["chapters"]
+        for item in chapter["tables"]
     ]
     assert sorted(row[0] for row in tables[0]["rows"] if row[1] == "masqué") == ["3C B", "Autres structures"]
-    assert [row[2] for row in MemberSummaries(2026).of(counted.pk)[-1]["rows"]] == ["masqué"] * 2
+    assert [row[2] for row in MemberSummaries(2026).for_indicator(counted.pk)[-1]["rows"]] == ["masqué"] * 2
 
 
 def test_mistaken_series_break_is_undone_by_next_definition(usual):
@@ -280,5 +286,8 @@ def test_point_in_time_values_are_recorded_at_year_end(usual, clock):
 def test_overdue_guideline_counts_while_under_revision(site):
     services.install_default_indicators()
     status = knowledge.published(site, on=date(2025, 1, 6), review_due=date(2027, 1, 6))
-    publication.revise(standing=status, trigger="due", reason="Échéance")
-    assert Readings(2027).of(Indicator.objects.get(code="referentiels.en_retard")).value[0] == 1
+    publication.revise(lifecycle=status, trigger="due", reason="Échéance")
+    assert (
+        YearMeasurements(2027).for_indicator(Indicator.objects.get(code="referentiels.en_retard")).value[0]
+        == 1
+    )

@@ -8,13 +8,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.imports import bounded_reading
-from observatory.deposits.patient_data_filter import parse_counts_file
-from observatory.deposits.rules import cells
-from observatory.deposits.rules.allowed_words import WordAllowList
-from observatory.deposits.rules.headings import detect_column_type, find_forbidden_word
-from observatory.deposits.rules.identifiers import contains_nir, find_patient_identifier
-from observatory.deposits.rules.rejections import FileRejectedError, Rule
-from observatory.models import RefusedFile
+from observatory.models import RejectedUpload
+from observatory.uploads.patient_data_filter import parse_counts_file
+from observatory.uploads.rules import cells
+from observatory.uploads.rules.allowed_words import WordAllowList
+from observatory.uploads.rules.headings import detect_column_type, find_forbidden_word
+from observatory.uploads.rules.identifiers import contains_nir, find_patient_identifier
+from observatory.uploads.rules.rejections import FileRejectedError, Rule
 from tests.cms.backoffice.forms import shown
 from tests.observatory import drill, files
 
@@ -22,7 +22,7 @@ TODAY = date(2026, 12, 1)
 SHEET = [files.HEADINGS[0], *files.meetings()]
 
 
-def refusal_of(file):
+def get_rejection(file):
     try:
         parse_counts_file(*file, WordAllowList(), TODAY)
     except FileRejectedError as error:
@@ -33,13 +33,13 @@ def refusal_of(file):
 @pytest.fixture
 def read_here(monkeypatch):
     """Read files in this process, because forking for each of hundreds of files is too slow."""
-    for module in ("observatory.deposits.patient_data_filter", "cms.imports.file_validation"):
+    for module in ("observatory.uploads.patient_data_filter", "cms.imports.file_validation"):
         monkeypatch.setattr(f"{module}.read_with_limits", lambda limits, read: read())
 
 
 @pytest.mark.slow
 def test_patient_files_are_rejected_without_quoting_patient_data(read_here):
-    results = [(place, refusal_of(file)) for place, file in files.generate_patient_files()]
+    results = [(place, get_rejection(file)) for place, file in files.generate_patient_files()]
     assert len(results) >= 300
     assert [place for place, error in results if error is None] == []
     assert drill.find_patient_traces((place, str(error)) for place, error in results) == []
@@ -80,7 +80,7 @@ def test_hundred_valid_files_are_read_with_correct_total(read_here):
     ids=lambda value: value if isinstance(value, Rule) else "",
 )  # fmt: skip
 def test_each_rejection_names_its_rule(file, rule):
-    assert refusal_of(file).rule == rule
+    assert get_rejection(file).rule == rule
 
 
 @pytest.mark.parametrize(
@@ -135,12 +135,12 @@ def test_spreadsheet_number_and_date_formats_are_parsed():
 def test_unknown_word_in_any_cell_causes_rejection(name, row, column):
     rows = [list(sheet_row) for sheet_row in SHEET]
     rows[row][column] = f"{rows[row][column]} {name}"
-    assert refusal_of(files.as_csv(rows))
+    assert get_rejection(files.as_csv(rows))
 
 
 @given(content=st.binary(max_size=200), name=st.sampled_from(["a.csv", "a.xlsx", "a.pdf"]))
 def test_arbitrary_bytes_are_rejected_without_crash(content, name):
-    assert refusal_of((name, content))
+    assert get_rejection((name, content))
 
 
 def test_rejected_raw_export_logs_its_rule_and_leaves_no_patient_data(manager, monkeypatch):
@@ -150,7 +150,7 @@ def test_rejected_raw_export_logs_its_rule_and_leaves_no_patient_data(manager, m
         page = shown(drill.send(manager, files.raw_export(lines)))
         assert "Fichier refusé" in page
     assert not spooled
-    assert [rejection.rule for rejection in RefusedFile.objects.all()] == [
+    assert [rejection.rule for rejection in RejectedUpload.objects.all()] == [
         Rule.UNREADABLE,
         Rule.FORBIDDEN_WORD,
     ]
@@ -159,15 +159,15 @@ def test_rejected_raw_export_logs_its_rule_and_leaves_no_patient_data(manager, m
 
 
 def test_trace_search_detects_planted_data(manager):
-    RefusedFile.objects.create(rule=files.NAMES[0])
-    assert drill.find_patient_traces(drill.dump_tables()) == ["observatory_refusedfile"]
+    RejectedUpload.objects.create(rule=files.NAMES[0])
+    assert drill.find_patient_traces(drill.dump_tables()) == ["observatory_rejectedupload"]
 
 
 def test_parser_error_becomes_rejection_without_leaking_details(monkeypatch):
     monkeypatch.setattr(
-        "observatory.deposits.patient_data_filter.parse_worksheet", lambda *_: int(files.NAMES[0])
+        "observatory.uploads.patient_data_filter.parse_worksheet", lambda *_: int(files.NAMES[0])
     )
-    error = refusal_of(files.as_csv(SHEET))
+    error = get_rejection(files.as_csv(SHEET))
     assert (error.rule, error.__context__) == (Rule.UNREADABLE, None)
 
 
@@ -197,7 +197,7 @@ def test_short_rows_under_very_wide_header_are_not_read():
 
 def test_label_joined_from_name_columns_is_bounded():
     rows = [["Date", *["RCP"] * 60, "Dossiers"], ["03/11/2026", *["RCP sein"] * 60, 18]]
-    assert refusal_of(files.as_csv(rows)).rule == Rule.FREE_TEXT
+    assert get_rejection(files.as_csv(rows)).rule == Rule.FREE_TEXT
 
 
 def test_file_unread_for_lack_of_capacity_is_not_treated_as_invalid(monkeypatch):

@@ -18,14 +18,14 @@ from observatory.reports import rendering
 from observatory.reports import rules as reports_rules
 from observatory.reports.content import EditionContent
 from observatory.reports.member_summaries import MemberSummaries
-from observatory.returns.lines import get_submission_lines
+from observatory.submissions.lines import get_submission_lines
 from tests.care import making as care
 from tests.cms.documents.reading import read as read_pdf
 from tests.observatory import making
 from tests.observatory.making import NOW
 from tests.observatory.test_activity import read
+from tests.observatory.test_assessments import plain
 from tests.observatory.test_indicators import figure
-from tests.observatory.test_verdicts import plain
 
 
 @pytest.fixture(autouse=True)
@@ -66,7 +66,7 @@ def test_report_prints_coverage_and_compared_values_in_text_pdf_and_csv():
     making.report(2026, "[[rcp.dossiers]] dossiers. Une hausse de [[rcp.dossiers.evolution]].")
     content = EditionContent("rapport", 2026)
     assert content.get_chapter_problems(content.chapters[0]) == []
-    data = content.whole()
+    data = content.serialize()
     assert plain(data["chapters"][0]["text"]).startswith(
         "24 843 dossiers (1 RCP sur 3). Une hausse de 1,4 % (23 322 contre 23 000, pour la même RCP"
     )
@@ -82,7 +82,7 @@ def test_checker_warns_when_a_text_quotes_a_previous_total_that_is_not_comparabl
     (problem,) = reports_rules.find_text_problems(
         "Contre [[rcp.dossiers.avant]].", EditionContent("rapport", 2026).by_code
     )
-    assert ("ne couvre pas la même période" in problem.text, problem.stops) == (True, False)
+    assert ("ne couvre pas la même période" in problem.text, problem.is_blocking) == (True, False)
 
 
 def test_newly_counted_board_is_not_reported_as_increase():
@@ -172,12 +172,12 @@ def test_partial_board_counts_are_not_used_as_centre_total():
     centre = care.centre(display_name="3C Sud")
     counted, other = making.board("RCP A", centre), making.board("RCP B", centre)
     making.deliver_2026({counted: 520})
-    submission = making.collection("rcp.dossiers").returns.get()
+    submission = making.collection("rcp.dossiers").submissions.get()
     (line,) = get_submission_lines(submission)
     assert line.typed == (None, None)
     assert "520 (1 RCP sur 2)" in read(Client(), making.get_submission_link(submission))
-    assert "3C Sud" not in str(EditionContent("tableau", 2026).whole())
-    assert [row[2:] for row in MemberSummaries(2026).of(centre.pk)[-1]["rows"]] == [
+    assert "3C Sud" not in str(EditionContent("tableau", 2026).serialize())
+    assert [row[2:] for row in MemberSummaries(2026).for_member(centre.pk)[-1]["rows"]] == [
         ["520", "27 sur 27"],
         ["–", "0 sur 27"],
     ]

@@ -11,7 +11,7 @@ from cms.backoffice.roles import Role
 from cms.core.errors import BusinessRuleError
 from cms.mail.models import Message
 from cms.site.pages.models import NewsPage
-from observatory.models import Edition, Highlight, Indicator, Report, Sending
+from observatory.models import Edition, EditionDelivery, Highlight, Indicator, Report
 from observatory.reports import rules, services
 from observatory.reports.content import EditionContent
 from tests import factories
@@ -19,7 +19,7 @@ from tests.cms.documents.reading import read as read_pdf
 from tests.cms.mail.reading import link_in
 from tests.observatory import making
 from tests.observatory.test_activity import mails, read
-from tests.observatory.test_verdicts import plain
+from tests.observatory.test_assessments import plain
 from tests.public_site import add_news
 from tests.queries import count_page_queries
 
@@ -39,7 +39,7 @@ FIGURES = {
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "expected_message"),
     [
         (
             "Les dossiers sont en hausse de [[rcp.dossiers.evolution]].",
@@ -61,9 +61,9 @@ FIGURES = {
         ("L’équipe augmente, mais les dossiers font [[rcp.dossiers.evolution]].", None),
     ],
 )
-def test_wording_that_contradicts_its_figure_is_flagged(text, said):
+def test_wording_that_contradicts_its_figure_is_flagged(text, expected_message):
     assert [plain(problem.text) for problem in rules.find_text_problems(text, FIGURES)] == (
-        [said] if said else []
+        [expected_message] if expected_message else []
     )
 
 
@@ -76,7 +76,7 @@ def test_wording_that_contradicts_its_figure_is_flagged(text, said):
 def test_text_passing_checks_leaves_no_unfilled_placeholder(pieces):
     text = "".join(pieces)
     assert any(
-        problem.stops for problem in rules.find_text_problems(text, FIGURES)
+        problem.is_blocking for problem in rules.find_text_problems(text, FIGURES)
     ) or "[[" not in rules.fill_placeholders(text, FIGURES)
 
 
@@ -90,7 +90,7 @@ def test_freezing_rejects_errors_warnings_and_stale_or_unchanged_content(site):
         services.freeze_edition(kind="rapport", year=2026)
     report.chapters.exclude(text="").update(text="[[pps.remis]] programmes.")
     with pytest.raises(BusinessRuleError, match="vient de changer"):
-        services.freeze_edition(kind="rapport", year=2026, seen="avant")
+        services.freeze_edition(kind="rapport", year=2026, displayed_version="avant")
     edition = services.freeze_edition(kind="rapport", year=2026)
     with edition.file.open("rb") as file:
         pdf = read_pdf(file.read())
@@ -143,7 +143,7 @@ def test_private_indicator_is_absent_from_edition(site):
     making.value("pps.remis", 2026, 98_765)
     Indicator.objects.filter(code="pps.remis").update(public=False)
     assert all(
-        "765" not in str(EditionContent(kind, 2026).whole()["chapters"]) for kind in Edition.Kind.values
+        "765" not in str(EditionContent(kind, 2026).serialize()["chapters"]) for kind in Edition.Kind.values
     )
 
 
@@ -164,7 +164,7 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
     assert "Thorax 1 0" in read_pdf(bytes(by_address["a@x.invalid"].attachments.get().content)).words
     pages = {
         item.organisation: read(Client(), making.get_member_report_link(item))
-        for item in Sending.objects.filter(to="member")
+        for item in EditionDelivery.objects.filter(to="member")
     }
     assert ("Thorax" in pages[group_member], "Thorax" in pages[other_member]) == (True, False)
     Message.objects.update(state="accepted", settled_at=factories.now())
@@ -178,7 +178,9 @@ def test_each_member_is_sent_report_once_with_own_page_and_proof(manager):
     assert [item.address for item in mails("edition")] == ["c@x.invalid"]
     manager.post(reverse("edition:retirer", args=[edition.pk]))
     assert (
-        Client().get(making.get_member_report_link(Sending.objects.filter(to="member").first())).status_code
+        Client()
+        .get(making.get_member_report_link(EditionDelivery.objects.filter(to="member").first()))
+        .status_code
         == 410
     )
 
@@ -209,7 +211,7 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     owner, client = staff(Role.TRAINING_MANAGER, email="louis@x.invalid"), Client()
     data = {
         "text": "",
-        "seen": services.get_chapter_digest(chapter),
+        "displayed_version": services.get_chapter_digest(chapter),
         "owner": owner.pk,
         "due_on": "01/03/2027",
     }
@@ -221,11 +223,11 @@ def test_owner_edits_only_own_chapter_without_overwriting_others(manager, staff,
     assert client.get(other.get_backoffice_url()).status_code == 302
     chapter.refresh_from_db()
     digest = services.get_chapter_digest(chapter)
-    client.post(chapter.get_backoffice_url(), {"text": "Le sien.", "seen": digest, "owner": ""})
+    client.post(chapter.get_backoffice_url(), {"text": "Le sien.", "displayed_version": digest, "owner": ""})
     assert (
         "a changé ce texte"
         in manager.post(
-            chapter.get_backoffice_url(), data | {"text": "Le mien.", "seen": digest}
+            chapter.get_backoffice_url(), data | {"text": "Le mien.", "displayed_version": digest}
         ).content.decode()
     )
     chapter.refresh_from_db()
@@ -248,7 +250,7 @@ def test_item_starred_during_year_appears_in_january_draft(site, staff_client):
     making.report(2026)
     (chapter,) = [
         candidate
-        for candidate in EditionContent("rapport", 2026).whole()["chapters"]
+        for candidate in EditionContent("rapport", 2026).serialize()["chapters"]
         if candidate["highlights"]
     ]
     assert (chapter["key"], chapter["highlights"][0]["title"]) == ("information", news.title)

@@ -37,8 +37,8 @@ def written(kind):
     return sorted(email.address.partition("@")[0] for email in mails(kind) if email.state != State.CANCELLED)
 
 
-def reply(sentinel, **said):
-    return Client().post(making.link(sentinel), {"point": Cycle.objects.first().pk} | said, follow=True)
+def reply(sentinel, **reported):
+    return Client().post(making.link(sentinel), {"point": Cycle.objects.first().pk} | reported, follow=True)
 
 
 def test_cycle_emails_and_next_cycle_follow_the_fortnightly_schedule(manager):
@@ -174,7 +174,7 @@ def test_appointment_replaces_sentinel_and_vacancies_are_listed(site):
         services.appoint_sentinel(organisation=authorised, person=factories.person(), role="holder")
         for _ in "ab"
     )
-    assert list(Sentinel.objects.serving()) == [second]
+    assert list(Sentinel.objects.in_office()) == [second]
     assert Client().get(making.link(first)).status_code == 410
     assert list(get_organisations_without_sentinel()) == [at_home]
 
@@ -216,7 +216,7 @@ def test_synthesis_is_anonymous_and_closes_cycle(manager):
             services.publish_synthesis(cycle=cycle, text=text)
     making.answer(cycle, sentinels[3])
     with pytest.raises(BusinessRuleError, match="vient d’arriver"):
-        services.publish_synthesis(cycle=cycle, text="Un bloc.", seen=stale_figures)
+        services.publish_synthesis(cycle=cycle, text="Un bloc.", displayed_version=stale_figures)
     for text in ("Un bloc.", "Un bloc manque."):
         services.publish_synthesis(cycle=cycle, text=text)
     url = f"/observatoire/sentinelles/{cycle.pk}/"

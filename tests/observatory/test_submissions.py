@@ -13,27 +13,27 @@ from association.merging.services.merging import merge
 from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 from observatory.indicators.services import install_default_indicators
-from observatory.models import Collection, Indicator, IndicatorValue, Return
-from observatory.returns import services
+from observatory.models import Collection, Indicator, IndicatorValue, Submission
+from observatory.submissions import services
 from tests.care import making as care
 from tests.observatory import drill, files, making
 from tests.observatory.test_activity import mails, read
+from tests.observatory.test_assessments import plain
 from tests.observatory.test_indicators import figure
-from tests.observatory.test_verdicts import plain
 from tests.queries import count_page_queries
 
 ASKED = ("rcp.dossiers", "pps.remis", "annonce.acces")
 
 
 @pytest.fixture
-def one(manager):
+def submission(manager):
     """Create the submission of a 3C with 200 programmes last year and 18 cases counted by its boards."""
     centre = care.centre(display_name="3C Sud")
     care.secretary(centre)
     install_default_indicators()
     making.value("pps.remis", 2025, 200, organisation=centre)
     making.deliver_2026({making.board(centre=centre): 18})
-    return making.collection(*ASKED).returns.get()
+    return making.collection(*ASKED).submissions.get()
 
 
 def cells(**typed):
@@ -51,35 +51,37 @@ def cells(**typed):
     }
 
 
-def post(one, act="envoyer", revision=None, more=None, **typed):
-    one.refresh_from_db()
+def post(submission, action="envoyer", revision=None, more=None, **typed):
+    submission.refresh_from_db()
     data = (
-        {"acte": act, "revision": one.revision if revision is None else revision}
+        {"acte": action, "revision": submission.revision if revision is None else revision}
         | cells(**typed)
         | (more or {})
     )
-    response = Client().post(making.get_submission_link(one), data, follow=True)
-    one.refresh_from_db()
+    response = Client().post(making.get_submission_link(submission), data, follow=True)
+    submission.refresh_from_db()
     return response
 
 
-def decide(manager, one, act, **said):
-    one.refresh_from_db()
-    return manager.post(one.get_backoffice_url(), {"acte": act, "revision": one.revision} | said)
+def decide(manager, submission, action, **data):
+    submission.refresh_from_db()
+    return manager.post(
+        submission.get_backoffice_url(), {"acte": action, "revision": submission.revision} | data
+    )
 
 
-def test_form_shows_known_values_and_previous_year(one):
+def test_form_shows_known_values_and_previous_year(submission):
     (mail,) = mails("return")
     assert mail.address == "maryse@3c.invalid"
-    response = Client().get(making.get_submission_link(one))
+    response = Client().get(making.get_submission_link(submission))
     assert 'value="18"' in response.content.decode()
-    assert "An passé : 200" in read(Client(), making.get_submission_link(one))
-    assert 'value="200"' in post(one, "an-passe", pps_remis={}).content.decode()
-    assert (one.revision, one.cells) == (0, {})
+    assert "An passé : 200" in read(Client(), making.get_submission_link(submission))
+    assert 'value="200"' in post(submission, "an-passe", pps_remis={}).content.decode()
+    assert (submission.revision, submission.cells) == (0, {})
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("typed", "expected_message"),
     [
         ({"pps_remis": {}}, "Donnez un chiffre, même zéro"),
         ({"pps_remis": {"first": 261}}, "Dites pourquoi en une phrase"),
@@ -88,128 +90,132 @@ def test_form_shows_known_values_and_previous_year(one):
         ({"annonce_acces": {"first": 12}}, "Il faut les deux nombres"),
     ],
 )
-def test_invalid_values_cannot_be_submitted_but_can_be_saved_as_draft(one, typed, said):
-    assert said in post(one, **typed).content.decode()
-    assert one.state == "to_fill"
-    post(one, "brouillon", **typed)
-    assert one.cells
+def test_invalid_values_cannot_be_submitted_but_can_be_saved_as_draft(submission, typed, expected_message):
+    assert expected_message in post(submission, **typed).content.decode()
+    assert submission.state == "to_fill"
+    post(submission, "brouillon", **typed)
+    assert submission.cells
     assert AuditEntry.objects.filter(action="observatory.save_return").exists()
 
 
-def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager, one, clock):
-    post(one, pps_remis={"first": 2100, "why": "Deux infirmières de plus."})
+def test_submission_sent_back_then_corrected_late_counts_as_on_time(manager, submission, clock):
+    post(submission, pps_remis={"first": 2100, "why": "Deux infirmières de plus."})
     assert figure("pps.remis").number is None
-    decide(manager, one, "renvoyer", objection="2 100 ou 210 ?")
-    assert "2 100 ou 210" in read(Client(), making.get_submission_link(one))
+    decide(manager, submission, "renvoyer", requested_corrections="2 100 ou 210 ?")
+    assert "2 100 ou 210" in read(Client(), making.get_submission_link(submission))
     clock.move_to(care.at(2027, 4, 2, 9).timestamp())
-    post(one)
+    post(submission)
     with pytest.raises(BusinessRuleError):
-        services.validate_submission(one=one, revision=one.revision - 1)
-    services.validate_submission(one=one, revision=one.revision)
+        services.validate_submission(submission=submission, revision=submission.revision - 1)
+    services.validate_submission(submission=submission, revision=submission.revision)
     pps = figure("pps.remis")
     assert (pps.text, plain(pps.reading.coverage.text)) == ("210", "1 réponse sur 1 (100 %), 100 % à temps")
     assert figure("annonce.acces").reading.coverage.text.startswith("0 réponse sur 1")
     assert len(mails("return")) == 3
 
 
-def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manager, one):
+def test_expected_respondents_are_frozen_and_not_applicable_is_not_missing(manager, submission):
     care.centre()
-    post(one, annonce_acces={"reason": "non-concerne"})
-    decide(manager, one, "valider")
-    assert "1 reçus au moins une fois sur 1 attendus" in read(manager, one.collection.get_backoffice_url())
+    post(submission, annonce_acces={"reason": "non-concerne"})
+    decide(manager, submission, "valider")
+    assert "1 reçus au moins une fois sur 1 attendus" in read(
+        manager, submission.collection.get_backoffice_url()
+    )
     assert figure("annonce.acces").reading.coverage.text == ""
 
 
-def test_concurrent_edit_is_reported(one):
-    post(one, "brouillon")
-    assert "Quelqu’un d’autre" in post(one, revision=0, pps_remis={"first": 205}).content.decode()
-    assert one.cells["pps.remis"]["first"] == "210"
+def test_concurrent_edit_is_reported(submission):
+    post(submission, "brouillon")
+    assert "Quelqu’un d’autre" in post(submission, revision=0, pps_remis={"first": 205}).content.decode()
+    assert submission.cells["pps.remis"]["first"] == "210"
 
 
-def test_submission_can_be_withdrawn_until_validation_or_closing(manager, one):
-    post(one)
-    post(one, "reprendre")
-    assert one.is_open
-    manager.post(reverse("collection:clore", args=[one.collection_id]))
-    assert "cette collecte est close" in post(one).content.decode()
-    manager.post(reverse("collection:rouvrir", args=[one.collection_id]))
-    post(one)
-    assert one.state == "submitted"
+def test_submission_can_be_withdrawn_until_validation_or_closing(manager, submission):
+    post(submission)
+    post(submission, "reprendre")
+    assert submission.is_open
+    manager.post(reverse("collection:clore", args=[submission.collection_id]))
+    assert "cette collecte est close" in post(submission).content.decode()
+    manager.post(reverse("collection:rouvrir", args=[submission.collection_id]))
+    post(submission)
+    assert submission.state == "submitted"
 
 
-def test_exported_spreadsheet_is_reimported_and_other_files_rejected(one):
-    book = load_workbook(BytesIO(Client().get(making.get_submission_link(one), {"tableur": ""}).content))
+def test_exported_spreadsheet_is_reimported_and_other_files_rejected(submission):
+    book = load_workbook(
+        BytesIO(Client().get(making.get_submission_link(submission), {"tableur": ""}).content)
+    )
     book.active["E3"], book.active["G4"] = 215, "non concerné"
     book.save(content := BytesIO())
-    page = post(one, "tableur", more={"counts_file": SimpleUploadedFile("d.xlsx", content.getvalue())})
+    page = post(submission, "tableur", more={"counts_file": SimpleUploadedFile("d.xlsx", content.getvalue())})
     form = page.context["form"]
     assert [form[name].value() for name in cells()] == ["18", "215", "non-concerne"]
     page = post(
-        one, "tableur", more={"counts_file": SimpleUploadedFile(*files.raw_export())}
+        submission, "tableur", more={"counts_file": SimpleUploadedFile(*files.raw_export())}
     ).content.decode()
     assert "pas le tableur téléchargé ici" in page
     assert drill.find_patient_traces([("page", page)]) == []
 
 
-def test_median_is_shown_anonymously_from_five_submissions(manager, one):
-    post(one)
-    decide(manager, one, "valider")
+def test_median_is_shown_anonymously_from_five_submissions(manager, submission):
+    post(submission)
+    decide(manager, submission, "valider")
     for number in (10, 20, 333):
         making.value("pps.remis", 2026, number, organisation=care.centre())
-    assert "210 200 –" in read(Client(), making.get_submission_link(one))
+    assert "210 200 –" in read(Client(), making.get_submission_link(submission))
     making.value("pps.remis", 2026, 44, organisation=care.centre())
-    assert "210 200 44" in read(Client(), making.get_submission_link(one))
+    assert "210 200 44" in read(Client(), making.get_submission_link(submission))
 
 
-def test_reminders_are_sent_on_schedule_and_stop_after_submission(one):
+def test_reminders_are_sent_on_schedule_and_stop_after_submission(submission):
     def after(*days):
         for day in days:
             services.send_reminders(date(2027, *day))
         return len(mails("return")) - 1
 
     assert (after((3, 15)), after((3, 16), (3, 17), (3, 30)), after((3, 31), (4, 1))) == (0, 1, 2)
-    post(one)
+    post(submission)
     assert after((4, 7)) == 2
 
 
-def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager, one, clock):
-    old_link = making.get_submission_link(one)
+def test_new_address_revokes_old_link_and_member_area_shows_own_link(manager, submission, clock):
+    old_link = making.get_submission_link(submission)
     clock.shift(timedelta(seconds=1))
-    decide(manager, one, "adresse", address="remplacante@3c.invalid")
+    decide(manager, submission, "adresse", address="remplacante@3c.invalid")
     assert Client().get(old_link).status_code == 410
     assert "remplacante@3c.invalid" in [mail.address for mail in mails("return")]
     client = Client()
-    client.force_login(one.organisation.directory_keepers.get().person.user)
+    client.force_login(submission.organisation.directory_contacts.get().person.user)
     assert "Données 2026 : 3C Sud" in read(client, "/espace/")
     client.force_login(care.secretary(care.centre(), "autre@3c.invalid"))
     assert "3C Sud" not in read(client, reverse("espace_reports"))
 
 
-def test_secretary_link_acts_in_her_name_and_expires_with_her_access(one):
-    link, contact = making.get_submission_link(one), one.organisation.directory_keepers.get()
-    post(one)
+def test_secretary_link_acts_in_her_name_and_expires_with_her_access(submission):
+    link, contact = making.get_submission_link(submission), submission.organisation.directory_contacts.get()
+    post(submission)
     Client().post(link, {"acte": "reprendre"})
     entries = AuditEntry.objects.filter(action__in=["observatory.submit", "observatory.take_back_return"])
     assert [entry.data["link"] for entry in entries] == [contact.person_id] * 2
-    one.organisation.directory_keepers.update(end_on=date(2026, 1, 1))
+    submission.organisation.directory_contacts.update(end_on=date(2026, 1, 1))
     assert Client().get(link).status_code == 410
 
 
-def test_staff_submit_in_own_name_without_seeing_link(manager, one):
-    assert "/donnees-a-rendre/" not in manager.get(one.get_backoffice_url()).text
-    page = reverse("collection:fill", args=[one.pk])
+def test_staff_submit_in_own_name_without_seeing_link(manager, submission):
+    assert "/donnees-a-rendre/" not in manager.get(submission.get_backoffice_url()).text
+    page = reverse("collection:fill", args=[submission.pk])
     assert "An passé : 200" in read(manager, page)
-    manager.post(page, {"acte": "envoyer", "revision": one.revision} | cells())
+    manager.post(page, {"acte": "envoyer", "revision": submission.revision} | cells())
     assert AuditEntry.objects.get(action="observatory.submit").user is not None
 
 
 def test_merging_duplicate_centre_keeps_its_submission(manager):
     survivor, absorbed = care.centre(), care.centre()
-    submission = making.collection(*ASKED).returns.get(organisation=absorbed)
+    submission = making.collection(*ASKED).submissions.get(organisation=absorbed)
     post(submission)
     decide(manager, submission, "valider")
     merge(model="organisations.Organisation", kept_id=survivor.pk, absorbed_id=absorbed.pk, user=None)
-    assert (Return.objects.get(), {value.organisation for value in IndicatorValue.objects.all()}) == (
+    assert (Submission.objects.get(), {value.organisation for value in IndicatorValue.objects.all()}) == (
         submission,
         {survivor},
     )
@@ -234,7 +240,9 @@ def test_collection_opens_once_with_constant_query_count(manager):
     assert asked(2, 2025) == asked(6, 2026)
 
 
-def test_link_revoked_during_request_saves_nothing(one):
-    services.send_link_to_address(one=one, address="autre@exemple.invalid")
+def test_link_revoked_during_request_saves_nothing(submission):
+    services.send_link_to_address(submission=submission, address="autre@exemple.invalid")
     with pytest.raises(BusinessRuleError, match="remplacé"):
-        services.save_submission(one=one, cells={}, comment="", revision=one.revision, sending=True)
+        services.save_submission(
+            submission=submission, cells={}, comment="", revision=submission.revision, is_submitting=True
+        )

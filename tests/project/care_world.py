@@ -11,10 +11,10 @@ from care.entries.services.batches import ValidationLink
 from care.models import (
     AssociatedSite,
     CareService,
+    ContactLink,
     DccDeployment,
     DeclaredActivity,
     ErrorReport,
-    KeeperLink,
     RegionalNeed,
     TumorBoard,
     ValidationBatch,
@@ -31,12 +31,12 @@ def build(canary):
     centre = making.centre(hospital)
     making.secretary(centre)
     secrets = {"notes": canary, "professional_email": f"{canary}@exemple.invalid"}
-    tumor_board = making.board(organisation=hospital, centre=centre.pk, rhythm="1er jeudi, 8 h", **secrets)
+    tumor_board = making.board(organisation=hospital, centre=centre.pk, schedule="1er jeudi, 8 h", **secrets)
     changes.propose(entry=tumor_board, values={"place": f"{canary} salle"}, checked=False)
-    save_review(board=tumor_board, quorum_met="always", rhythm_kept="always", guidelines=canary)
+    save_review(board=tumor_board, quorum_met="always", schedule_followed="always", guidelines=canary)
     values = {"title": "Chimio", "organisation": small.pk, "partner": hospital.pk, "agreed_on": "2025-01-06"}
     changes.create_entry(model=AssociatedSite, values=values | secrets, checked=True)
-    services(hospital, secrets | {"referral": canary, "keeper_email": f"{canary}@exemple.invalid"}, canary)
+    services(hospital, secrets | {"referral": canary, "contact_email": f"{canary}@exemple.invalid"}, canary)
     batches.send_link(batch=batches.make_batch(), to="ars@exemple.invalid")
     ValidationBatch.objects.get().file.save("lettre.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
     ErrorReport.objects.create(organisation=hospital, entry=tumor_board, topic="other", message=canary)
@@ -49,10 +49,10 @@ def services(hospital, secrets, canary):
     """Create a care service with a pending change, a private practitioner, a need and a leaflet print run."""
     care_service = making.service(organisation=hospital, **secrets)
     changes.propose(entry=care_service, values={"hours": canary}, checked=False)
-    links.renew_contact_link(making.in_town().keeper_email)
+    links.renew_contact_link(making.in_town().contact_email)
     RegionalNeed.objects.create(topic="visio", title=canary, organisation=hospital)
     DccDeployment.objects.create(organisation=hospital, stage="prevu")
-    record_print(name="usagers", where=canary)
+    record_print(name="usagers", distribution_note=canary)
 
 
 def service():
@@ -67,8 +67,8 @@ def board():
     return TumorBoard.objects.get()
 
 
-def keeper_token():
-    return DirectoryContactLink(KeeperLink.objects.get()).path.split("/")[-2]
+def contact_token():
+    return DirectoryContactLink(ContactLink.objects.get()).path.split("/")[-2]
 
 
 def token():
@@ -80,7 +80,7 @@ ADDRESSES = {
     ("/annuaires/agendas/", "kind"): lambda: "rcp",
     ("/annuaires/erreur/", "kind"): lambda: "fiche",
     ("/annuaires/validation/", "token"): token,
-    ("/annuaires/mes-fiches/", "token"): keeper_token,
+    ("/annuaires/mes-fiches/", "token"): contact_token,
     ("/annuaires/mes-fiches/", "pk"): lambda: in_town().pk,
     ("/annuaires/depliants/", "name"): lambda: "usagers",
     ("/annuaires/liste/", "slug"): lambda: service().organisation.slug,

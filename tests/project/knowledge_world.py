@@ -37,8 +37,8 @@ def guidelines():
         number=1, validated_on=date(2026, 1, 5), validating_body="Conseil scientifique",
         review_due=date(2028, 1, 5), published_at=factories.now(), content=revision.content,
     )  # fmt: skip
-    knowledge.GuidelineStanding.objects.filter(page=page).update(
-        state="published", current=version, public_revision=revision
+    knowledge.GuidelineLifecycle.objects.filter(page=page).update(
+        state="published", current_version=version, public_revision=revision
     )
     PublishPageRevisionAction(revision).execute(skip_permission_checks=True)
     drafted = index.add_child(
@@ -50,7 +50,7 @@ def guidelines():
         asked_on=date(2026, 1, 5), comment=f"{DRAFT} remarques",
     )  # fmt: skip
     page.feedback.create(
-        version=1, reader="other", useful="no", message=f"{DRAFT} avis", name=f"{DRAFT} lectrice",
+        version=1, reader_type="other", usefulness="no", message=f"{DRAFT} avis", name=f"{DRAFT} lectrice",
         email="canari.lectrice@exemple.invalid",
     )  # fmt: skip
 
@@ -60,13 +60,13 @@ def asked_review():
     index = knowledge.GuidelineIndexPage.objects.get()
     page = index.add_child(instance=knowledge.GuidelinePage(title="Référentiel relu", slug="relu"))
     page.save_revision()
-    knowledge.GuidelineStanding.objects.filter(page=page).update(
+    knowledge.GuidelineLifecycle.objects.filter(page=page).update(
         state="external_review", submitted_revision=page.latest_revision
     )
     page.reviews.create(
         version=1, stage="external", person=factories.person(email="canari.relit@exemple.invalid"),
-        asked_on=date(2026, 1, 5), by_mail=True, address="canari.relit@exemple.invalid", letters=1,
-        sent_at=factories.now(), expires_on=date(2099, 1, 1),
+        asked_on=date(2026, 1, 5), is_requested_by_email=True, address="canari.relit@exemple.invalid",
+        emails_sent=1, sent_at=factories.now(), expires_on=date(2099, 1, 1),
     )  # fmt: skip
 
 

@@ -14,13 +14,13 @@ from observatory.models import (
     Cycle,
     Difficulty,
     Edition,
+    EditionDelivery,
     ExcludedPeriod,
     Highlight,
     Lesson,
     PracticeAudit,
-    Return,
-    Sending,
     Sentinel,
+    Submission,
 )
 from observatory.reports import services as reports_services
 from observatory.sentinels import services as sentinels_services
@@ -59,20 +59,22 @@ def build(canary):
 def evaluation(year):
     """Create a submission to fill in, an audit, and a report that was published, sent, then corrected."""
     making.collection("pps.remis", year=year)
-    Return.objects.update(objection=REPORTED, address=f"{REPORTED}@exemple.invalid")
+    Submission.objects.update(requested_corrections=REPORTED, address=f"{REPORTED}@exemple.invalid")
     PracticeAudit.objects.create(title="Un audit", method=REPORTED)
     Highlight.objects.create(year=year, topic="qualite", title="Un fait", on=date(year, 5, 4))
     edition = making.published_report(year)
-    Sending.objects.create(edition=edition, to="member", organisation=sentinel().organisation, name=REPORTED)
+    EditionDelivery.objects.create(
+        edition=edition, to="member", organisation=sentinel().organisation, name=REPORTED
+    )
     reports_services.freeze_edition(kind="tableau", year=year, accepted=True)
 
 
 def submission_token():
-    return making.get_submission_link(Return.objects.first()).split("/")[-2]
+    return making.get_submission_link(Submission.objects.first()).split("/")[-2]
 
 
 def member_report_token():
-    return making.get_member_report_link(Sending.objects.get()).split("/")[-2]
+    return making.get_member_report_link(EditionDelivery.objects.get()).split("/")[-2]
 
 
 def published():
@@ -99,8 +101,8 @@ ADDRESSES = {
     ("/donnees-a-rendre/", "token"): submission_token,
     ("/votre-annee/", "token"): member_report_token,
     ("/demander-le-rapport/", "pk"): lambda: published().pk,
-    ("/admin/collection/rendu/", "pk"): lambda: Return.objects.first().pk,
-    ("/admin/collection/remplir/", "pk"): lambda: Return.objects.first().pk,
+    ("/admin/collection/rendu/", "pk"): lambda: Submission.objects.first().pk,
+    ("/admin/collection/remplir/", "pk"): lambda: Submission.objects.first().pk,
     ("/admin/report/chapitre/", "pk"): lambda: Chapter.objects.first().pk,
     ("/admin/report/fait/", "pk"): lambda: Highlight.objects.get().pk,
     ("/admin/report/etoile/", "kind"): lambda: "formation",

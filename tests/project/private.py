@@ -120,7 +120,7 @@ DIRECTORY_MODELS = [
     care.CrisisDirectory,
     care.BoardSession,
     care.Change,
-    care.Keeper,
+    care.DirectoryContact,
     care.ValidationBatch,
 ]
 
@@ -142,7 +142,7 @@ OBSERVATORY_MODELS = [
 FORBIDDEN_WRITERS = [
     (OBSERVATORY_MODELS, NOT_OBSERVING),
     (
-        [steering.Agreement, steering.Project, steering.Call, steering.Paper, steering.Disclosure],
+        [steering.Agreement, steering.Project, steering.Call, steering.Attachment, steering.Disclosure],
         NOT_STEERING,
     ),
     (DIRECTORY_MODELS, NON_ASSOCIATION_WRITERS - {Role.DIRECTORY_MANAGER} | {Role.GOVERNANCE_SECRETARY}),

@@ -86,7 +86,7 @@ def get_sent_links():
         "guideline_review": (ReviewLink(reviewer).token, reviewer.person),
         "declaration_asked": (DeclarationLink(representative_person).token, representative_person),
         "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
-        "reading": (steering_world.token(), instance_of("steering.Reading").person),
+        "reading": (steering_world.token(), instance_of("steering.Acknowledgement").person),
         "letters_choose": (
             letters.make_recipient_token(representative_person, newsletter),
             representative_person,
@@ -97,9 +97,9 @@ def get_sent_links():
         ),
         # These links are tied to an e-mail address, not to a person record.
         "care_validation": (care_world.token(), None),
-        "return_page": (observatory_world.submission_token(), None),
-        "own_page": (observatory_world.member_report_token(), None),
-        "care_keep": (care_world.keeper_token(), None),
+        "submission_form": (observatory_world.submission_token(), None),
+        "member_summary": (observatory_world.member_report_token(), None),
+        "care_contact_services": (care_world.contact_token(), None),
         "follow_application": application,
         "correct_application": application,
         "training_sheet": registration_world.get_attendance_sheet_token(),
@@ -197,7 +197,7 @@ class LinksSurvive(TestCase):
         token, reviewer = self.known["guideline_review"]
         duplicate = create_duplicate(reviewer)
         copy_row_for(asked_review(), duplicate)
-        ReviewLink.revoke(GuidelineReview.objects.get(person=reviewer, by_mail=True))
+        ReviewLink.revoke(GuidelineReview.objects.get(person=reviewer, is_requested_by_email=True))
         merged(reviewer, duplicate)
         assert self.client.get(reverse("guideline_review", args=[token])).status_code == 404
 

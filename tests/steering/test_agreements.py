@@ -46,16 +46,16 @@ def test_expiry_alert_goes_to_owner_then_to_management_if_owner_left(claire, sta
 
 
 def test_renewal_continues_agreement_and_stops_alerts(director):
-    first = making.agreement(last_on=day(-340), tacit=True, amount=100)
-    assert (first.standing, Agreement.objects.to_renew()) == ("À renouveler", [first])
+    first = making.agreement(last_on=day(-340), renews_tacitly=True, amount=100)
+    assert (first.status_display, Agreement.objects.to_renew()) == ("À renouveler", [first])
     for _ in range(2):
         director.post(
             f"/admin/agreement/renouveler/{first.pk}/",
             {"start_on": day(10), "last_on": day(900), "amount": "1200,50"},
         )
     second, first = Agreement.objects.all()
-    assert (first.ends_on, first.standing, second.standing) == (day(9), "En vigueur", "À venir")
-    assert (second.renews, second.tacit, str(second.amount), Agreement.objects.to_renew()) == (
+    assert (first.ends_on, first.status_display, second.status_display) == (day(9), "En vigueur", "À venir")
+    assert (second.renews, second.renews_tacitly, str(second.amount), Agreement.objects.to_renew()) == (
         first,
         True,
         "1200.50",
@@ -77,7 +77,7 @@ def test_expired_agreement_stays_on_dashboard_until_decided(director):
     director.post(f"/admin/agreement/finir/{agreement.pk}/", {"last_on": day(-40)})
     director.get("/admin/")
     assert "Locaux" not in director.get("/admin/").text
-    assert Agreement.objects.get().standing == "Terminée"
+    assert Agreement.objects.get().status_display == "Terminée"
 
 
 def test_appointment_requires_person_and_decision(director):
@@ -108,6 +108,8 @@ def test_call_outcome_requires_prior_application_and_amount(director):
     assert "0 pour un refus." in shown(
         director.post("/admin/call/new/", form_data | {"submitted_on": day(-10)})
     )
-    assert "vient avant la réponse" in shown(director.post("/admin/call/new/", form_data | {"granted": 0}))
-    director.post("/admin/call/new/", form_data | {"granted": 0, "submitted_on": day(-10)})
-    assert Call.objects.get().standing == "Refusé"
+    assert "vient avant la réponse" in shown(
+        director.post("/admin/call/new/", form_data | {"granted_amount": 0})
+    )
+    director.post("/admin/call/new/", form_data | {"granted_amount": 0, "submitted_on": day(-10)})
+    assert Call.objects.get().status_display == "Refusé"

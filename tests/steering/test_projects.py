@@ -4,7 +4,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from cms.backoffice.roles import Role
-from steering.models import Call, Disclosure, Paper, Project, Step
+from steering.models import Attachment, Call, Disclosure, Project, Step
 from steering.services import save_child_row
 from steering.tasks import remind
 from tests import factories
@@ -58,13 +58,16 @@ def test_public_project_page_hides_people_and_private_attachments(director, site
     director.post(line(project, "participants"), {"person": doctor.pk, "start_on": day(-3)})
     for title, public in (("Fiche vierge", "on"), ("Budget", "")):
         file = SimpleUploadedFile("a.pdf", making.PDF)
-        director.post(line(project, "papers"), {"title": title, "file": file, "public": public})
+        director.post(line(project, "attachments"), {"title": title, "file": file, "public": public})
     grant = making.agreement(kind="subvention", amount=900, project=project)
     Call.objects.create(
-        title="Appel", funder="Fonds", closes_on=day(0), granted=900, project=project, agreement=grant
+        title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
     )
     director.logout()
-    page, (summary_document, budget) = shown(director.get(f"/projets/{project.pk}/")), Paper.objects.all()
+    page, (summary_document, budget) = (
+        shown(director.get(f"/projets/{project.pk}/")),
+        Attachment.objects.all(),
+    )
     assert (
         "1 médecin" in page,
         "Fiche vierge" in page,
@@ -87,16 +90,18 @@ def test_attachment_file_survives_rename_and_is_deleted_on_removal(
     assert (
         "ni un PDF"
         in director.post(
-            line(project, "papers"), {"title": "A", "file": SimpleUploadedFile("a.pdf", b"<html>")}
+            line(project, "attachments"), {"title": "A", "file": SimpleUploadedFile("a.pdf", b"<html>")}
         ).text
     )
-    director.post(line(project, "papers"), {"title": "A", "file": SimpleUploadedFile("a.pdf", making.PDF)})
-    attachment = Paper.objects.get()
+    director.post(
+        line(project, "attachments"), {"title": "A", "file": SimpleUploadedFile("a.pdf", making.PDF)}
+    )
+    attachment = Attachment.objects.get()
     for form_data, is_kept in (({}, True), ({"removed": "on"}, False)):
         with django_capture_on_commit_callbacks(execute=True):
-            director.post(line(project, "papers", attachment), {"title": "B"} | form_data)
+            director.post(line(project, "attachments", attachment), {"title": "B"} | form_data)
         assert (
-            Paper.objects.filter(title="B").exists(),
+            Attachment.objects.filter(title="B").exists(),
             attachment.file.storage.exists(attachment.file.name),
         ) == (
             is_kept,
@@ -108,7 +113,7 @@ def test_sharing_named_data_requires_reason(director):
     form_data = {
         "on": day(0),
         "recipient": "ORS",
-        "what": "Les coordonnateurs",
+        "data_description": "Les coordonnateurs",
         "purpose": "Enquête",
         "level": "personnes",
     }
@@ -133,7 +138,7 @@ def test_concurrent_duplicate_submission_creates_one_row():
 def test_awarded_grant_counts_once_and_blocks_project_deletion(director):
     project, grant = making.project(), making.agreement(kind="subvention", amount=900)
     Call.objects.create(
-        title="Appel", funder="Fonds", closes_on=day(0), granted=900, project=project, agreement=grant
+        title="Appel", funder="Fonds", closes_on=day(0), granted_amount=900, project=project, agreement=grant
     )
     assert [amount for *_, amount in project.funding()] == [900]
     assert "en dépend" in director.post(f"/admin/project/delete/{project.pk}/", follow=True).text
@@ -150,7 +155,7 @@ def test_project_detail_hides_agreements_without_permission(director, staff_clie
 
 def test_attachment_form_does_not_expose_file_url(director, media):
     project, file = making.project(), SimpleUploadedFile("a.pdf", making.PDF)
-    director.post(line(project, "papers"), {"title": "Budget", "file": file})
-    attachment = project.papers.get()
-    form = director.get(line(project, "papers", attachment)).text
+    director.post(line(project, "attachments"), {"title": "Budget", "file": file})
+    attachment = project.attachments.get()
+    form = director.get(line(project, "attachments", attachment)).text
     assert "Un fichier est enregistré" in form and attachment.file.name not in form

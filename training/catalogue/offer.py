@@ -250,7 +250,7 @@ class CourseSearch:
     def _get_results(self) -> list[OfferedCourse]:
         """Return the matching courses, each with its matching sessions only, ordered by next session."""
         sessions_by_course = defaultdict(list)
-        for row in self._facets.found():
+        for row in self._facets.filter_rows():
             sessions_by_course[row.offered.course.pk].append(row.date)
         courses = [
             OfferedCourse(self.all[key].course, self.all[key].signed, [date for date in rows if date])
@@ -284,12 +284,12 @@ class CourseSearch:
 
     @property
     def is_filtered(self) -> bool:
-        return bool(self._facets.asked)
+        return bool(self._facets.selected)
 
     @property
     def is_empty(self) -> bool:
         """Whether the query has neither text nor filters."""
-        return not (self.text or self._facets.asked)
+        return not (self.text or self._facets.selected)
 
 
 def format_month(day: date) -> str:

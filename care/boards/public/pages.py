@@ -25,7 +25,7 @@ PER_PAGE = 20
 MAX_UPCOMING_SESSIONS = 6
 #: While a change to one of these fields is pending, the page could lead a doctor to send a case to the wrong
 #: place.
-CRITICAL_FIELDS = ("kind", "sites", "organisation", "closed_on", "rhythm", "cutoff_hours", "suspended_from")
+CRITICAL_FIELDS = ("kind", "sites", "organisation", "closed_on", "schedule", "cutoff_hours", "suspended_from")
 
 
 class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
@@ -65,7 +65,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             "elsewhere": elsewhere,
             "breadcrumbs": self.trail(request, "Quelle RCP pour ce dossier ?"),
         }
-        response = self.render(request, template="care/finder.html", context_overrides=context)
+        response = self.render(request, template="care/board_search.html", context_overrides=context)
         add_never_cache_headers(response)
         return response
 
@@ -86,7 +86,7 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     def board(self, request, slug):
         """Serve a board's page. A closed board's page announces the closure and where to go instead."""
         pending_changes = Change.objects.filter(
-            entry=OuterRef("pk"), field__in=CRITICAL_FIELDS, state__in=Change.WAITING
+            entry=OuterRef("pk"), field__in=CRITICAL_FIELDS, state__in=Change.PENDING_STATES
         )
         boards = TumorBoard.objects.validated().annotate(changing=Exists(pending_changes))
         boards = boards.prefetch_related("sites", "co_organisers")
@@ -98,7 +98,9 @@ class BoardsPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         if board is None:
             raise Http404
         midnight = timezone.localtime().replace(hour=0, minute=0, second=0, microsecond=0)
-        sessions = board.sessions.filter(starts_at__gte=midnight).select_related("taken_by__organisation")
+        sessions = board.sessions.filter(starts_at__gte=midnight).select_related(
+            "substitute_board__organisation"
+        )
         professional = is_professional(request)
         context = {
             "board": board,

@@ -93,12 +93,12 @@ class BoardAvailability:
 
     Attributes:
         session: The first session that still accepts cases, or None.
-        missed: The upcoming sessions before it.
+        missed_sessions: The upcoming sessions before it.
     """
 
     board: TumorBoard
     session: BoardSession | None
-    missed: list
+    missed_sessions: list
 
     @property
     def deadline(self) -> str:
@@ -109,12 +109,12 @@ class BoardAvailability:
         return f"jusqu’{day} {french_time(closes)}"
 
     @property
-    def too_late(self) -> str:
+    def missed_deadline_message(self) -> str:
         """A French notice if registration has closed for an earlier session, otherwise an empty string.
 
         Example: « Jeudi 3 juin : inscriptions closes, prochaine le 10 ».
         """
-        closed = next((session for session in self.missed if session.is_held), None)
+        closed = next((session for session in self.missed_sessions if session.is_held), None)
         if closed is None:
             return ""
         notice = f"{french_date(closed.day, 'l j F').capitalize()} : inscriptions closes"
@@ -128,7 +128,7 @@ class BoardAvailability:
     @property
     def handover(self) -> BoardSession | None:
         """The first of the earlier sessions whose cases another board takes over, or None."""
-        return next((session for session in self.missed if session.relay), None)
+        return next((session for session in self.missed_sessions if session.substitute_session), None)
 
 
 def get_board_availabilities(boards: BoardQuerySet) -> list[BoardAvailability]:
@@ -143,7 +143,9 @@ def get_board_availabilities(boards: BoardQuerySet) -> list[BoardAvailability]:
     for board in boards:
         wanted |= Q(board=board.pk, closes_at__lte=board.closes_at or now + timedelta(days=31))
     sessions = list(
-        BoardSession.objects.filter(wanted, starts_at__gt=now).select_related("taken_by__organisation")
+        BoardSession.objects.filter(wanted, starts_at__gt=now).select_related(
+            "substitute_board__organisation"
+        )
     )
     availabilities = []
     for board in boards:

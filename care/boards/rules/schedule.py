@@ -1,4 +1,4 @@
-"""Parser for a board's schedule (its `rhythm`), written in French: « 1er et 3e mardi, 17 h 30 »."""
+"""Parser for a board's schedule (its `schedule`), written in French: « 1er et 3e mardi, 17 h 30 »."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ class ScheduleClause:
         ends: The end time, or None if it is not given.
         ranks: The occurrences of the weekday within the month (1 to 5, or LAST_IN_MONTH). Empty means all.
         parity: 0 for even ISO weeks, 1 for odd ones, None for all.
-        off: The months without sessions (1 to 12).
+        excluded_months: The months without sessions (1 to 12).
         first: The first day on which the rule applies, or None for no limit.
         last: The last day on which the rule applies, or None for no limit.
         fortnightly: Every 14 days from `first`, regardless of week numbers.
@@ -75,7 +75,7 @@ class ScheduleClause:
     ends: time | None = None
     ranks: tuple[int, ...] = ()
     parity: int | None = None
-    off: tuple[int, ...] = ()
+    excluded_months: tuple[int, ...] = ()
     first: date | None = None
     last: date | None = None
     fortnightly: bool = False
@@ -83,7 +83,7 @@ class ScheduleClause:
     def falls_on(self, day: date) -> bool:
         if not (self.first or day) <= day <= (self.last or day):
             return False
-        if day.weekday() not in self.weekdays or day.month in self.off:
+        if day.weekday() not in self.weekdays or day.month in self.excluded_months:
             return False
         if self.parity is not None and day.isocalendar().week % 2 != self.parity:
             return False
@@ -112,9 +112,15 @@ class ScheduleClause:
             if self.ends
             else _format_time(self.begins)
         )
-        off = f", sauf en {format_list([MONTHS[month - 1] for month in self.off])}" if self.off else ""
+        excluded_months = (
+            f", sauf en {format_list([MONTHS[month - 1] for month in self.excluded_months])}"
+            if self.excluded_months
+            else ""
+        )
         bounds = (("à partir du", self.first), ("jusqu’au", self.last))
-        return f"{days}, {hours}{off}" + "".join(f", {words} {day:%d/%m/%Y}" for words, day in bounds if day)
+        return f"{days}, {hours}{excluded_months}" + "".join(
+            f", {words} {day:%d/%m/%Y}" for words, day in bounds if day
+        )
 
 
 def parse_schedule(text: str) -> list[ScheduleClause]:
@@ -129,7 +135,7 @@ def parse_schedule(text: str) -> list[ScheduleClause]:
     return clauses
 
 
-def clean_rhythm(text: str) -> str:
+def clean_schedule(text: str) -> str:
     """Validate a schedule and return its canonical wording, which parses to the same clauses.
 
     Raises:
@@ -160,16 +166,16 @@ def get_scheduled_days(
     return {day: clause for day in days for clause in clauses if clause.falls_on(day)}
 
 
-def suggest_fortnightly_rhythm(text: str, on: date) -> str:
-    """Rewrite a rhythm of even or odd weeks as "every 14 days", around the end of a 53-week year.
+def suggest_fortnightly_schedule(text: str, on: date) -> str:
+    """Rewrite a schedule of even or odd weeks as "every 14 days", around the end of a 53-week year.
 
-    Weeks 53 and 1 are both odd, so the two rhythms give the same dates until then and different ones after.
+    Weeks 53 and 1 are both odd, so the two schedules give the same dates until then and different ones after.
 
     Args:
         on: The current day. A suggestion is made in December and January only.
 
     Returns:
-        The rewritten rhythm, which keeps the dates of December, or "" if there is nothing to suggest.
+        The rewritten schedule, which keeps the dates of December, or "" if there is nothing to suggest.
     """
     year = on.year if on.month == 12 else on.year - 1
     if on.month not in (12, 1) or date(year, 12, 28).isocalendar().week != 53:
@@ -178,7 +184,7 @@ def suggest_fortnightly_rhythm(text: str, on: date) -> str:
     rewritten = []
     for clause in clauses:
         # The 14 days before December hold a session to count from.
-        days = get_scheduled_days([replace(clause, off=())], date(year, 11, 17), year_end)
+        days = get_scheduled_days([replace(clause, excluded_months=())], date(year, 11, 17), year_end)
         if clause.parity is not None and days and (clause.last or date.max) > year_end:
             rewritten.append(replace(clause, parity=None, fortnightly=True, first=min(days)))
         else:
@@ -264,7 +270,7 @@ def _parse_days_and_times(text: str) -> ScheduleClause:
         ends=hours[1] if len(hours) == 2 else None,
         ranks=tuple(sorted(ranks, key=lambda rank: rank % 7)),
         parity=parities.pop() if parities else None,
-        off=_parse_months(excluded),
+        excluded_months=_parse_months(excluded),
     )
 
 

@@ -16,13 +16,13 @@ class ExistingSession:
     Attributes:
         planned_on: The date that the schedule gave it, or None if it was added manually.
         day: Its current date.
-        by_hand: Whether somebody moved, cancelled or added it.
+        is_manual: Whether somebody moved, cancelled or added it.
     """
 
     key: object
     planned_on: date | None
     day: date
-    by_hand: bool
+    is_manual: bool
 
 
 def reconcile_sessions(
@@ -35,10 +35,10 @@ def reconcile_sessions(
     identify it by its key.
     """
     covered_days = {
-        day for session in sessions if session.by_hand for day in (session.planned_on, session.day)
+        day for session in sessions if session.is_manual for day in (session.planned_on, session.day)
     }
     wanted = set(days) - covered_days
-    automatic = [session for session in sessions if not session.by_hand]
+    automatic = [session for session in sessions if not session.is_manual]
     obsolete_keys = [session.key for session in automatic if session.planned_on not in wanted]
     return sorted(wanted - {session.planned_on for session in automatic}), obsolete_keys
 

@@ -38,7 +38,7 @@ PLANNING_BATCH_SIZE = 50
 DEFAULT_SESSION_DURATION = timedelta(minutes=90)
 #: This limit stops a mistyped year from cancelling a year of sessions. A longer break is a suspension.
 MAX_CANCELLATION_PERIOD = timedelta(days=92)
-COMPUTED_FIELDS = ("starts_at", "ends_at", "closes_at", "state", "paused")
+COMPUTED_FIELDS = ("starts_at", "ends_at", "closes_at", "state", "is_suspended")
 
 
 def make_local_datetime(day: date, hour: time = time.min) -> datetime:
@@ -60,13 +60,16 @@ def plan_sessions(boards: Sequence[TumorBoard]) -> None:
         sessions_by_board[session.board_id].append(session)
     new, changed, obsolete_ids = [], [], []
     for board in boards:
-        clauses = parse_schedule(board.rhythm)
+        clauses = parse_schedule(board.schedule)
         days = get_scheduled_days(clauses, first, first + PLANNING_HORIZON)
         days = {day: clause for day, clause in days.items() if make_local_datetime(day, clause.begins) > now}
         sessions = sessions_by_board[board.pk]
         existing = [
             ExistingSession(
-                saved.pk, _get_planned_day(saved, clauses), saved.day, saved.by_hand or saved.starts_at <= now
+                saved.pk,
+                _get_planned_day(saved, clauses),
+                saved.day,
+                saved.is_manual or saved.starts_at <= now,
             )
             for saved in sessions
         ]
@@ -110,7 +113,7 @@ def plan_all_sessions(organisation: Organisation | None = None) -> None:
 def _get_planned_day(session: BoardSession, clauses: Sequence[ScheduleClause]) -> date | None:
     return (
         get_replaced_day(session.planned_on, clauses)
-        if session.by_hand and session.planned_on
+        if session.is_manual and session.planned_on
         else session.planned_on
     )
 
@@ -118,12 +121,12 @@ def _get_planned_day(session: BoardSession, clauses: Sequence[ScheduleClause]) -
 def _set_computed_fields(
     session: BoardSession, board: TumorBoard, days: Mapping[date, ScheduleClause]
 ) -> BoardSession:
-    if not session.by_hand:
+    if not session.is_manual:
         department = board.organisation.department_id if board.organisation else None
         day = cast(date, session.planned_on)  # Only a session added manually has no planned day.
         _apply_clause(session, day, days[day], department)
     session.closes_at = timezone.localtime(session.starts_at) - timedelta(hours=board.cutoff_hours)
-    session.paused = board.is_paused(session.day)
+    session.is_suspended = board.is_paused(session.day)
     return session
 
 
@@ -171,18 +174,19 @@ def cancel_sessions(
     *,
     session: BoardSession,
     until: date | None = None,
-    taken_by: TumorBoard | None = None,
+    substitute_board: TumorBoard | None = None,
     user: User | None = None,
 ) -> int:
     """Cancel a session and the following ones up to `until` inclusive, and return how many were cancelled.
 
     Args:
-        taken_by: The board that takes over their cases. Its directory contacts are notified by e-mail.
+        substitute_board: The board that takes over their cases. Its directory contacts are notified by
+            e-mail.
 
     Raises:
-        BusinessRuleError: There is nothing to cancel, or the period is reversed or too long. With `taken_by`:
-            the cancelling board is unpublished, the substitute has no session within a week of the period, or
-            the user is rate-limited.
+        BusinessRuleError: There is nothing to cancel, or the period is reversed or too long. With
+            `substitute_board`: the cancelling board is unpublished, the substitute has no session within a
+            week of the period, or the user is rate-limited.
     """
     board, session = _lock_session(session)
     last = until or session.day
@@ -192,7 +196,7 @@ def cancel_sessions(
         raise BusinessRuleError(
             "Cela fait plus de trois mois : vérifiez l’année, ou notez une suspension sur la fiche."
         )
-    if taken_by and board.validated_on is None:
+    if substitute_board and board.validated_on is None:
         raise BusinessRuleError("Une RCP ne passe le relais qu’une fois publiée.")
     end = make_local_datetime(last + timedelta(days=1))
     in_period = board.sessions.filter(starts_at__gte=session.starts_at, starts_at__lt=end)
@@ -200,26 +204,34 @@ def cancel_sessions(
     sessions = [
         affected
         for affected in in_period
-        if affected.is_held or (taken_by and affected.taken_by_id != taken_by.pk)
+        if affected.is_held or (substitute_board and affected.substitute_board_id != substitute_board.pk)
     ]
     if not sessions:
         raise BusinessRuleError("Il n’y a déjà plus de séance à ces dates.")
-    if taken_by:
+    if substitute_board:
         around = (session.starts_at - timedelta(days=7), end + timedelta(days=7))
-        if taken_by.pk == board.pk or not taken_by.sessions.held().filter(starts_at__range=around).exists():
-            raise BusinessRuleError(f"« {taken_by} » n’a pas de séance à une semaine de ces dates.")
+        if (
+            substitute_board.pk == board.pk
+            or not substitute_board.sessions.held().filter(starts_at__range=around).exists()
+        ):
+            raise BusinessRuleError(f"« {substitute_board} » n’a pas de séance à une semaine de ces dates.")
         if user and is_rate_limited(None, "board_handover", key=str(user.pk)):
             raise BusinessRuleError("Vous avez passé beaucoup de relais aujourd’hui : continuez demain.")
         email_entry_contacts(
-            [taken_by],
+            [substitute_board],
             "handed_over",
             lambda entries: {"board": board, "sessions": sessions},
             key=f"{session.pk}:{last}:{today()}",
         )
     in_period.filter(pk__in=[affected.pk for affected in sessions]).update(
-        state=State.CANCELLED, by_hand=True, taken_by=taken_by, updated_at=timezone.now()
+        state=State.CANCELLED, is_manual=True, substitute_board=substitute_board, updated_at=timezone.now()
     )
-    changes = {"session": [", ".join(map(str, sessions)), f"relais : {taken_by}" if taken_by else None]}
+    changes = {
+        "session": [
+            ", ".join(map(str, sessions)),
+            f"relais : {substitute_board}" if substitute_board else None,
+        ]
+    }
     audit.record(board, "care.cancel_sessions", user=user, changes=changes)
     return len(sessions)
 
@@ -240,10 +252,10 @@ def restore_sessions(*, session: BoardSession, until: date | None = None, user: 
     """
     board, session = _lock_session(session)
     end = make_local_datetime((until or session.day) + timedelta(days=1))
-    following = board.sessions.filter(by_hand=True, starts_at__gt=session.starts_at, starts_at__lt=end)
+    following = board.sessions.filter(is_manual=True, starts_at__gt=session.starts_at, starts_at__lt=end)
     sessions = [session, *(following if until else ())]
-    for substitute in {restored.taken_by for restored in sessions if restored.taken_by}:
-        taken_back = [restored for restored in sessions if restored.taken_by == substitute]
+    for substitute in {restored.substitute_board for restored in sessions if restored.substitute_board}:
+        taken_back = [restored for restored in sessions if restored.substitute_board == substitute]
         _notify_sessions_taken_back(substitute, board, taken_back)
     for restored in sessions:
         _restore(board, restored, sessions, user)
@@ -260,19 +272,19 @@ def _notify_sessions_taken_back(
 
 
 def _restore(board: TumorBoard, session: BoardSession, batch: list[BoardSession], user: User | None) -> None:
-    if not session.by_hand:
+    if not session.is_manual:
         raise BusinessRuleError("Cette séance suit déjà le rythme de la RCP.")
     day = session.planned_on
-    clause = get_scheduled_days(parse_schedule(board.rhythm), day, day).get(day) if day else None
+    clause = get_scheduled_days(parse_schedule(board.schedule), day, day).get(day) if day else None
     if day and (day < today() or (clause and make_local_datetime(day, clause.begins) <= timezone.now())):
         raise BusinessRuleError(
             f"Sa date d’origine, le {french_date(day)}, est passée : ajoutez plutôt une séance."
         )
     conflicting = set(_get_other_sessions_on(board, session, day)) - set(batch) if day else ()
-    if any(other.is_held or other.by_hand for other in conflicting):
+    if any(other.is_held or other.is_manual for other in conflicting):
         raise BusinessRuleError(f"Une autre séance a pris sa place le {french_date(day)}.")
     audit.record(board, "care.restore_session", user=user, changes={"session": [str(session), day]})
-    session.by_hand, session.taken_by, session.updated_at = False, None, timezone.now()
+    session.is_manual, session.substitute_board, session.updated_at = False, None, timezone.now()
     session.save()
 
 
@@ -287,7 +299,7 @@ def _schedule_manually(
     if any(other.is_held for other in _get_other_sessions_on(board, session, day)):
         raise BusinessRuleError(f"Cette RCP a déjà une séance le {french_date(day)}.")
     session.starts_at, session.ends_at = starts_at, starts_at + length
-    session.state, session.by_hand, session.updated_at = State.PLANNED, True, timezone.now()
+    session.state, session.is_manual, session.updated_at = State.PLANNED, True, timezone.now()
     _set_computed_fields(session, board, {}).save()
     plan_sessions([board])
 

@@ -2,7 +2,7 @@
 
 from django.db import transaction
 
-from care.boards.rules.schedule import suggest_fortnightly_rhythm
+from care.boards.rules.schedule import suggest_fortnightly_schedule
 from care.entries.services.contacts import email_entry_contacts
 from care.models import TumorBoard
 from cms.core.dated import today
@@ -13,7 +13,7 @@ def ask_about_week_53() -> None:
     """Ask each secretary, once, whether these boards follow week numbers or meet every 14 days."""
     day = today()
     boards = TumorBoard.objects.running().select_related("organisation")
-    concerned = [board for board in boards if suggest_fortnightly_rhythm(board.rhythm, day)]
+    concerned = [board for board in boards if suggest_fortnightly_schedule(board.schedule, day)]
     if concerned:
         year = day.year if day.month == 12 else day.year - 1
         email_entry_contacts(concerned, "week_53", lambda entries: {"year": year}, key=year)

@@ -21,7 +21,7 @@ from cms.links.views import PersonalLinkMixin
 class ContactLinkMixin(PersonalLinkMixin):
     link_class = links.DirectoryContactLink
     target_name = "link"
-    invalid_link_template = "care/keep_over.html"
+    invalid_link_template = "care/contact_link_expired.html"
     invalid_link_status = 410
 
     @cached_property
@@ -39,7 +39,7 @@ class ContactLinkMixin(PersonalLinkMixin):
         return service
 
     def get_success_url(self):
-        return reverse("care_keep", args=[self.kwargs["token"]])
+        return reverse("care_contact_services", args=[self.kwargs["token"]])
 
     def done(self, message: str) -> HttpResponse:
         messages.success(self.request, message)
@@ -47,20 +47,20 @@ class ContactLinkMixin(PersonalLinkMixin):
 
 
 class ContactServicesView(ContactLinkMixin, TemplateView):
-    template_name = "care/keep.html"
+    template_name = "care/contact_services.html"
 
     def get_context_data(self, **kwargs):
         services = self.services.with_last_confirmation().select_related("organisation")
         rows = [
             {
                 "service": service,
-                "standing": get_entry_status(service),
+                "status": get_entry_status(service),
                 "changes": [change for change in open_changes(service) if change.field or change.reason],
                 "facts": get_service_details(service, professional=True),
             }
-            for service in services.prefetch_related("changes", "cares", "sites").order_by("title", "pk")
+            for service in services.prefetch_related("changes", "care_types", "sites").order_by("title", "pk")
         ]
-        to_confirm = list(self.services.settled().values_list("pk", flat=True))
+        to_confirm = list(self.services.confirmable().values_list("pk", flat=True))
         return kwargs | {"rows": rows, "to_confirm": to_confirm}
 
     def post(self, request, token):
@@ -73,13 +73,14 @@ class ContactServicesView(ContactLinkMixin, TemplateView):
             return self.done("Votre demande est transmise au réseau. Il vous écrit dès qu’elle est publiée.")
         displayed_ids = [parse_pk(text) or 0 for text in request.POST.getlist("fiche")]
         confirm_entries(
-            entries=self.services.settled().filter(pk__in=displayed_ids), way=EntryConfirmation.Way.LINK
+            entries=self.services.confirmable().filter(pk__in=displayed_ids),
+            method=EntryConfirmation.Method.LINK,
         )
         return self.done("Merci, c’est confirmé. Le site montrera cette date d’ici un quart d’heure.")
 
 
 class CorrectView(ContactLinkMixin, FormView):
-    template_name = "care/keep_form.html"
+    template_name = "care/contact_service_form.html"
     form_class = ServiceForm
 
     def get_form_kwargs(self):
@@ -95,7 +96,7 @@ class CorrectView(ContactLinkMixin, FormView):
 
 
 class WithdrawView(ContactLinkMixin, TemplateView):
-    template_name = "care/keep_withdraw.html"
+    template_name = "care/contact_withdraw.html"
 
     def get(self, request, *args, **kwargs):
         if not self.service.is_private_practice:

@@ -37,7 +37,7 @@ FOR_USERS = (
     "spécialistes en réunion de concertation, puis un programme personnalisé de soins vous est remis. Vous "
     "pouvez demander un second avis et des soins de support. Vous n’avez rien à payer au réseau."
 )
-FOR_PROFESSIONALS = (
+PROFESSIONAL_FIELDS = (
     "Le site donne les référentiels de la région, la réunion de concertation qui prend encore un "
     "dossier, les "
     "recours et les formations. Les groupes de travail sont ouverts aux professionnels de la région."
@@ -51,7 +51,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
         "document des usagers : ce qu’ils doivent savoir", max_length=2000, default=FOR_USERS
     )
     for_professionals = models.TextField(
-        "document des professionnels : ce qu’ils y trouvent", max_length=2000, default=FOR_PROFESSIONALS
+        "document des professionnels : ce qu’ils y trouvent", max_length=2000, default=PROFESSIONAL_FIELDS
     )
 
     template = "care/help.html"
@@ -74,7 +74,9 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     @path("", name="list")
     def list_services(self, request):
         search = ServiceSearch(request.GET, professional=is_professional(request))
-        page_obj = paginate(search.found() if search.is_asked else [], request.GET.get("page"), PER_PAGE)
+        page_obj = paginate(
+            search.get_results() if search.is_asked else [], request.GET.get("page"), PER_PAGE
+        )
         in_crisis = {directory.kind: directory for directory in CrisisDirectory.open_now()}
         context = {
             "search": search,
@@ -92,7 +94,7 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
             maps.build_marker(
                 service, service.title, str(service.organisation or ""), f"{url}{service.slug}/"
             )
-            for service in (result.service for result in search.found())
+            for service in (result.service for result in search.get_results())
             if service.map_position
         ]
         return JsonResponse({"points": points})
@@ -103,13 +105,13 @@ class HelpPage(MapRoutesMixin, RoutablePageMixin, BasePage):
     @path("depliants/", name="leaflets")
     def leaflets(self, request):
         """Show the printable leaflets, and the list that a facility can embed in its own website."""
-        places = {one.organisation for one in get_public_services().exclude(organisation=None)}
-        places = sorted(places, key=lambda one: one.search_text)
+        places = {service.organisation for service in get_public_services().exclude(organisation=None)}
+        places = sorted(places, key=lambda place: place.search_text)
         context = {
             "departments": network_departments(),
-            "needs": ServiceSearch.everyday_needs,
+            "needs": ServiceSearch.common_needs,
             "places": places,
-            "place": next((one for one in places if one.slug == request.GET.get("lieu")), None),
+            "place": next((place for place in places if place.slug == request.GET.get("lieu")), None),
             "breadcrumbs": self.trail(request, "Dépliants et affiches"),
         }
         return self.render(request, template="care/leaflets.html", context_overrides=context)
@@ -163,10 +165,10 @@ def _build_result_rows(results, professional, in_crisis=()):
     Args:
         in_crisis: The codes of the service kinds whose crisis directory is open.
     """
-    prefetch_related_objects([result.service for result in results], "cares")
+    prefetch_related_objects([result.service for result in results], "care_types")
     return [
         {
-            "found": result,
+            "result": result,
             "chemotherapy": describe_home_chemotherapy(result.service, professional=professional),
             "crisis_access": result.service.crisis_access if result.service.kind in in_crisis else "",
             "professional": professional,

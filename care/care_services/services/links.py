@@ -4,16 +4,16 @@ from datetime import timedelta
 
 from django.db.models import QuerySet
 
-from care.models import KeeperLink
+from care.models import ContactLink
 from cms.core.dated import today
 from cms.links.tokens import PersonalLink
 
 CONTACT_LINK_MAX_AGE = timedelta(days=90)
 
 
-def renew_contact_link(address: str) -> KeeperLink:
-    """Return the KeeperLink of an e-mail address, and keep it for 90 days from now."""
-    link, _ = KeeperLink.objects.update_or_create(address=address.lower(), defaults={"sent_on": today()})
+def renew_contact_link(address: str) -> ContactLink:
+    """Return the ContactLink of an e-mail address, and keep it for 90 days from now."""
+    link, _ = ContactLink.objects.update_or_create(address=address.lower(), defaults={"sent_on": today()})
     return link
 
 
@@ -21,16 +21,16 @@ class DirectoryContactLink(PersonalLink):
     """The link by which an e-mail address confirms and corrects all the services it is the contact of."""
 
     purpose = "care.keeper"
-    url_name = "care_keep"
+    url_name = "care_contact_services"
     max_age = CONTACT_LINK_MAX_AGE
 
     @classmethod
-    def get_queryset(cls) -> QuerySet[KeeperLink]:
-        return KeeperLink.objects.all()
+    def get_queryset(cls) -> QuerySet[ContactLink]:
+        return ContactLink.objects.all()
 
     def get_recipient(self) -> str:
         return self.target.address
 
 
 def delete_expired_contact_links() -> None:
-    KeeperLink.objects.filter(sent_on__lt=today() - CONTACT_LINK_MAX_AGE).delete()
+    ContactLink.objects.filter(sent_on__lt=today() - CONTACT_LINK_MAX_AGE).delete()

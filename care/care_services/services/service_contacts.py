@@ -15,7 +15,7 @@ from care.entries.services import changes
 from care.entries.services.contacts import email_entry_contacts, group_entries_by_contact
 from care.entries.status import REFUSAL_DISPLAY_PERIOD
 from care.entries.values import get_entry_values, save_values
-from care.models import CareService, Change, KeeperLink
+from care.models import CareService, Change, ContactLink
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -49,7 +49,7 @@ PROFESSIONAL_EMAIL_KINDS = (
 
 def get_contact_services(address: str) -> list[CareService]:
     """Return the open services whose contact is this e-mail address, directly or for their organisation."""
-    candidates = Q(keeper_email__iexact=address) | Q(keeper_email="", organisation__isnull=False)
+    candidates = Q(contact_email__iexact=address) | Q(contact_email="", organisation__isnull=False)
     by_email = group_entries_by_contact(
         CareService.objects.running().filter(candidates).select_related("organisation")
     )
@@ -88,14 +88,17 @@ def ask_to_join(*, values: dict[str, object]) -> None:
     Anyone can enter any address, so a request never replaces another: the owner of the mailbox chooses. A
     duplicate, or a request over the limits, is not recorded, but the link is still sent.
     """
-    email, values = values["keeper_email"], values | {"organisation": None, "awaits_proof": True}
+    email, values = (
+        values["contact_email"],
+        values | {"organisation": None, "awaits_email_verification": True},
+    )
     waiting = [
         get_entry_values(candidate)
-        for candidate in _lock_unverified_requests().filter(keeper_email__iexact=email)
+        for candidate in _lock_unverified_requests().filter(contact_email__iexact=email)
     ]
     is_under_limits = (
         len(waiting) < MAX_UNVERIFIED_REQUESTS
-        and CareService.objects.filter(keeper_email__iexact=email).count() < MAX_SERVICES_PER_EMAIL
+        and CareService.objects.filter(contact_email__iexact=email).count() < MAX_SERVICES_PER_EMAIL
     )
     if is_under_limits and not any(candidate | values == candidate for candidate in waiting):
         changes.create_entry(model=CareService, values=values, checked=False)
@@ -106,12 +109,12 @@ def ask_to_join(*, values: dict[str, object]) -> None:
 def verify_listing_request(*, service: CareService) -> None:
     """Forward a verified request to staff, and delete the other unverified requests of its address."""
     # The addresses are compared again in Python, because `iexact` on PostgreSQL treats a dotless i as an i.
-    email = service.keeper_email.lower()
-    candidates = _lock_unverified_requests().filter(keeper_email__iexact=service.keeper_email)
-    waiting = [candidate for candidate in candidates if candidate.keeper_email.lower() == email]
+    email = service.contact_email.lower()
+    candidates = _lock_unverified_requests().filter(contact_email__iexact=service.contact_email)
+    waiting = [candidate for candidate in candidates if candidate.contact_email.lower() == email]
     if service in waiting:
         service = waiting.pop(waiting.index(service))
-        save_values(service, {"awaits_proof": False})
+        save_values(service, {"awaits_email_verification": False})
         changes.request_opening(service, False, None)
         audit.record(service, "care.agree")
         _delete_requests(waiting)
@@ -133,13 +136,13 @@ def withdraw(*, service: CareService, user: User | None = None) -> None:
         )
     if service.withdrawn_on:
         return
-    service.changes.filter(state__in=Change.WAITING).delete()
+    service.changes.filter(state__in=Change.PENDING_STATES).delete()
     service.changes.update(value=None, before="", after="")
     service.changes.exclude(reason="").update(reason=REDACTED)
     for record in (service, *service.error_reports.all()):
         audit.erase_values(record)
     service.error_reports.all().delete()
-    email, service.withdrawn_on = service.keeper_email, today()
+    email, service.withdrawn_on = service.contact_email, today()
     retained_values = {"kind": service.kind, "title": WITHDRAWN_TITLE, "closed_on": today().isoformat()}
     save_values(service, get_entry_values(CareService()) | retained_values)
     audit.record(service, "care.withdraw", user=user)
@@ -154,7 +157,7 @@ def purge_old_listing_requests() -> None:
     """
     _delete_requests(_lock_unverified_requests().filter(opened_on__lt=today() - VERIFICATION_TIMEOUT))
     recent_changes = Change.objects.filter(
-        Q(state__in=Change.WAITING) | Q(decided_on__gte=today() - REFUSAL_DISPLAY_PERIOD)
+        Q(state__in=Change.PENDING_STATES) | Q(decided_on__gte=today() - REFUSAL_DISPLAY_PERIOD)
     )
     drafts = CareService.objects.filter(organisation=None, validated_on=None, withdrawn_on=None)
     for service in drafts.filter(changed_on__lt=today() - REFUSAL_DISPLAY_PERIOD).exclude(
@@ -165,7 +168,11 @@ def purge_old_listing_requests() -> None:
 
 
 def _lock_unverified_requests() -> QuerySet[CareService]:
-    return CareService.objects.select_for_update(no_key=True).filter(awaits_proof=True).order_by("pk")
+    return (
+        CareService.objects.select_for_update(no_key=True)
+        .filter(awaits_email_verification=True)
+        .order_by("pk")
+    )
 
 
 def _delete_requests(requests: Iterable[CareService]) -> None:
@@ -173,7 +180,7 @@ def _delete_requests(requests: Iterable[CareService]) -> None:
         audit.erase_values(service)
         service.delete()
         # Anyone could have entered this address, so e-mails sent to it for other reasons are kept.
-        _erase_contact_data(service.keeper_email, LINK_EMAIL_KINDS)
+        _erase_contact_data(service.contact_email, LINK_EMAIL_KINDS)
 
 
 def _erase_contact_data(address: str, kinds: Iterable[str]) -> None:
@@ -181,13 +188,13 @@ def _erase_contact_data(address: str, kinds: Iterable[str]) -> None:
     if not address:
         return
     services = get_contact_services(address)
-    if not all(service.awaits_proof for service in services):
+    if not all(service.awaits_email_verification for service in services):
         return
     if services:
         # Only unverified requests remain, which anyone could have made. They only need their link e-mails.
         kinds = set(kinds) - set(LINK_EMAIL_KINDS)
     else:
-        KeeperLink.objects.filter(address=address.lower()).delete()
+        ContactLink.objects.filter(address=address.lower()).delete()
     erase_message_contents(Message.objects.filter(address__in={address, address.lower()}, kind__in=kinds))
 
 

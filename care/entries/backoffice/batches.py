@@ -92,7 +92,7 @@ class WrittenAnswerForm(ChangeReviewForm):
 class WrittenAnswerView(OpenBatchActionView):
     slug, label, icon = "reponse", "Noter une réponse écrite", "doc-full"
     form_class = WrittenAnswerForm
-    template_name = "backoffice/care/lines_form.html"
+    template_name = "backoffice/care/change_review_form.html"
     outcome = (
         "Les lignes sans motif de refus sont publiées aussitôt. Cette réponse ne se reprend pas.",
         "Les autres retournent par e-mail à qui tient la fiche, avec leur motif.",
@@ -104,7 +104,7 @@ class WrittenAnswerView(OpenBatchActionView):
     def perform(self, data):
         answer = {name: data[name] for name in ("on", "signatory", "file")}
         return batches.record_answer(
-            batch=self.object, refusals=self.form.refusals(), user=self.request.user, **answer
+            batch=self.object, refusal_reasons=self.form.refusal_reasons(), user=self.request.user, **answer
         )
 
 
@@ -175,7 +175,7 @@ class BatchViewSet(RecordViewSet):
             "Envoi et réponse",
             [
                 ("Télécharger", render_download_links),
-                "made_by",
+                "created_by",
                 "sent_to",
                 "sent_on",
                 "decided_on",

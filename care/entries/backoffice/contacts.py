@@ -5,7 +5,7 @@ from wagtail.admin.ui.tables import Column
 
 from care.boards.services.centres import update_board_centres
 from care.entries.services.contacts import send_contact_welcome
-from care.models import CentreAttachment, Keeper
+from care.models import CentreAttachment, DirectoryContact
 from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.viewsets import RecordViewSet
 
@@ -40,7 +40,7 @@ class AttachmentViewSet(RecordViewSet):
 
 
 class DirectoryContactViewSet(RecordViewSet):
-    model = Keeper
+    model = DirectoryContact
     icon = "user"
     menu_label = "Secrétaires de RCP"
     add_label = "Donner un accès"
@@ -54,9 +54,9 @@ class DirectoryContactViewSet(RecordViewSet):
     list_display = ["person", Column("organisation", label="3C ou établissement"), *PERIOD_COLUMNS]
     sections = [("Accès", ["person", "organisation", "start_on", "end_on"])]
 
-    def saved(self, keeper, user):
-        send_contact_welcome(keeper)
-        return keeper
+    def saved(self, contact, user):
+        send_contact_welcome(contact)
+        return contact
 
 
 attachments, directory_contacts = AttachmentViewSet(), DirectoryContactViewSet()

@@ -86,7 +86,7 @@ class CheckView(TransitionView):
     slug, label, icon, main = "verifier", "Vérifier les modifications", "check", True
     button_label = "Enregistrer la vérification"
     form_class = CheckForm
-    template_name = "backoffice/care/lines_form.html"
+    template_name = "backoffice/care/change_review_form.html"
 
     @classmethod
     def possible(cls, entry):
@@ -111,9 +111,9 @@ class CheckView(TransitionView):
         ]
 
     def perform(self, data):
-        refusals = self.form.refusals()
+        refusal_reasons = self.form.refusal_reasons()
         changes.check_proposals(
-            entry=self.object, read=data["read"], refusals=refusals, user=self.request.user
+            entry=self.object, read=data["read"], refusal_reasons=refusal_reasons, user=self.request.user
         )
         return self.object
 
@@ -130,7 +130,9 @@ class ConfirmView(TransitionView):
         return entry.validated_on is not None and not entry.is_closed
 
     def perform(self, data):
-        confirm_entries(entries=[self.object], way=EntryConfirmation.Way.TOLD, user=self.request.user)
+        confirm_entries(
+            entries=[self.object], method=EntryConfirmation.Method.REPORTED_TO_STAFF, user=self.request.user
+        )
         return self.object
 
 
@@ -139,7 +141,10 @@ class EntryFilterSet(WagtailFilterSet):
         label="État",
         method="filter_state",
         empty_label="Tous",
-        choices=[*((one.value, one.label) for one in Change.WAITING), ("draft", "Pas encore publiée")],
+        choices=[
+            *((state.value, state.label) for state in Change.PENDING_STATES),
+            ("draft", "Pas encore publiée"),
+        ],
     )
 
     def filter_state(self, entries, name, state):
@@ -164,11 +169,11 @@ class EntryDetailView(RecordInspectView):
             ("Modifiée le", french_date(entry.changed_on)),
             (
                 "Confirmée le",
-                f"{french_date(confirmed.on)} ({confirmed.get_way_display()})" if confirmed else "Jamais",
+                f"{french_date(confirmed.on)} ({confirmed.get_method_display()})" if confirmed else "Jamais",
             ),
             (
                 "Validée par l’autorité le",
-                (not entry.provisional and french_date(entry.validated_on)) or "Pas encore",
+                (not entry.is_provisional and french_date(entry.validated_on)) or "Pas encore",
             ),
         ]
         return [

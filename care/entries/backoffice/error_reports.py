@@ -56,7 +56,10 @@ class ErrorReportViewSet(RecordViewSet):
         (
             "Signalement",
             [
-                ("À corriger ici", lambda one: one.entry.specific if one.entry else one.organisation),
+                (
+                    "À corriger ici",
+                    lambda report: report.entry.specific if report.entry else report.organisation,
+                ),
                 "received_on",
                 "topic",
                 "message",

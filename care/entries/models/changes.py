@@ -17,8 +17,8 @@ class ValidationBatch(models.Model):
     Only one batch awaits an answer at a time.
     """
 
-    made_on = models.DateField("arrêté le", default=today)
-    made_by = account_field("arrêté par")
+    created_on = models.DateField("arrêté le", default=today)
+    created_by = account_field("arrêté par")
     sent_to = models.EmailField("lien envoyé à", blank=True)
     sent_on = models.DateField("lien envoyé le", null=True, blank=True)
     decided_on = models.DateField("réponse du", null=True, blank=True)
@@ -34,7 +34,7 @@ class ValidationBatch(models.Model):
         permissions = [("manage_validationbatch", "Gérer lot de validation")]
 
     def __str__(self):
-        return f"Validation du  {french_date(self.made_on)}"
+        return f"Validation du  {french_date(self.created_on)}"
 
     def get_backoffice_url(self):
         return reverse("validationbatch:inspect", args=[self.pk])
@@ -59,8 +59,8 @@ class Change(models.Model):
     OPENING = ""
     #: The states in which a change is not with the authority yet. A newer request for the same field replaces
     #: it.
-    UNSENT = (State.PROPOSED, State.CHECKED)
-    WAITING = (*UNSENT, State.SENT)
+    UNSENT_STATES = (State.PROPOSED, State.CHECKED)
+    PENDING_STATES = (*UNSENT_STATES, State.SENT)
 
     entry = models.ForeignKey(Entry, models.CASCADE, related_name="changes", verbose_name="fiche")
     field = models.CharField(max_length=40, blank=True)
@@ -105,7 +105,7 @@ class Change(models.Model):
 
     @property
     def can_be_cancelled(self) -> bool:
-        return bool(self.field) and self.state in self.UNSENT and not self.is_decided_by_staff
+        return bool(self.field) and self.state in self.UNSENT_STATES and not self.is_decided_by_staff
 
     @property
     def is_decided_by_staff(self) -> bool:

@@ -62,30 +62,32 @@ class CentreAttachment(Dated):
             )
 
 
-class Keeper(Dated):
+class DirectoryContact(Dated):
     """A directory contact, who maintains the entries of a 3C or a facility in Mon espace.
 
     The representatives of the organisation have the same access.
     """
 
     organisation = models.ForeignKey(
-        Organisation, models.PROTECT, related_name="directory_keepers", verbose_name="3C ou établissement"
+        Organisation, models.PROTECT, related_name="directory_contacts", verbose_name="3C ou établissement"
     )
     person = models.ForeignKey(
-        Person, models.PROTECT, related_name="kept_directories", verbose_name="personne"
+        Person, models.PROTECT, related_name="directory_contact_roles", verbose_name="personne"
     )
 
     class Meta:
         verbose_name = "secrétaire de RCP"
         verbose_name_plural = "secrétaires de RCP"
         ordering = ["-start_on", "pk"]
-        constraints = [end_after_start_constraint("keeper_ends_after_it_starts")]
+        constraints = [end_after_start_constraint("directory_contact_ends_after_it_starts")]
 
     def __str__(self):
         return f"{self.person}, pour {self.organisation}"
 
     def clean(self):
         super().clean()
-        is_new = self.person_id and not Keeper.objects.filter(pk=self.pk, person=self.person_id).exists()
+        is_new = (
+            self.person_id and not DirectoryContact.objects.filter(pk=self.pk, person=self.person_id).exists()
+        )
         if is_new and self.person.may_be_impostor:
             raise ValidationError({"person": self.person.unverified_identity_message})

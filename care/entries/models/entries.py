@@ -33,9 +33,9 @@ class Entry(models.Model):
     fields fall into three groups.
 
     Attributes:
-        SUPPLY: Fields that state that the care exists and what it is. Changes wait for the authority.
-        PRACTICAL: Fields whose changes are published once staff have checked them.
-        STAFF: Fields that are saved immediately and that only staff can read.
+        SUPPLY_FIELDS: Fields that state that the care exists and what it is. Changes wait for the authority.
+        PRACTICAL_FIELDS: Fields whose changes are published once staff have checked them.
+        STAFF_FIELDS: Fields that are saved immediately and that only staff can read.
     """
 
     class Modality(models.TextChoices):
@@ -44,17 +44,17 @@ class Entry(models.Model):
         BOTH = "mixte", "Sur place et en visioconférence"
         AT_HOME = "domicile", "À domicile"
 
-    SUPPLY = ("organisation", "closed_on")
+    SUPPLY_FIELDS = ("organisation", "closed_on")
     #: These fields are requested, refused and cancelled together, because a partial suspension could have no
     #: end date.
-    SUSPENSION = ("suspended_from", "suspended_until", "suspension_reason")
-    PRACTICAL = (
+    SUSPENSION_FIELDS = ("suspended_from", "suspended_until", "suspension_reason")
+    PRACTICAL_FIELDS = (
         "title", "modality", "place", "access", "cost", "phone", "email", "professional_phone",
-        "professional_email", *SUSPENSION,
+        "professional_email", *SUSPENSION_FIELDS,
     )  # fmt: skip
-    STAFF = ("notes",)
+    STAFF_FIELDS = ("notes",)
     #: The practical fields that are hidden from both the public and the authority.
-    FOR_PROFESSIONALS = ("professional_phone", "professional_email")
+    PROFESSIONAL_FIELDS = ("professional_phone", "professional_email")
 
     #: The model name of the entry's subclass.
     directory = models.CharField(max_length=30, editable=False)
@@ -90,7 +90,7 @@ class Entry(models.Model):
     validated_on = models.DateField("validée par l’autorité le", null=True, editable=False)
     #: True if the entry was published during a crisis (on `validated_on`) and the authority has not answered
     #: yet.
-    provisional = models.BooleanField("publiée en urgence", default=False, editable=False)
+    is_provisional = models.BooleanField("publiée en urgence", default=False, editable=False)
     updated_at = models.DateTimeField(auto_now=True)
 
     #: Annotated by EntryQuerySet.with_last_confirmation().
@@ -122,7 +122,7 @@ class Entry(models.Model):
         return self if self._meta.model_name == self.directory else getattr(self, self.directory)
 
     @property
-    def holders(self) -> set[int]:
+    def managing_organisation_ids(self) -> set[int]:
         """The ids of the organisations whose contacts maintain this entry."""
         return {self.organisation_id, self.organisation.parent_id} - {None} if self.organisation_id else set()
 
@@ -176,7 +176,7 @@ class Entry(models.Model):
         )
 
     @classmethod
-    def obstacles(cls, values: dict[str, object]) -> dict[str, str]:
+    def get_submission_errors(cls, values: dict[str, object]) -> dict[str, str]:
         """Return what prevents submitting these values to the authority, as {field: French message}."""
         return {}
 
@@ -193,15 +193,15 @@ class EntryConfirmation(models.Model):
     A correction made by staff does not count as a confirmation.
     """
 
-    class Way(models.TextChoices):
-        SPACE = "space", "dans Mon espace"
+    class Method(models.TextChoices):
+        ESPACE = "space", "dans Mon espace"
         LINK = "link", "par son lien"
         YEARLY = "yearly", "par la confirmation annuelle des adhérents"
-        TOLD = "told", "par téléphone ou par écrit"
+        REPORTED_TO_STAFF = "told", "par téléphone ou par écrit"
 
     entry = models.ForeignKey(Entry, models.CASCADE, related_name="confirmations", verbose_name="fiche")
     on = models.DateField("le", default=today)
-    way = models.CharField("comment", max_length=10, choices=Way)
+    method = models.CharField("comment", max_length=10, choices=Method)
     noted_by = account_field("par")
 
     class Meta:
@@ -217,7 +217,7 @@ class EntryConfirmation(models.Model):
 
 @register_setting(icon="list-ul")
 class DirectorySettings(BaseGenericSetting):
-    strict = models.BooleanField(
+    requires_authority_approval = models.BooleanField(
         "tout attend l’autorité",
         default=False,
         help_text="Coché : un téléphone ou une salle attendent aussi sa validation. Sinon ils "
@@ -231,7 +231,7 @@ class DirectorySettings(BaseGenericSetting):
         help_text="Un bouton y mène depuis les RCP qui s’y tiennent.",
     )
 
-    panels = [FieldPanel("strict"), FieldPanel("dcc_url")]
+    panels = [FieldPanel("requires_authority_approval"), FieldPanel("dcc_url")]
 
     class Meta:
         verbose_name = "annuaires"

@@ -18,7 +18,7 @@ class ErrorReport(models.Model):
     class Topic(models.TextChoices):
         CONTACT = "contact", "Un téléphone, une adresse"
         HOURS = "hours", "Un jour, une heure"
-        GONE = "gone", "Cela n’existe plus"
+        CLOSED = "gone", "Cela n’existe plus"
         OTHER = "other", "Autre chose"
 
     organisation = models.ForeignKey(

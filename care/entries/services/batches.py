@@ -57,7 +57,7 @@ def get_closed_facility_condition() -> Q:
     closed = Q()
     for model in (TumorBoard, CareService, AssociatedSite):
         closed |= Q(entry__in=model.objects.with_closed_facility().values("pk"))
-    moves = Change.objects.filter(field__in=("organisation", "partner"), state__in=Change.WAITING)
+    moves = Change.objects.filter(field__in=("organisation", "partner"), state__in=Change.PENDING_STATES)
     return closed & ~Q(entry__in=moves.values("entry"))
 
 
@@ -71,7 +71,7 @@ def get_next_batch_lines() -> QuerySet[Change]:
 def get_batch_blocker() -> str:
     """Return the French reason why no batch can be created now, or an empty string if one can."""
     if waiting := ValidationBatch.objects.filter(decided_on=None).first():
-        return f"Le lot du {french_date(waiting.made_on)} attend encore sa réponse."
+        return f"Le lot du {french_date(waiting.created_on)} attend encore sa réponse."
     return "" if get_next_batch_lines().exists() else "Aucune modification n’attend l’autorité."
 
 
@@ -86,7 +86,7 @@ def make_batch(*, user: User | None = None) -> ValidationBatch:
     entries = _lock_entries(get_next_batch_lines())
     if blocker := get_batch_blocker():
         raise BusinessRuleError(blocker)
-    batch = ValidationBatch.objects.create(made_by=user)
+    batch = ValidationBatch.objects.create(created_by=user)
     lines = [line for line in get_next_batch_lines() if line.entry_id in entries]
     for line in lines:
         entry = entries[line.entry_id]
@@ -124,7 +124,7 @@ def send_link(*, batch: ValidationBatch, to: str, user: User | None = None) -> N
 def record_answer(
     *,
     batch: ValidationBatch,
-    refusals: dict[int, str],
+    refusal_reasons: dict[int, str],
     signatory: str,
     on: date | None = None,
     file: File | None = None,
@@ -133,7 +133,7 @@ def record_answer(
     """Publish the lines that the authority accepts, and notify the directory contacts of the refused ones.
 
     Args:
-        refusals: The reason for each refused line, by Change id. The other lines are accepted.
+        refusal_reasons: The reason for each refused line, by Change id. The other lines are accepted.
         on: The date of the answer. Defaults to today.
         file: The authority's written answer.
         user: The staff member who enters a written answer. None if the authority used its link.
@@ -145,12 +145,18 @@ def record_answer(
     sent_to, batch, on = batch.sent_to, _lock_open_batch(batch), on or today()
     if user is None and sent_to != batch.sent_to:
         raise BusinessRuleError("Ce lien vient d’être remplacé.")
-    if not batch.made_on <= on <= today():
-        raise BusinessRuleError(f"La réponse est datée entre le {french_date(batch.made_on)} et aujourd’hui.")
+    if not batch.created_on <= on <= today():
+        raise BusinessRuleError(
+            f"La réponse est datée entre le {french_date(batch.created_on)} et aujourd’hui."
+        )
     entries = _lock_entries(batch.lines.all())
     lines = list(batch.lines.order_by("entry", "pk"))
     for line in lines:
-        line.entry, line.reason, line.decided_on = entries[line.entry_id], refusals.get(line.pk, ""), on
+        line.entry, line.reason, line.decided_on = (
+            entries[line.entry_id],
+            refusal_reasons.get(line.pk, ""),
+            on,
+        )
         line.state = State.REFUSED if line.reason else State.ACCEPTED
     Change.objects.bulk_update(lines, ["state", "reason", "decided_on"], batch_size=100)
     for entry_id, entry_lines in groupby(lines, lambda line: line.entry_id):
@@ -175,7 +181,7 @@ def withdraw_batch(*, batch: ValidationBatch, user: User | None = None) -> None:
     """
     batch = _lock_open_batch(batch)
     entries = _lock_entries(batch.lines.all())
-    unsent = set(Change.objects.filter(state__in=Change.UNSENT).values_list("entry", "field"))
+    unsent = set(Change.objects.filter(state__in=Change.UNSENT_STATES).values_list("entry", "field"))
     batch.lines.filter(
         pk__in=[line.pk for line in batch.lines.all() if (line.entry_id, line.field) in unsent]
     ).delete()

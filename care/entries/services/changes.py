@@ -57,7 +57,9 @@ def make_entry_slug(title: str, organisation: Organisation | None) -> str:
 
 def get_requested_values(entry: Entry) -> dict[str, object]:
     """Return the serialized values that an entry will have if all its pending changes are accepted."""
-    waiting = [change for change in entry.changes.all() if change.state in Change.WAITING and change.field]
+    waiting = [
+        change for change in entry.changes.all() if change.state in Change.PENDING_STATES and change.field
+    ]
     return get_entry_values(entry) | {
         change.field: resolve_merged_ids(entry, change.field, change.value) for change in waiting
     }
@@ -141,7 +143,7 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
     sent = {change.field: change.value for change in entry.changes.filter(state=State.SENT)}
     if entry.validated_on is None and not sent:
         _save_entry(entry, values)
-        if values.keys() - set(entry.STAFF):
+        if values.keys() - set(entry.STAFF_FIELDS):
             # A staff member who corrects one field has not necessarily read everything that the contact
             # entered.
             last_opening = entry.changes.filter(field=Change.OPENING).last()
@@ -152,7 +154,7 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
     base_values, immediate_values = get_entry_values(entry) | sent, {}
     _drop_unsent(entry, values, by_staff=checked)
     for name, value in values.items():
-        if name in entry.STAFF:
+        if name in entry.STAFF_FIELDS:
             immediate_values[name] = value
         elif value != base_values[name]:
             change = Change(entry=entry, field=name, value=value, state=State.PROPOSED, proposed_by=user)
@@ -164,7 +166,7 @@ def propose(*, entry: Entry, values: dict[str, object], checked: bool, user: Use
 
 
 def _drop_unsent(entry: Entry, fields: Iterable[str], *, by_staff: bool) -> None:
-    unsent = entry.changes.filter(field__in=fields, state__in=Change.UNSENT)
+    unsent = entry.changes.filter(field__in=fields, state__in=Change.UNSENT_STATES)
     for change in () if by_staff else unsent.select_related("proposed_by"):
         if change.is_decided_by_staff:
             raise BusinessRuleError(f"Le réseau a lui-même changé « {change.label} » : écrivez-lui.")
@@ -182,7 +184,11 @@ def cancel_change(*, entry: Entry, key: int | None, user: User | None = None) ->
     requested_change = entry.changes.filter(pk=key).first() if key else None
     if not (requested_change and requested_change.can_be_cancelled):
         raise BusinessRuleError("Cette demande a déjà été traitée, ou soumise à l’autorité.")
-    names = entry.SUSPENSION if requested_change.field in entry.SUSPENSION else [requested_change.field]
+    names = (
+        entry.SUSPENSION_FIELDS
+        if requested_change.field in entry.SUSPENSION_FIELDS
+        else [requested_change.field]
+    )
     sent = {change.field: change.value for change in entry.changes.filter(state=State.SENT)}
     base_values = get_entry_values(entry) | sent
     propose(entry=entry, values={name: base_values[name] for name in names}, checked=False, user=user)
@@ -190,18 +196,18 @@ def cancel_change(*, entry: Entry, key: int | None, user: User | None = None) ->
 
 def needs_authority_validation(entry: Entry, name: str) -> bool:
     """Return whether a change to this field, or the opening, is published only after validation."""
-    return name not in entry.PRACTICAL or DirectorySettings.is_strict()
+    return name not in entry.PRACTICAL_FIELDS or DirectorySettings.is_strict()
 
 
 @transaction.atomic
 def check_proposals(
-    *, entry: Entry, read: Iterable[int | None], refusals: dict[int, str], user: User | None = None
+    *, entry: Entry, read: Iterable[int | None], refusal_reasons: dict[int, str], user: User | None = None
 ) -> None:
     """Record staff decisions on the proposed changes of an entry, and notify its contacts of refusals.
 
     Args:
         read: The ids of the changes that were displayed to the user.
-        refusals: The reason for each refused change, by id. The others are approved.
+        refusal_reasons: The reason for each refused change, by id. The others are approved.
 
     Raises:
         BusinessRuleError: The proposed changes differ from those that were displayed.
@@ -213,7 +219,7 @@ def check_proposals(
     sent = set(entry.changes.filter(state=State.SENT).values_list("field", flat=True))
     immediate_values: dict[str, object] = {}
     for change in changes:
-        if reason := refusals.get(change.pk):
+        if reason := refusal_reasons.get(change.pk):
             change.state, change.reason, change.decided_on = State.REFUSED, reason, today()
         else:
             immediate_values |= _approve(change, entry, sent)
@@ -232,8 +238,8 @@ def apply_decisions(entry: Entry, lines: list[Change], on: date) -> None:
     """
     accepted = [line for line in lines if line.state == State.ACCEPTED]
     is_refused = any(line.field == Change.OPENING and line not in accepted for line in lines)
-    if accepted or (is_refused and entry.provisional):
-        entry.validated_on, entry.provisional = None if is_refused else on, False
+    if accepted or (is_refused and entry.is_provisional):
+        entry.validated_on, entry.is_provisional = None if is_refused else on, False
         _save_entry(entry, {line.field: line.value for line in accepted if line.field})
     if entry.validated_on is None:
         apply_changes_to_draft(entry)
@@ -244,7 +250,7 @@ def apply_changes_to_draft(entry: Entry) -> None:
 
     If there are any, the opening is requested again.
     """
-    unsent = entry.changes.filter(state__in=Change.UNSENT).exclude(field=Change.OPENING)
+    unsent = entry.changes.filter(state__in=Change.UNSENT_STATES).exclude(field=Change.OPENING)
     unchecked = unsent.filter(state=State.PROPOSED).exists()
     if values := {change.field: change.value for change in unsent}:
         unsent.delete()
@@ -260,9 +266,13 @@ def set_display_texts(change: Change, entry: Entry, base_values: dict[str, objec
         change.after = format_entry_value(entry, change.field, change.value)
         return
     change.label = "Ouverture"
-    shown = list(filter(entry.has_field, (*entry.PRACTICAL[:1], *entry.SUPPLY, *entry.PRACTICAL[1:])))
+    shown = list(
+        filter(
+            entry.has_field, (*entry.PRACTICAL_FIELDS[:1], *entry.SUPPLY_FIELDS, *entry.PRACTICAL_FIELDS[1:])
+        )
+    )
     if change.state != State.PROPOSED and not DirectorySettings.is_strict():
-        shown = [name for name in shown if name not in entry.FOR_PROFESSIONALS]
+        shown = [name for name in shown if name not in entry.PROFESSIONAL_FIELDS]
     labelled_values = [
         (get_entry_field_label(entry, name), format_entry_value(entry, name, base_values[name]))
         for name in shown
@@ -283,9 +293,9 @@ def _approve(change: Change, entry: Entry, sent_fields: Collection[str]) -> dict
 
 def request_opening(entry: Entry, checked: bool, user: User | None) -> None:
     """Replace the unsent opening request of a locked draft. An incomplete or closed draft gets none."""
-    entry.changes.filter(field=Change.OPENING, state__in=Change.UNSENT).delete()
+    entry.changes.filter(field=Change.OPENING, state__in=Change.UNSENT_STATES).delete()
     values = get_entry_values(entry)
-    if not (entry.obstacles(values) or entry.is_closed):
+    if not (entry.get_submission_errors(values) or entry.is_closed):
         opening = Change(entry=entry, state=State.CHECKED if checked else State.PROPOSED, proposed_by=user)
         set_display_texts(opening, entry, values)
         opening.save()
@@ -294,7 +304,7 @@ def request_opening(entry: Entry, checked: bool, user: User | None) -> None:
 def _save_entry(entry: Entry, values: dict[str, object]) -> None:
     if entry.pk and entry.validated_on is None and "title" in values:
         entry.slug = make_entry_slug(str(values["title"]), entry.organisation)
-    if values.keys() - set(entry.STAFF):
+    if values.keys() - set(entry.STAFF_FIELDS):
         entry.changed_on = today()
     save_values(entry, values)
     if values and isinstance(entry, TumorBoard):

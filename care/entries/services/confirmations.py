@@ -19,11 +19,11 @@ if TYPE_CHECKING:
 
 
 def confirm_entries(
-    *, entries: Iterable[Entry], way: EntryConfirmation.Way, user: User | None = None
+    *, entries: Iterable[Entry], method: EntryConfirmation.Method, user: User | None = None
 ) -> None:
     """Record that these entries are accurate today. The site shows it after publish_confirmations()."""
     EntryConfirmation.objects.bulk_create(
-        [EntryConfirmation(entry_id=entry.pk, way=way, noted_by=user) for entry in entries],
+        [EntryConfirmation(entry_id=entry.pk, method=method, noted_by=user) for entry in entries],
         ignore_conflicts=True,
     )
 
@@ -43,7 +43,10 @@ def get_unconfirmed_entries(entries: EntryQuerySet, months: int) -> list[Entry]:
     Suspended entries are left out.
     """
     rows = (
-        entries.settled().with_last_confirmation().select_related("organisation").order_by("known_on", "pk")
+        entries.confirmable()
+        .with_last_confirmation()
+        .select_related("organisation")
+        .order_by("known_on", "pk")
     )
     return [
         entry

@@ -11,7 +11,7 @@ from association.membership.representatives.services import Recipient, get_organ
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
 from care.entries.models.entries import EntryT
-from care.models import CareService, Change, Entry, Keeper
+from care.models import CareService, Change, DirectoryContact, Entry
 from cms.core.dated import today
 from cms.mail.services import queue_email
 
@@ -23,21 +23,25 @@ def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recip
     recipient at all is left out.
     """
     entries = [cast(EntryT, entry.specific) for entry in entries]
-    organisation_ids = set().union(*(entry.holders for entry in entries))
+    organisation_ids = set().union(*(entry.managing_organisation_ids for entry in entries))
     secretaries, default_recipients = defaultdict(list), get_organisation_recipients(organisation_ids)
     by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
-    rows = Keeper.objects.active().filter(organisation__in=organisation_ids, person__gone_on=None)
+    rows = DirectoryContact.objects.active().filter(organisation__in=organisation_ids, person__gone_on=None)
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if email := row.person.preferred_email:
             secretaries[row.organisation_id].append(Recipient(email, row.person.formal_name, row.person))
     for entry in entries:
         if isinstance(entry, CareService):
-            named = [Recipient(entry.keeper_email.lower(), "", None)] if entry.keeper_email else []
+            named = [Recipient(entry.contact_email.lower(), "", None)] if entry.contact_email else []
         else:
-            named = [contact for organisation_id in entry.holders for contact in secretaries[organisation_id]]
+            named = [
+                contact
+                for organisation_id in entry.managing_organisation_ids
+                for contact in secretaries[organisation_id]
+            ]
         contacts = named or [
             default_recipients[organisation_id]
-            for organisation_id in entry.holders
+            for organisation_id in entry.managing_organisation_ids
             if organisation_id in default_recipients
         ]
         for email, recipient in {contact.address: contact for contact in contacts}.items():
@@ -100,14 +104,14 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
     email_entry_contacts({change.entry.specific for change in changes}, "refused", context)
 
 
-def send_contact_welcome(keeper: Keeper) -> None:
+def send_contact_welcome(contact: DirectoryContact) -> None:
     """E-mail a new directory contact where to manage the tumour boards of their organisation."""
-    if keeper.holds(max(keeper.start_on, today())) and (email := keeper.person.preferred_email):
+    if contact.holds(max(contact.start_on, today())) and (email := contact.person.preferred_email):
         queue_email(
-            kind="care.keeper",
+            kind="care.contact_welcome",
             to=email,
-            template="care/keeper",
-            context={"keeper": keeper, "address": email},
-            recipient=keeper.person,
-            key=f"care.keeper:{keeper.pk}:{keeper.person_id}:{keeper.organisation_id}",
+            template="care/contact_welcome",
+            context={"contact": contact, "address": email},
+            recipient=contact.person,
+            key=f"care.contact_welcome:{contact.pk}:{contact.person_id}:{contact.organisation_id}",
         )

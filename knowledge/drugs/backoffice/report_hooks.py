@@ -4,13 +4,13 @@ from django.urls import path, reverse
 from wagtail import hooks
 from wagtail.admin.menu import MenuItem
 
-from knowledge.drugs.backoffice.sheets_by_year import SheetsByYearReport
+from knowledge.drugs.backoffice.drug_sheets_by_year import DrugSheetsByYearReport
 from knowledge.library.backoffice import VersionFileView
 
 
 @hooks.register("register_admin_urls")
 def register_admin_urls():
-    report = SheetsByYearReport
+    report = DrugSheetsByYearReport
     file_route = "versions-de-documents/<int:pk>/fichier/"
     return [
         path("reports/fiches-medicament/", report.as_view(), name=report.url_name),
@@ -25,6 +25,6 @@ class ReportItem(MenuItem):
 
 @hooks.register("register_reports_menu_item")
 def register_report_menu_item():
-    report = SheetsByYearReport
+    report = DrugSheetsByYearReport
     url = reverse(report.url_name)
     return ReportItem(report.page_title, url, name=report.url_name, icon_name=report.header_icon, order=300)

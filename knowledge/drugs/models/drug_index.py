@@ -31,6 +31,6 @@ class DrugIndexPage(IntroducedPage):
     def get_context(self, request, *args, **kwargs):
         sheets = DrugSheetPage.objects.child_of(self)
         search = DrugSearch(sheets, request.GET)
-        page_obj = paginate(search.found, request.GET.get("page"), PER_PAGE)
+        page_obj = paginate(search.matching_ids, request.GET.get("page"), PER_PAGE)
         page_obj.object_list = search.with_sheets(page_obj.object_list, sheets)
         return super().get_context(request, *args, **kwargs) | {"search": search, "page_obj": page_obj}

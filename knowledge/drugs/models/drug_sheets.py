@@ -23,13 +23,14 @@ from knowledge.drugs.forms import PUBLICATION_CHECK_FIELDS, DrugSheetForm, get_p
 from knowledge.drugs.models.drugs import Drug
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION, notify_owner
 from knowledge.guidelines.linked_pages import get_public_linked_pages
+from knowledge.guidelines.rules import is_overdue
 
 if TYPE_CHECKING:
     from wagtail.documents.models import Document
 
 
 class DrugSheetQuerySet(PageQuerySet):
-    def of(self, drug: Drug, variant: str) -> Self:
+    def live_or_scheduled(self, drug: Drug, variant: str) -> Self:
         """Select the live or scheduled sheets of a drug for an audience."""
         return self.filter(drug=drug, variant=variant).filter(
             models.Q(live=True) | models.Q(_revisions__approved_go_live_at__isnull=False)
@@ -54,7 +55,7 @@ class DrugSheetQuerySet(PageQuerySet):
         sheet = next((row for row in rows if row.slug == slug), None)
         if sheet:
             others = (row for row in rows if row.variant != sheet.variant and row.is_open)
-            sheet.other = next(others, None)
+            sheet.other_variant = next(others, None)
         return sheet
 
 
@@ -188,10 +189,10 @@ class DrugSheetPage(ThemedPage):
             return
         super().publish(revision, user=user, changed=changed, log_action=log_action, **kwargs)
 
-    def unfinished(self):
+    def get_publication_errors(self):
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
-        return [*super().unfinished(), *errors.values()]
+        return [*super().get_publication_errors(), *errors.values()]
 
     def has_published_duplicate(self) -> bool:
         """Return whether another sheet is live for the same drug and audience."""
@@ -208,14 +209,14 @@ class DrugSheetPage(ThemedPage):
     @property
     def is_overdue(self) -> bool:
         """Whether the review date has passed, in which case readers see a warning."""
-        return bool(self.review_due) and self.review_due < timezone.localdate()
+        return bool(self.review_due) and is_overdue(self.review_due, timezone.localdate())
 
     @property
     def metadata_description(self):
         return self.search_description or self.summary
 
     @cached_property
-    def other(self) -> DrugSheetPage | None:
+    def other_variant(self) -> DrugSheetPage | None:
         """The public sheet of the same drug for the other audience, if there is one."""
         if not self.drug_id:
             return None
@@ -232,7 +233,7 @@ class DrugSheetPage(ThemedPage):
     def get_context(self, request, *args, **kwargs):
         return super().get_context(request, *args, **kwargs) | {
             "pdf": self.public_pdf,
-            "other": self.other,
+            "other": self.other_variant,
             "localisations": list(self.drug.localisations.all()) if self.drug_id else [],
             "linked": self.linked_guidelines(),
         }

@@ -9,7 +9,7 @@ from association.people.backoffice.choosers import PersonChooserViewSet
 
 class AuthorChooserViewSet(PersonChooserViewSet):
     register_widget = False
-    choose_permission = "knowledge.view_guidelinestanding"
+    choose_permission = "knowledge.view_guidelinelifecycle"
     search_fields = ("search_text",)
     beside = PersonChooserViewSet.beside[:2]
     creation_form_class = None

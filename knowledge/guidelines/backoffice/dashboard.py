@@ -13,7 +13,7 @@ from knowledge.guidelines.backoffice.guidelines import (
     due_within_condition,
     overdue_condition,
 )
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import State
 from knowledge.models import GuidelineFeedback
 
@@ -33,19 +33,21 @@ def get_panel_links(records: QuerySet) -> list[tuple[str, str]]:
     ]
 
 
-@dashboard.register(permission="knowledge.submit_guidelinestanding")
+@dashboard.register(permission="knowledge.submit_guidelinelifecycle")
 def overdue_guidelines(user: User) -> dashboard.DashboardPanel:
-    rows = GuidelineStanding.objects.filter(overdue_condition()).order_by("current__review_due", "pk")
+    rows = GuidelineLifecycle.objects.filter(overdue_condition()).order_by(
+        "current_version__review_due", "pk"
+    )
     url = reverse("guideline:index", query={"due": OVERDUE_FILTER_VALUE})
     return dashboard.DashboardPanel(
         "Référentiels à réviser", rows.count(), url, get_panel_links(rows), pressing=True
     )
 
 
-@dashboard.register(permission="knowledge.submit_guidelinestanding")
+@dashboard.register(permission="knowledge.submit_guidelinelifecycle")
 def guidelines_due_soon(user: User) -> dashboard.DashboardPanel:
-    rows = GuidelineStanding.objects.filter(due_within_condition(DUE_SOON_MONTHS)).order_by(
-        "current__review_due", "pk"
+    rows = GuidelineLifecycle.objects.filter(due_within_condition(DUE_SOON_MONTHS)).order_by(
+        "current_version__review_due", "pk"
     )
     url = reverse("guideline:index", query={"due": DUE_SOON_MONTHS})
     return dashboard.DashboardPanel(
@@ -53,11 +55,11 @@ def guidelines_due_soon(user: User) -> dashboard.DashboardPanel:
     )
 
 
-@dashboard.register(permission="knowledge.decide_guidelinestanding")
+@dashboard.register(permission="knowledge.decide_guidelinelifecycle")
 def guidelines_to_review_or_publish(user: User) -> dashboard.DashboardPanel:
-    rows = GuidelineStanding.objects.filter(state__in=[*State.reviewed(), State.VALIDATED])
+    rows = GuidelineLifecycle.objects.filter(state__in=[*State.review_states(), State.VALIDATED])
     rows = rows.order_by("state_since", "pk")
-    url = reverse("guideline:index", query={"state": [*sorted(State.reviewed()), State.VALIDATED]})
+    url = reverse("guideline:index", query={"state": [*sorted(State.review_states()), State.VALIDATED]})
     return dashboard.DashboardPanel(
         "Référentiels en relecture ou à publier", rows.count(), url, get_panel_links(rows)
     )

@@ -21,7 +21,7 @@ class FeedbackFilterSet(WagtailFilterSet):
 
     class Meta:
         model = GuidelineFeedback
-        fields = ["reader", "useful"]
+        fields = ["reader_type", "usefulness"]
 
     def filter_handled(self, rows, name, value):
         return rows.filter(handled_at__isnull=value == "no") if value else rows
@@ -64,17 +64,17 @@ class FeedbackViewSet(RecordViewSet):
     form_fields = ["outcome"]
     list_display = [
         "__str__",
-        Column("get_reader_display", label="De"),
-        Column("get_useful_display", label="Utile"),
-        Column("standing", label="Suite", accessor=format_handling_status),
+        Column("get_reader_type_display", label="De"),
+        Column("get_usefulness_display", label="Utile"),
+        Column("lifecycle", label="Suite", accessor=format_handling_status),
         DateColumn("received_at", label="Reçu le", sort_key="received_at"),
     ]
     export = [
         ("Référentiel", "page.title"),
         ("Version", "version"),
         ("Reçu le", "received_at"),
-        ("De", "get_reader_display"),
-        ("Utile", "get_useful_display"),
+        ("De", "get_reader_type_display"),
+        ("Utile", "get_usefulness_display"),
         ("Avis", "message"),
         ("Suite", "outcome"),
     ]
@@ -83,7 +83,7 @@ class FeedbackViewSet(RecordViewSet):
             "L’avis",
             [
                 ("Référentiel", lambda row: row.page.title),
-                "version", "reader", "useful", "message", "name", "email", "received_at",
+                "version", "reader_type", "usefulness", "message", "name", "email", "received_at",
             ],
         ),
         ("Suite", ["handled_at", "handled_by", "outcome"]),

@@ -25,18 +25,18 @@ from knowledge.models import GuidelineDispatch, GuidelineReview
 
 if TYPE_CHECKING:
     from association.people.models import Person
-    from knowledge.guidelines.models.versions import GuidelineStanding
+    from knowledge.guidelines.models.versions import GuidelineLifecycle
 
 
-PREPARATION_STATES = State.written() | State.reviewed()
+PREPARATION_STATES = State.editable_states() | State.review_states()
 
 
 REVIEW_LINK_LIFETIME_DAYS = REVIEW_LINK_LIFETIME.days
 
 
-def get_pending_reviews(standing: GuidelineStanding) -> QuerySet[GuidelineReview]:
+def get_pending_reviews(lifecycle: GuidelineLifecycle) -> QuerySet[GuidelineReview]:
     """Return the unanswered review requests for the version in preparation, except withdrawn ones."""
-    rows = standing.page.reviews.filter(version=standing.next_number, answered_on=None, withdrawn_on=None)
+    rows = lifecycle.page.reviews.filter(version=lifecycle.next_number, answered_on=None, withdrawn_on=None)
     return rows.select_related("person")
 
 
@@ -44,26 +44,26 @@ class GuidelineTransition(TransitionView):
     """Base view for an action whose availability depends on the guideline's state.
 
     Attributes:
-        act: The transition that the default availability check looks up.
-        service: The service function, called with `standing`, `user` and the form's cleaned data.
+        transition: The transition that the default availability check looks up.
+        service: The service function, called with `lifecycle`, `user` and the form's cleaned data.
     """
 
-    act = None
+    transition = None
     permission_required = "decide"
     service = None
 
     @classmethod
-    def possible(cls, standing):
-        return is_transition_allowed(State(standing.state), cls.act, published=standing.published)
+    def possible(cls, lifecycle):
+        return is_transition_allowed(State(lifecycle.state), cls.transition, published=lifecycle.is_published)
 
     def perform(self, data):
-        type(self).service(standing=self.object, user=self.request.user, **data)
+        type(self).service(lifecycle=self.object, user=self.request.user, **data)
         return self.object
 
 
 class SubmitView(GuidelineTransition):
     slug, label, icon = "soumettre", "Soumettre à la relecture", "comment"
-    act, permission_required = GuidelineAction.SUBMIT, "submit"
+    transition, permission_required = GuidelineAction.SUBMIT, "submit"
     main = True
     service = staticmethod(reviews.submit)
     done_message = "le texte est en relecture interne."
@@ -83,8 +83,8 @@ class RequestReviewView(GuidelineTransition):
     done_message = "la relecture est notée."
 
     @classmethod
-    def possible(cls, standing):
-        return standing.state in PREPARATION_STATES
+    def possible(cls, lifecycle):
+        return lifecycle.state in PREPARATION_STATES
 
     def consequences(self):
         return [
@@ -101,8 +101,8 @@ class PendingReviewTransition(GuidelineTransition):
     permission_required = "submit"
 
     @classmethod
-    def possible(cls, standing):
-        return standing.state in PREPARATION_STATES
+    def possible(cls, lifecycle):
+        return lifecycle.state in PREPARATION_STATES
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -127,8 +127,8 @@ class ResendReviewRequestView(PendingReviewTransition):
     done_message = "le message est écrit."
 
     @classmethod
-    def possible(cls, standing):
-        return standing.state in State.reviewed() and standing.reviews_closed_on is None
+    def possible(cls, lifecycle):
+        return lifecycle.state in State.review_states() and lifecycle.reviews_closed_on is None
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -161,8 +161,8 @@ class CloseReviewView(GuidelineTransition):
     done_message = "la relecture est close."
 
     @classmethod
-    def possible(cls, standing):
-        return standing.state in State.reviewed() and standing.reviews_closed_on is None
+    def possible(cls, lifecycle):
+        return lifecycle.state in State.review_states() and lifecycle.reviews_closed_on is None
 
     def consequences(self):
         if self.object.state == State.INTERNAL_REVIEW:
@@ -172,7 +172,7 @@ class CloseReviewView(GuidelineTransition):
 
 class SendBackView(GuidelineTransition):
     slug, label, icon = "rendre", "Rendre aux auteurs", "resubmit"
-    act = GuidelineAction.SEND_BACK
+    transition = GuidelineAction.SEND_BACK
     form_class = forms.ReasonForm
     service = staticmethod(reviews.send_back)
     done_message = "le texte est rendu aux auteurs."
@@ -183,15 +183,15 @@ class SendBackView(GuidelineTransition):
 
 class ValidateView(GuidelineTransition):
     slug, label, icon = "valider", "Valider", "success"
-    act = GuidelineAction.VALIDATE
+    transition = GuidelineAction.VALIDATE
     main = True
     form_class = forms.ValidateForm
     service = staticmethod(publication.validate)
     done_message = "il est validé."
 
     @classmethod
-    def possible(cls, standing):
-        return super().possible(standing) and standing.reviews_closed_on is not None
+    def possible(cls, lifecycle):
+        return super().possible(lifecycle) and lifecycle.reviews_closed_on is not None
 
     def consequences(self):
         return [
@@ -203,23 +203,24 @@ class ValidateView(GuidelineTransition):
 
 class PublishView(GuidelineTransition):
     slug, label, icon = "publier", "Publier", "upload"
-    act = GuidelineAction.PUBLISH
+    transition = GuidelineAction.PUBLISH
     main = True
     service = staticmethod(publication.publish)
     done_message = "il est publié."
 
     def consequences(self):
         sentences = [f"La version {self.object.next_number} est publiée telle qu’elle a été validée."]
-        if self.object.published:
+        if self.object.is_published:
             sentences.append(
-                f"La version {self.object.current.number} reste lisible à son adresse, avec un avertissement."
+                f"La version {self.object.current_version.number} reste lisible à son adresse, "
+                "avec un avertissement."
             )
         return [*sentences, "Son auteur et son groupe recevront un rappel 6, 3 et 1 mois avant sa révision."]
 
 
 class ReviseView(GuidelineTransition):
     slug, label, icon = "reviser", "Ouvrir une révision", "rotate"
-    act, permission_required = GuidelineAction.REVISE, "submit"
+    transition, permission_required = GuidelineAction.REVISE, "submit"
     form_class = forms.ReviseForm
     service = staticmethod(publication.revise)
     done_message = "la révision est ouverte."
@@ -233,7 +234,7 @@ class ReviseView(GuidelineTransition):
 
 class WithdrawView(GuidelineTransition):
     slug, label, icon = "retirer", "Retirer", "no-view"
-    act = GuidelineAction.WITHDRAW
+    transition = GuidelineAction.WITHDRAW
     serious = True
     form_class = forms.WithdrawForm
     service = staticmethod(publication.withdraw)
@@ -252,24 +253,24 @@ class DispatchView(GuidelineTransition):
     service = staticmethod(dispatch.dispatch)
 
     def perform(self, data):
-        before = dispatch.get_dispatch_messages(self.object.current).count()
+        before = dispatch.get_dispatch_messages(self.object.current_version).count()
         super().perform(data)
-        added = dispatch.get_dispatch_messages(self.object.current).count() - before
+        added = dispatch.get_dispatch_messages(self.object.current_version).count() - before
         self.done_message = f"{format_count(added, 'message')} de plus."
         return self.object
 
     @classmethod
-    def possible(cls, standing):
-        return standing.state == State.PUBLISHED
+    def possible(cls, lifecycle):
+        return lifecycle.state == State.PUBLISHED
 
     @cached_property
-    def remaining_audiences(self) -> list[tuple[GuidelineDispatch.Circle, int]]:
+    def remaining_audiences(self) -> list[tuple[GuidelineDispatch.Audience, int]]:
         """Return (audience, address count) for each non-empty audience not yet sent this version."""
         counts = (
-            (one, len(dispatch_recipients(one)))
-            for one in dispatch.get_remaining_audiences(self.object.current)
+            (audience, len(dispatch_recipients(audience)))
+            for audience in dispatch.get_remaining_audiences(self.object.current_version)
         )
-        return [(circle, count) for circle, count in counts if count]
+        return [(audience, count) for audience, count in counts if count]
 
     def consequences(self):
         if not self.remaining_audiences:
@@ -282,10 +283,10 @@ class DispatchView(GuidelineTransition):
     def get_form(self):
         form = super().get_form()
         choices = [
-            (circle.value, f"{circle.label} ({format_count(count, 'adresse')})")
-            for circle, count in self.remaining_audiences
+            (audience.value, f"{audience.label} ({format_count(count, 'adresse')})")
+            for audience, count in self.remaining_audiences
         ]
-        form.fields["circles"] = MultipleChoiceField(
+        form.fields["audiences"] = MultipleChoiceField(
             label="À qui", choices=choices, widget=CheckboxSelectMultiple
         )
         return form
@@ -296,33 +297,37 @@ class DispatchRecipientsView(GuidelineTransition):
 
     slug, label, icon = "destinataires", "Voir qui l’a reçu", "group"
     permission_required = "dispatch"
-    template_name = "backoffice/knowledge/reached.html"
+    template_name = "backoffice/knowledge/dispatch_recipients.html"
     http_method_names = ["get", "head"]
 
     @classmethod
-    def possible(cls, standing):
-        return standing.published
+    def possible(cls, lifecycle):
+        return lifecycle.is_published
 
     def get_context_data(self, **kwargs):
-        version = self.object.current
+        version = self.object.current_version
         sent = GuidelineDispatch.objects.filter(version=version).first()
-        circles = [[sent.Circle(one).label, count] for one, count in sent.circles.items()] if sent else []
+        audiences = (
+            [[sent.Audience(audience).label, count] for audience, count in sent.audiences.items()]
+            if sent
+            else []
+        )
         rows = defaultdict(list)
-        for one in (
+        for message in (
             dispatch.get_dispatch_messages(version)
             .only("key", "address", "state", "created_at")
             .order_by("-state", "address")
         ):
-            rows[dispatch.get_message_audience(one)].append(
-                [one.get_state_display(), one.address, french_date(one.created_at)]
+            rows[dispatch.get_message_audience(message)].append(
+                [message.get_state_display(), message.address, french_date(message.created_at)]
             )
         sections = [
             TableSection(
-                f"{version}, diffusée à", ["Qui", "Adresses"], circles, "Elle n’a pas été diffusée."
+                f"{version}, diffusée à", ["Qui", "Adresses"], audiences, "Elle n’a pas été diffusée."
             ),
             *(
-                CollapsedTableSection(circle.label, ["État", "Adresse", "Écrit le"], found)
-                for circle, found in rows.items()
+                CollapsedTableSection(audience.label, ["État", "Adresse", "Écrit le"], recipients)
+                for audience, recipients in rows.items()
             ),
         ]
         return super().get_context_data(**kwargs) | {"sections": sections}
@@ -340,8 +345,8 @@ class AskDeclarationsView(GuidelineTransition):
     done_message = "les déclarations sont demandées."
 
     @classmethod
-    def possible(cls, standing):
-        return standing.state in PREPARATION_STATES
+    def possible(cls, lifecycle):
+        return lifecycle.state in PREPARATION_STATES
 
     @cached_property
     def people(self) -> list[Person]:

@@ -22,27 +22,26 @@ from cms.backoffice.views.inspection import (
 from cms.core.dated import today
 from cms.core.french import french_date
 from knowledge.guidelines.backoffice.guideline_actions import AskDeclarationsView
-from knowledge.guidelines.rules import State
 from knowledge.guidelines.services import practices, validation_checks
 
 if TYPE_CHECKING:
-    from knowledge.guidelines.models.versions import GuidelineStanding
+    from knowledge.guidelines.models.versions import GuidelineLifecycle
     from knowledge.models import GuidelineReview
 
 
-def public_status_label(standing: GuidelineStanding) -> str:
-    public_status = standing.public_status_on(today())
+def public_status_label(lifecycle: GuidelineLifecycle) -> str:
+    public_status = lifecycle.public_status_on(today())
     return public_status.label if public_status else "Jamais publié"
 
 
 def describe_review_emails(review: GuidelineReview) -> str:
     """Describe the e-mails sent to a reviewer and when the review link expires."""
     if not review.sent_at:
-        is_queued = review.by_mail and not review.answered_on and not review.withdrawn_on
+        is_queued = review.is_requested_by_email and not review.answered_on and not review.withdrawn_on
         return "à l’ouverture de la relecture" if is_queued else ""
     description = f"le {french_date(timezone.localdate(review.sent_at))}"
-    if review.letters > 1:
-        description = f"{review.letters} messages, le dernier {description}"
+    if review.emails_sent > 1:
+        description = f"{review.emails_sent} messages, le dernier {description}"
     if review.address and review.expires_on and not review.answered_on:
         description += f", lien jusqu’au {french_date(review.expires_on)}"
     return description
@@ -70,24 +69,26 @@ class GuidelineInspectView(RecordInspectView):
     @property
     def header_more_buttons(self):
         buttons = list(super().header_more_buttons)
-        if page_url := self.object.published and self.object.page.url:
+        if page_url := self.object.is_published and self.object.page.url:
             buttons.append(Button("Voir sur le site", url=page_url, icon_name="view", priority=5))
         return buttons
 
     def get_summary(self):
-        standing = self.object
+        lifecycle = self.object
         parts = [
-            f"{standing.get_state_display()} depuis le {french_date(standing.state_since)}",
-            public_status_label(standing),
+            f"{lifecycle.get_state_display()} depuis le {french_date(lifecycle.state_since)}",
+            public_status_label(lifecycle),
         ]
-        if standing.current_id:
-            parts.append(f"version {standing.current.number}")
+        if lifecycle.current_version_id:
+            parts.append(f"version {lifecycle.current_version.number}")
         return " · ".join(parts)
 
     def get_notices(self):
-        standing, notices = self.object, []
-        if standing.is_overdue_on(today()):
-            notices.append(Notice(f"La révision était due le {french_date(standing.current.review_due)}."))
+        lifecycle, notices = self.object, []
+        if lifecycle.is_overdue_on(today()):
+            notices.append(
+                Notice(f"La révision était due le {french_date(lifecycle.current_version.review_due)}.")
+            )
         if missing := validation_checks.missing_specialties(self.text):
             names = ", ".join(str(specialty) for specialty in missing)
             notices.append(Notice(f"Aucun auteur de ces spécialités attendues : {names}."))
@@ -142,25 +143,25 @@ class GuidelineInspectView(RecordInspectView):
             for sentence in validation_checks.get_blockers_by_guideline([self.object])[self.object.pk]
         ]
         empty_message = "Rien : la version en préparation peut être publiée."
-        if self.object.state in (State.PUBLISHED, State.WITHDRAWN):
+        if not self.object.is_in_preparation:
             empty_message = "Aucune version n’est en préparation."
         return TableSection("Ce qui empêche de publier", ["À régler"], rows, empty_message)
 
     def get_published_version_section(self) -> FieldsSection:
-        standing = self.object
-        if not standing.current_id:
+        lifecycle = self.object
+        if not lifecycle.current_version_id:
             return FieldsSection("Version publiée")
-        version = standing.current
+        version = lifecycle.current_version
         rows = [
             ("Version", str(version.number)),
             ("Validée par", version.validating_body),
             ("Validée le", french_date(version.validated_on)),
             ("À réviser avant le", french_date(version.review_due)),
         ]
-        if standing.withdrawn_on:
+        if lifecycle.withdrawn_on:
             rows += [
-                ("Retiré le", french_date(standing.withdrawn_on)),
-                ("Motif du retrait", standing.withdrawn_because),
+                ("Retiré le", french_date(lifecycle.withdrawn_on)),
+                ("Motif du retrait", lifecycle.withdrawal_reason),
             ]
         return FieldsSection("Version publiée", rows)
 
@@ -227,7 +228,7 @@ class GuidelineInspectView(RecordInspectView):
                 row.reason,
                 f"{row.transmitted_to}, le {french_date(row.transmitted_on)}" if row.transmitted_on else "",
             ]
-            for row in self.object.page.openings.all()
+            for row in self.object.page.opened_revisions.all()
         ]
         headings = ["Ouverte le", "Événement", "Motif", "Transmise à"]
         return TableSection("Révisions ouvertes", headings, rows, "Aucune révision ouverte.")
@@ -238,8 +239,8 @@ class GuidelineInspectView(RecordInspectView):
         rows = [
             [
                 link_to_record(row, french_date(localdate(row.received_at))),
-                row.get_reader_display(),
-                row.get_useful_display(),
+                row.get_reader_type_display(),
+                row.get_usefulness_display(),
                 "traité" if row.handled_at else "à traiter",
             ]
             for row in self.object.page.feedback.all()[:50]

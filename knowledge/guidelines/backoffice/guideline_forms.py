@@ -49,7 +49,7 @@ class RequestReviewForm(forms.Form):
         Person.objects.all(), label="Relecteur", widget=author_chooser.widget_class
     )
     on = DatePickerField("Demandée le", initial=today)
-    by_mail = forms.BooleanField(
+    is_requested_by_email = forms.BooleanField(
         label="Lui écrire",
         required=False,
         initial=True,

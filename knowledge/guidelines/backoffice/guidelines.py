@@ -21,7 +21,7 @@ from cms.core.french import french_date
 from cms.site.pages.models import Theme
 from knowledge.guidelines.backoffice.guideline_actions import TRANSITIONS, AskDeclarationsView
 from knowledge.guidelines.backoffice.guideline_detail import GuidelineInspectView, public_status_label
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import REMINDERS, PublicStatus, State
 from knowledge.guidelines.services import validation_checks
 from knowledge.models import GuidelineIndexPage, GuidelinePage
@@ -39,7 +39,7 @@ DUE_DATE_CHOICES = [
 
 def overdue_condition(on: date | None = None) -> Q:
     """Return a filter for the guidelines that are overdue on a day (default: today) and not withdrawn."""
-    return Q(current__review_due__lt=on or today(), withdrawn_on=None)
+    return Q(current_version__review_due__lt=on or today(), withdrawn_on=None)
 
 
 def due_within_condition(months: int, on: date | None = None) -> Q:
@@ -48,7 +48,7 @@ def due_within_condition(months: int, on: date | None = None) -> Q:
     Overdue and withdrawn guidelines are excluded.
     """
     on = on or today()
-    return Q(current__review_due__range=(on, on + relativedelta(months=months)), withdrawn_on=None)
+    return Q(current_version__review_due__range=(on, on + relativedelta(months=months)), withdrawn_on=None)
 
 
 class GuidelineFilterSet(WagtailFilterSet):
@@ -66,7 +66,7 @@ class GuidelineFilterSet(WagtailFilterSet):
     )
 
     class Meta:
-        model = GuidelineStanding
+        model = GuidelineLifecycle
         fields = ["state"]
 
     def filter_due(self, rows, name, value):
@@ -94,45 +94,45 @@ class GuidelineIndexView(RecordIndexView):
         return super().export_rows(attach_blockers(queryset))
 
 
-def attach_blockers(standings: Iterable[GuidelineStanding]) -> list[GuidelineStanding]:
+def attach_blockers(lifecycles: Iterable[GuidelineLifecycle]) -> list[GuidelineLifecycle]:
     """Set `blocked` (publication blockers) and `undeclared` (authors) on each guideline of a list."""
-    standings = list(standings)
-    blocked = validation_checks.get_blockers_by_guideline(standings)
-    texts = validation_checks.get_latest_contents(standings)
+    lifecycles = list(lifecycles)
+    blocked = validation_checks.get_blockers_by_guideline(lifecycles)
+    texts = validation_checks.get_latest_contents(lifecycles)
     authors = validation_checks.get_authors_with_status(texts.values())
-    for standing in standings:
-        standing.blocked = blocked[standing.pk]
-        standing.undeclared = validation_checks.get_undeclared_authors(texts[standing.pk], authors)
-    return standings
+    for lifecycle in lifecycles:
+        lifecycle.blocked = blocked[lifecycle.pk]
+        lifecycle.undeclared = validation_checks.get_undeclared_authors(texts[lifecycle.pk], authors)
+    return lifecycles
 
 
-def published_version_getter(field_name: str) -> Callable[[GuidelineStanding], object]:
+def published_version_getter(field_name: str) -> Callable[[GuidelineLifecycle], object]:
     """Return an accessor for a field of the published version, which gives None if there is no version."""
-    return lambda standing: getattr(standing.current, field_name, None)
+    return lambda lifecycle: getattr(lifecycle.current_version, field_name, None)
 
 
-def format_review_due(standing: GuidelineStanding) -> str:
-    return french_date(standing.current.review_due) if standing.current_id else ""
+def format_review_due(lifecycle: GuidelineLifecycle) -> str:
+    return french_date(lifecycle.current_version.review_due) if lifecycle.current_version_id else ""
 
 
-def format_undeclared_authors(standing: GuidelineStanding) -> str:
-    return ", ".join(str(person) for person in standing.undeclared)
+def format_undeclared_authors(lifecycle: GuidelineLifecycle) -> str:
+    return ", ".join(str(person) for person in lifecycle.undeclared)
 
 
-def summarize_blockers(standing: GuidelineStanding) -> str:
+def summarize_blockers(lifecycle: GuidelineLifecycle) -> str:
     """Return the first publication blocker, followed by the number of others."""
-    if not standing.blocked:
+    if not lifecycle.blocked:
         return ""
-    more = len(standing.blocked) - 1
+    more = len(lifecycle.blocked) - 1
     return (
-        f"{standing.blocked[0]} (et {more} autre{'s' if more > 1 else ''})" if more else standing.blocked[0]
+        f"{lifecycle.blocked[0]} (et {more} autre{'s' if more > 1 else ''})" if more else lifecycle.blocked[0]
     )
 
 
 class GuidelineViewSet(RecordViewSet):
     """The viewset that tracks the lifecycle of guidelines. Their text is edited in the page editor."""
 
-    model = GuidelineStanding
+    model = GuidelineLifecycle
     name = "guideline"
     url_prefix = "referentiels"
     icon = "clipboard-list"
@@ -145,7 +145,7 @@ class GuidelineViewSet(RecordViewSet):
     filterset_class = GuidelineFilterSet
     search_fields = ("page__title",)
     ordering = ("page__localisation__order", "page__title", "pk")
-    select_related = ("page__localisation", "current")
+    select_related = ("page__localisation", "current_version")
     transitions = TRANSITIONS
     screens = (("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),)
     form_fields = ["state"]
@@ -155,12 +155,19 @@ class GuidelineViewSet(RecordViewSet):
             "state",
             label="État",
             accessor="get_state_display",
-            primary=lambda standing: standing.state == State.PUBLISHED,
+            primary=lambda lifecycle: lifecycle.state == State.PUBLISHED,
         ),
         Column("public_status", label="Pour le public", accessor=public_status_label),
-        Column("due", label="À réviser avant le", accessor=format_review_due, sort_key="current__review_due"),
+        Column(
+            "due",
+            label="À réviser avant le",
+            accessor=format_review_due,
+            sort_key="current_version__review_due",
+        ),
         NumberColumn(
-            "undeclared", label="Déclarations manquantes", accessor=lambda one: len(one.undeclared) or ""
+            "undeclared",
+            label="Déclarations manquantes",
+            accessor=lambda lifecycle: len(lifecycle.undeclared) or "",
         ),
         Column(
             "blocked", label="Ce qui empêche de publier", accessor=summarize_blockers, classname="bo-wide"
@@ -177,10 +184,10 @@ class GuidelineViewSet(RecordViewSet):
         ("À réviser avant le", published_version_getter("review_due")),
         (
             "Révision dépassée",
-            lambda one: "Oui" if one.public_status_on(today()) == PublicStatus.OVERDUE else "Non",
+            lambda lifecycle: "Oui" if lifecycle.public_status_on(today()) == PublicStatus.OVERDUE else "Non",
         ),
         ("Déclarations manquantes", format_undeclared_authors),
-        ("Ce qui empêche de publier", lambda one: " ".join(one.blocked)),
+        ("Ce qui empêche de publier", lambda lifecycle: " ".join(lifecycle.blocked)),
     ]
 
 

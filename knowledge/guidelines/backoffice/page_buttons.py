@@ -9,7 +9,7 @@ from django.urls import reverse
 from wagtail.admin.widgets.button import Button
 
 from knowledge.guidelines.backoffice.guidelines import guideline_viewset
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.models import GuidelinePage
 
 if TYPE_CHECKING:
@@ -18,19 +18,19 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-VIEW_PERMISSION = "knowledge.view_guidelinestanding"
+VIEW_PERMISSION = "knowledge.view_guidelinelifecycle"
 
 
 def get_guideline_buttons(page: Page, user: User) -> Iterator[Button]:
     """Yield a button for the detail page, then one for each action that the user can perform now."""
     if not issubclass(page.specific_class or object, GuidelinePage) or not user.has_perm(VIEW_PERMISSION):
         return
-    standing = GuidelineStanding.objects.select_related("current").filter(page_id=page.pk).first()
-    if standing is None:
+    lifecycle = GuidelineLifecycle.objects.select_related("current_version").filter(page_id=page.pk).first()
+    if lifecycle is None:
         return
-    detail_url = reverse(guideline_viewset.get_url_name("inspect"), args=[standing.pk])
+    detail_url = reverse(guideline_viewset.get_url_name("inspect"), args=[lifecycle.pk])
     yield Button("Suivi du référentiel", url=detail_url, icon_name="clipboard-list", priority=1)
     for rank, action in enumerate(guideline_viewset.transitions):
-        if action.offered(user, standing):
-            url = reverse(guideline_viewset.get_url_name(action.slug), args=[standing.pk])
+        if action.offered(user, lifecycle):
+            url = reverse(guideline_viewset.get_url_name(action.slug), args=[lifecycle.pk])
             yield Button(action.label, url=url, icon_name=action.icon, priority=2 + rank)

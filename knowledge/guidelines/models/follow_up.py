@@ -23,7 +23,7 @@ class GuidelineRevision(models.Model):
         OTHER = "other", "Autre"
 
     page = models.ForeignKey(
-        "knowledge.GuidelinePage", models.CASCADE, related_name="openings", verbose_name="référentiel"
+        "knowledge.GuidelinePage", models.CASCADE, related_name="opened_revisions", verbose_name="référentiel"
     )
     trigger = models.CharField("événement", max_length=10, choices=Trigger)
     reason = models.TextField("motif")
@@ -62,20 +62,20 @@ class GuidelineReminder(models.Model):
 
 
 class GuidelineDispatch(models.Model):
-    """The mailing that announces a published version, sent at most once to each audience (`Circle`)."""
+    """The mailing that announces a published version, sent at most once to each audience (`Audience`)."""
 
-    class Circle(models.TextChoices):
+    class Audience(models.TextChoices):
         MEMBERS = "membres", "Représentants des membres"
         CENTRES = "coordination", "3C et réseaux territoriaux"
-        TOWN = "ville", "Médecins généralistes"
+        PRIVATE_PRACTICE = "ville", "Médecins généralistes"
         PARTNERS = "partenaires", "Partenaires"
 
     version = models.OneToOneField(GuidelineVersion, models.CASCADE, related_name="dispatch")
     sent_at = models.DateTimeField("diffusée le", auto_now_add=True)
     sent_by = account_field("diffusée par", editable=True)
     recipients = models.PositiveIntegerField("destinataires")
-    #: Maps each Circle value already sent to its number of e-mail addresses.
-    circles = models.JSONField("diffusée à", default=dict)
+    #: Maps each Audience value already sent to its number of e-mail addresses.
+    audiences = models.JSONField("diffusée à", default=dict)
 
     class Meta:
         verbose_name = "diffusion d’un référentiel"
@@ -90,12 +90,12 @@ class GuidelineDispatch(models.Model):
 class GuidelineFeedback(models.Model):
     """A reader's feedback on a guideline."""
 
-    class Reader(models.TextChoices):
+    class ReaderType(models.TextChoices):
         PROFESSIONAL = "professional", "Professionnel de santé"
         PATIENT = "patient", "Patient ou proche"
         OTHER = "other", "Autre"
 
-    class Useful(models.TextChoices):
+    class Usefulness(models.TextChoices):
         YES = "yes", "Oui"
         PARTLY = "partly", "En partie"
         NO = "no", "Non"
@@ -104,8 +104,10 @@ class GuidelineFeedback(models.Model):
         "knowledge.GuidelinePage", models.CASCADE, related_name="feedback", verbose_name="référentiel"
     )
     version = models.PositiveSmallIntegerField("version lue")
-    reader = models.CharField("vous êtes", max_length=12, choices=Reader)
-    useful = models.CharField("ce texte vous aide-t-il dans votre pratique ?", max_length=6, choices=Useful)
+    reader_type = models.CharField("vous êtes", max_length=12, choices=ReaderType)
+    usefulness = models.CharField(
+        "ce texte vous aide-t-il dans votre pratique ?", max_length=6, choices=Usefulness
+    )
     message = models.TextField("votre avis", max_length=MAX_FEEDBACK_LENGTH)
     name = models.CharField("votre nom", max_length=120, blank=True)
     email = models.EmailField(

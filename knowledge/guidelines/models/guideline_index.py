@@ -30,8 +30,8 @@ class GuidelineIndexPage(IntroducedPage):
             return super().route(request, path_components)
         request.pages_walked = (*getattr(request, "pages_walked", ()), self)
         pages = apps.get_model("knowledge.GuidelinePage").objects.child_of(self)
-        pages = pages.select_related("standing__current", "localisation", "group")
-        page = pages.defer("standing__current__content").filter(slug=path_components[0]).first()
+        pages = pages.select_related("lifecycle__current_version", "localisation", "group")
+        page = pages.defer("lifecycle__current_version__content").filter(slug=path_components[0]).first()
         if page is None:
             raise Http404
         return page.route(request, path_components[1:])

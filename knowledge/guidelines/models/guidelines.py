@@ -34,7 +34,7 @@ from cms.site.pages.search_text import DEFAULT_SEARCHED_FIELDS
 from knowledge import api_fields, search_kinds
 from knowledge.drugs.owner_notices import SCHEDULED_PUBLISH_ACTION
 from knowledge.guidelines import blocks, guideline_pdf, public_page
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.page_permissions import GuidelinePagePermissions
 from knowledge.guidelines.rules import PublicStatus, State
 from knowledge.guidelines.text_lock import ReviewedTextLock
@@ -47,7 +47,8 @@ DIRECT_PUBLISH_ERROR = (
     "Un référentiel se publie depuis son suivi, une fois relu et validé : aucun autre bouton ne le fait."
 )
 CURRENT_VERSION_PREFETCH = models.Prefetch(
-    "standing", GuidelineStanding.objects.select_related("current").defer("current__content")
+    "lifecycle",
+    GuidelineLifecycle.objects.select_related("current_version").defer("current_version__content"),
 )
 
 
@@ -193,7 +194,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         verbose_name_plural = "référentiels"
 
     def save(self, *args, **kwargs):
-        """Save the page and create its GuidelineStanding if needed. A new page is always a draft.
+        """Save the page and create its GuidelineLifecycle if needed. A new page is always a draft.
 
         Raises:
             PermissionDenied: The page is live with a revision other than the validated and published one.
@@ -203,17 +204,17 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         elif self.live and not self.can_be_live():
             raise PermissionDenied(DIRECT_PUBLISH_ERROR)
         super().save(*args, **kwargs)
-        GuidelineStanding.objects.get_or_create(
+        GuidelineLifecycle.objects.get_or_create(
             page_id=self.pk, defaults={"state_since": timezone.localdate()}
         )
 
     def can_be_live(self) -> bool:
         """Return whether the page's live revision is the one that the publication service published."""
-        standing = GuidelineStanding.objects.filter(page_id=self.pk).first()
+        lifecycle = GuidelineLifecycle.objects.filter(page_id=self.pk).first()
         return (
-            standing is not None
-            and standing.published
-            and standing.public_revision_id == self.live_revision_id
+            lifecycle is not None
+            and lifecycle.is_published
+            and lifecycle.public_revision_id == self.live_revision_id
         )
 
     def publish(self, revision, user=None, changed=True, log_action=True, **kwargs):
@@ -228,7 +229,7 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         if log_action == SCHEDULED_PUBLISH_ACTION:
             self.revisions.update(approved_go_live_at=None)
             return
-        if GuidelineStanding.objects.filter(page_id=self.pk, state=State.EXTERNAL_REVIEW).exists():
+        if GuidelineLifecycle.objects.filter(page_id=self.pk, state=State.EXTERNAL_REVIEW).exists():
             return
         raise PublishPagePermissionError(DIRECT_PUBLISH_ERROR)
 
@@ -236,28 +237,28 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         return GuidelinePagePermissions(user, self)
 
     def get_lock(self):
-        standing = getattr(self, "standing", None)
-        if standing is not None and standing.state not in State.written():
+        lifecycle = getattr(self, "lifecycle", None)
+        if lifecycle is not None and lifecycle.state not in State.editable_states():
             return ReviewedTextLock(self)
         return super().get_lock()
 
     def answered_reviews(self, stage: str) -> QuerySet[GuidelineReview]:
         """Return the answered reviews of the version in preparation, for one review stage."""
-        rows = self.reviews.filter(version=self.standing.next_number, stage=stage)
+        rows = self.reviews.filter(version=self.lifecycle.next_number, stage=stage)
         return rows.exclude(answered_on=None)
 
     @property
     def search_date(self) -> date | None:
         """Return the validation date of the published version, if there is one."""
-        standing = public_page.get_guideline_status(self)
-        return standing.current.validated_on if standing and standing.published else None
+        lifecycle = public_page.get_guideline_status(self)
+        return lifecycle.current_version.validated_on if lifecycle and lifecycle.is_published else None
 
     @property
     def search_notice(self) -> str:
         """Return the warning for search results if the guideline is withdrawn or overdue today, or ""."""
-        standing = public_page.get_guideline_status(self)
-        public_status = standing.public_status_on(timezone.localdate()) if standing else None
-        return public_status.label if public_status in PublicStatus.warned() else ""
+        lifecycle = public_page.get_guideline_status(self)
+        public_status = lifecycle.public_status_on(timezone.localdate()) if lifecycle else None
+        return public_status.label if public_status in PublicStatus.warning_statuses() else ""
 
     def search_themes(self) -> tuple[int, ...]:
         """Return the IDs of the page's themes and of its localisation (cancer site)."""
@@ -273,30 +274,30 @@ class GuidelinePage(RoutablePageMixin, ThemedPage):
         """Return whether the guideline has a one-page summary."""
         return guideline_pdf.has_brief(self)
 
-    @path("a-imprimer/", name="paper")
-    def paper(self, request: HttpRequest, brief: bool = False) -> HttpResponseBase:
+    @path("a-imprimer/", name="pdf")
+    def serve_pdf(self, request: HttpRequest, brief: bool = False) -> HttpResponseBase:
         """Serve the published version as a PDF, or its one-page summary if `brief` is true."""
-        standing = public_page.get_guideline_status(self)
-        if not (standing and standing.published) or (brief and not self.has_brief):
+        lifecycle = public_page.get_guideline_status(self)
+        if not (lifecycle and lifecycle.is_published) or (brief and not self.has_brief):
             raise Http404
         if is_rate_limited(request, "guideline_pdf", key=get_ip_key(request)):
             return too_many_requests(request)
-        content = guideline_pdf.build_pdf(public_page.page_context(self)["shown"], request, brief=brief)
+        content = guideline_pdf.build_pdf(public_page.page_context(self)["displayed"], request, brief=brief)
         return generated_file_response(
-            content, f"{self.slug}-v{standing.current.number}{'-resume' if brief else ''}.pdf"
+            content, f"{self.slug}-v{lifecycle.current_version.number}{'-resume' if brief else ''}.pdf"
         )
 
     @path("en-une-page/", name="brief")
-    def brief(self, request):
-        return self.paper(request, brief=True)
+    def serve_summary_pdf(self, request):
+        return self.serve_pdf(request, brief=True)
 
     @path("versions/<int:number>/", name="version")
     def read_version(self, request: HttpRequest, number: int) -> HttpResponse:
         """Serve an earlier version at its permanent URL. The current version redirects to the page."""
-        standing = public_page.get_guideline_status(self)
+        lifecycle = public_page.get_guideline_status(self)
         version = self.versions.filter(number=number).first()
-        if version is None or standing is None:
+        if version is None or lifecycle is None:
             raise Http404
-        if standing.current_id == version.pk:
+        if lifecycle.current_version_id == version.pk:
             return redirect(self.get_url(request))
-        return self.render(request, context_overrides=public_page.version_context(self, standing, version))
+        return self.render(request, context_overrides=public_page.version_context(self, lifecycle, version))

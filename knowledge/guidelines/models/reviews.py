@@ -34,9 +34,9 @@ class GuidelineReview(models.Model):
     withdrawn_on = models.DateField("demande retirée le", null=True, blank=True)
 
     #: If true, the reviewer is e-mailed a link to read the draft and answer when the review stage starts.
-    by_mail = models.BooleanField("demandée par e-mail", default=False)
+    is_requested_by_email = models.BooleanField("demandée par e-mail", default=False)
     address = models.EmailField("écrit à l’adresse", blank=True)
-    letters = models.PositiveSmallIntegerField("messages envoyés", default=0)
+    emails_sent = models.PositiveSmallIntegerField("messages envoyés", default=0)
     sent_at = models.DateTimeField("dernier message le", null=True, blank=True)
     expires_on = models.DateField("lien valable jusqu’au", null=True, blank=True)
     answered_online = models.BooleanField("répondu par le lien", default=False)
@@ -82,7 +82,7 @@ class GuidelineReviewTask(AbstractGroupApprovalTask):
     def get_actions(self, obj, user):
         actions = super().get_actions(obj, user)
         page = obj.specific
-        if getattr(page, "standing", None) is None:
+        if getattr(page, "lifecycle", None) is None:
             return []
         if page.answered_reviews(self.stage).exists():
             return actions

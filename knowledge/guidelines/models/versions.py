@@ -64,15 +64,15 @@ class GuidelineVersion(models.Model):
         return self.page._meta.get_field(field_name).related_model.objects.filter(pk=pk).first()
 
 
-class GuidelineStanding(models.Model):
+class GuidelineLifecycle(models.Model):
     """The lifecycle state of a guideline, stored outside its page so that page edits cannot change it."""
 
     page = models.OneToOneField(
-        "knowledge.GuidelinePage", models.CASCADE, related_name="standing", verbose_name="référentiel"
+        "knowledge.GuidelinePage", models.CASCADE, related_name="lifecycle", verbose_name="référentiel"
     )
     state = models.CharField("état", max_length=20, choices=State, default=State.DRAFTING)
     state_since = models.DateField("depuis le")
-    current = optional_foreign_key(GuidelineVersion, "version publiée")
+    current_version = optional_foreign_key(GuidelineVersion, "version publiée")
     #: The only revision with which the page may be live.
     public_revision = optional_foreign_key("wagtailcore.Revision")
 
@@ -86,7 +86,7 @@ class GuidelineStanding(models.Model):
     validated_revision = optional_foreign_key("wagtailcore.Revision")
 
     withdrawn_on = models.DateField("retiré le", null=True, blank=True)
-    withdrawn_because = models.CharField("motif du retrait", max_length=300, blank=True)
+    withdrawal_reason = models.CharField("motif du retrait", max_length=300, blank=True)
     updated_at = models.DateTimeField("modifié le", auto_now=True)
 
     class Meta:
@@ -95,9 +95,9 @@ class GuidelineStanding(models.Model):
         ordering = ["page__title"]
         default_permissions = ("change", "view")
         permissions = [
-            ("submit_guidelinestanding", "Soumettre un référentiel à la relecture, ouvrir sa révision"),
-            ("decide_guidelinestanding", "Valider, publier, retirer un référentiel"),
-            ("dispatch_guidelinestanding", "Diffuser un référentiel"),
+            ("submit_guidelinelifecycle", "Soumettre un référentiel à la relecture, ouvrir sa révision"),
+            ("decide_guidelinelifecycle", "Valider, publier, retirer un référentiel"),
+            ("dispatch_guidelinelifecycle", "Diffuser un référentiel"),
         ]
 
     def __str__(self):
@@ -107,21 +107,30 @@ class GuidelineStanding(models.Model):
         return reverse("guideline:inspect", args=[self.pk])
 
     @property
-    def published(self) -> bool:
+    def is_published(self) -> bool:
         """Return whether a version has ever been published, even if it has since been withdrawn."""
-        return self.current_id is not None
+        return self.current_version_id is not None
+
+    @property
+    def is_in_preparation(self) -> bool:
+        """Return whether a version is being written, reviewed or validated."""
+        return self.state not in (State.PUBLISHED, State.WITHDRAWN)
 
     @property
     def next_number(self) -> int:
         """Return the number of the version in preparation."""
-        return self.current.number + 1 if self.current_id else 1
+        return self.current_version.number + 1 if self.current_version_id else 1
 
     def public_status_on(self, day: date) -> PublicStatus | None:
         """Return the status shown to visitors on a day, or None if no version has been published."""
-        if not self.published:
+        if not self.is_published:
             return None
-        due = self.current.review_due
+        due = self.current_version.review_due
         return get_public_status(self.state, withdrawn_on=self.withdrawn_on, review_due=due, on=day)
 
     def is_overdue_on(self, day: date) -> bool:
-        return self.published and self.withdrawn_on is None and is_overdue(self.current.review_due, day)
+        return (
+            self.is_published
+            and self.withdrawn_on is None
+            and is_overdue(self.current_version.review_due, day)
+        )

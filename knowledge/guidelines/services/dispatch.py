@@ -1,4 +1,4 @@
-"""The mailing that announces a published guideline version, at most once per audience (`Circle`)."""
+"""The mailing that announces a published guideline version, at most once per audience (`Audience`)."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from knowledge.models import GuidelineDispatch
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from knowledge.guidelines.models.versions import GuidelineStanding, GuidelineVersion
+    from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 
 
-Circle = GuidelineDispatch.Circle
+Audience = GuidelineDispatch.Audience
 
 
 def get_dispatch_messages(version: GuidelineVersion) -> QuerySet[Message]:
@@ -32,21 +32,24 @@ def get_dispatch_messages(version: GuidelineVersion) -> QuerySet[Message]:
     )
 
 
-def get_message_audience(message: Message) -> Circle:
+def get_message_audience(message: Message) -> Audience:
     """Return the audience named in an announcement's key, or MEMBERS if the key names none."""
     value = str(message.key).split(":")[2]
-    return Circle(value) if value in Circle.values else Circle.MEMBERS
+    return Audience(value) if value in Audience.values else Audience.MEMBERS
 
 
-def get_remaining_audiences(version: GuidelineVersion) -> list[Circle]:
+def get_remaining_audiences(version: GuidelineVersion) -> list[Audience]:
     """Return the audiences to which a version has not been sent yet."""
-    sent = GuidelineDispatch.objects.filter(version=version).values_list("circles", flat=True).first() or {}
-    return [circle for circle in Circle if circle not in sent]
+    sent = GuidelineDispatch.objects.filter(version=version).values_list("audiences", flat=True).first() or {}
+    return [audience for audience in Audience if audience not in sent]
 
 
 @transaction.atomic
 def dispatch(
-    *, standing: GuidelineStanding, circles: Collection[str] = (Circle.MEMBERS,), user: User | None = None
+    *,
+    lifecycle: GuidelineLifecycle,
+    audiences: Collection[str] = (Audience.MEMBERS,),
+    user: User | None = None,
 ) -> GuidelineDispatch:
     """E-mail the published version to the given audiences. An address in several receives one e-mail.
 
@@ -54,11 +57,11 @@ def dispatch(
         BusinessRuleError: The guideline is not in the published state, or one of the audiences has already
             received this version or has no recipients.
     """
-    standing = lock_guideline(standing)
-    version = standing.current
-    if standing.state != State.PUBLISHED or version is None:
+    lifecycle = lock_guideline(lifecycle)
+    version = lifecycle.current_version
+    if lifecycle.state != State.PUBLISHED or version is None:
         raise BusinessRuleError("Seul un référentiel publié se diffuse.")
-    if not set(circles) <= set(get_remaining_audiences(version)):
+    if not set(audiences) <= set(get_remaining_audiences(version)):
         raise BusinessRuleError("Cette version leur a déjà été diffusée.")
     mailing, _ = GuidelineDispatch.objects.get_or_create(
         version=version, defaults={"sent_by": user, "recipients": 0}
@@ -66,9 +69,9 @@ def dispatch(
     already_sent = {
         address.lower() for address in get_dispatch_messages(version).values_list("address", flat=True)
     }
-    for circle in circles:
-        if not (recipients := dispatch_recipients(circle)):
-            raise BusinessRuleError(f"{Circle(circle).label} : personne à qui écrire.")
+    for audience in audiences:
+        if not (recipients := dispatch_recipients(audience)):
+            raise BusinessRuleError(f"{Audience(audience).label} : personne à qui écrire.")
         for rank, address in enumerate(sorted(recipients.keys() - already_sent)):
             queue_email(
                 kind="knowledge.dispatch",
@@ -76,18 +79,21 @@ def dispatch(
                 template="knowledge/dispatch",
                 context={
                     "name": recipients[address].name,
-                    "circle": circle,
-                    "page": standing.page,
+                    "audience": audience,
+                    "page": lifecycle.page,
                     "version": version,
                 },
                 recipient=recipients[address].record,
-                key=f"knowledge.dispatch:{version.pk}:{circle}:{rank}",
+                key=f"knowledge.dispatch:{version.pk}:{audience}:{rank}",
             )
-        mailing.circles[circle] = len(recipients)
+        mailing.audiences[audience] = len(recipients)
         mailing.recipients += len(recipients.keys() - already_sent)
         already_sent |= recipients.keys()
     mailing.save()
     audit.record(
-        standing, "knowledge.dispatch", user=user, data={"dispatch": mailing.pk, "circles": list(circles)}
+        lifecycle,
+        "knowledge.dispatch",
+        user=user,
+        data={"dispatch": mailing.pk, "audiences": list(audiences)},
     )
     return mailing

@@ -23,8 +23,8 @@ def record_feedback(
     *,
     page: GuidelinePage,
     version: int,
-    reader: str,
-    useful: str,
+    reader_type: str,
+    usefulness: str,
     message: str,
     name: str = "",
     email: str = "",
@@ -34,7 +34,13 @@ def record_feedback(
     The notification links to the feedback in the back office and does not include its content.
     """
     feedback = GuidelineFeedback.objects.create(
-        page=page, version=version, reader=reader, useful=useful, message=message, name=name, email=email
+        page=page,
+        version=version,
+        reader_type=reader_type,
+        usefulness=usefulness,
+        message=message,
+        name=name,
+        email=email,
     )
     for address, owner in recipients.reminder_recipients(page).items():
         queue_email(

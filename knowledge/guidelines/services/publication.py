@@ -11,7 +11,7 @@ from wagtail.actions.publish_page_revision import PublishPageRevisionAction
 
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from knowledge.guidelines.models.versions import GuidelineStanding, GuidelineVersion
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.rules import (
     GuidelineAction,
     State,
@@ -36,12 +36,12 @@ if TYPE_CHECKING:
 @transaction.atomic
 def validate(
     *,
-    standing: GuidelineStanding,
+    lifecycle: GuidelineLifecycle,
     body: str,
     on: date | None = None,
     review_due: date | None = None,
     user: User | None = None,
-) -> GuidelineStanding:
+) -> GuidelineLifecycle:
     """Record the validation of the reviewed text.
 
     Args:
@@ -54,14 +54,14 @@ def validate(
             `body` is blank, the text changed after it was submitted, or it does not meet the requirements
             (which include a valid declaration of interests from every author).
     """
-    standing, on = lock_guideline(standing), on or today()
+    lifecycle, on = lock_guideline(lifecycle), on or today()
     if not is_transition_allowed(
-        State(standing.state), GuidelineAction.VALIDATE, published=standing.published
+        State(lifecycle.state), GuidelineAction.VALIDATE, published=lifecycle.is_published
     ):
-        apply_guideline_action(standing, GuidelineAction.VALIDATE)
-    if not standing.reviews_closed_on:
+        apply_guideline_action(lifecycle, GuidelineAction.VALIDATE)
+    if not lifecycle.reviews_closed_on:
         raise BusinessRuleError("Les relectures ne sont pas closes : clôturez-les avant de valider.")
-    if on > today() or on < standing.reviews_closed_on:
+    if on > today() or on < lifecycle.reviews_closed_on:
         raise BusinessRuleError("La validation vient après la clôture des relectures, et pas dans le futur.")
     review_due = review_due or get_latest_review_date(on)
     if not is_valid_review_date(on, review_due):
@@ -70,59 +70,59 @@ def validate(
         )
     if not body.strip():
         raise BusinessRuleError("Dites quelle instance valide ce texte.")
-    check_unchanged_since_submission(standing)
-    revision = standing.page.get_latest_revision()
+    check_unchanged_since_submission(lifecycle)
+    revision = lifecycle.page.get_latest_revision()
     # Declarations are checked as of today even for a backdated validation. Otherwise one that has expired
     # since would only be noticed at publication.
     if errors := get_validation_errors(revision.content, max(on, today())):
         raise BusinessRuleError("Ce référentiel ne peut pas être validé. " + " ".join(errors))
-    standing.validated_on, standing.review_due = on, review_due
-    standing.validating_body, standing.validated_revision = body.strip(), revision
+    lifecycle.validated_on, lifecycle.review_due = on, review_due
+    lifecycle.validating_body, lifecycle.validated_revision = body.strip(), revision
     changes: dict[str, list[str | date | None]] = {
         "validated_on": [None, on],
         "validating_body": ["", body],
         "review_due": [None, review_due],
     }
-    return apply_guideline_action(standing, GuidelineAction.VALIDATE, user=user, changes=changes)
+    return apply_guideline_action(lifecycle, GuidelineAction.VALIDATE, user=user, changes=changes)
 
 
 @transaction.atomic
-def publish(*, standing: GuidelineStanding, user: User | None = None) -> GuidelineVersion:
+def publish(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> GuidelineVersion:
     """Publish the validated text and store it as a new version.
 
     Raises:
         BusinessRuleError: The text is not validated, has changed since, or no longer meets the requirements
             (an author's declaration of interests has expired).
     """
-    standing = lock_guideline(standing)
+    lifecycle = lock_guideline(lifecycle)
     if not is_transition_allowed(
-        State(standing.state), GuidelineAction.PUBLISH, published=standing.published
+        State(lifecycle.state), GuidelineAction.PUBLISH, published=lifecycle.is_published
     ):
-        apply_guideline_action(standing, GuidelineAction.PUBLISH)
-    revision = standing.validated_revision
-    if revision is None or revision.pk != standing.page.latest_revision_id:
+        apply_guideline_action(lifecycle, GuidelineAction.PUBLISH)
+    revision = lifecycle.validated_revision
+    if revision is None or revision.pk != lifecycle.page.latest_revision_id:
         raise BusinessRuleError(
             "Le texte a changé depuis sa validation : rendez-le aux auteurs, puis validez-le."
         )
     if errors := get_validation_errors(revision.content):
         raise BusinessRuleError("Ce référentiel ne peut pas être publié. " + " ".join(errors))
     # validate() sets both dates together with the revision.
-    validated_on, review_due = cast(date, standing.validated_on), cast(date, standing.review_due)
+    validated_on, review_due = cast(date, lifecycle.validated_on), cast(date, lifecycle.review_due)
     revision.content["review_due"] = review_due.isoformat()
     revision.save(update_fields=["content"])
     version = GuidelineVersion.objects.create(
-        page=standing.page,
-        number=standing.next_number,
+        page=lifecycle.page,
+        number=lifecycle.next_number,
         validated_on=validated_on,
-        validating_body=standing.validating_body,
+        validating_body=lifecycle.validating_body,
         review_due=review_due,
         published_at=timezone.now(),
         content=revision.content,
     )
-    standing.current, standing.public_revision = version, revision
-    standing.withdrawn_on, standing.withdrawn_because = None, ""
-    reset_validation(standing)
-    apply_guideline_action(standing, GuidelineAction.PUBLISH, user=user, data={"version": version.pk})
+    lifecycle.current_version, lifecycle.public_revision = version, revision
+    lifecycle.withdrawn_on, lifecycle.withdrawal_reason = None, ""
+    reset_validation(lifecycle)
+    apply_guideline_action(lifecycle, GuidelineAction.PUBLISH, user=user, data={"version": version.pk})
     PublishPageRevisionAction(revision, user=user).execute(skip_permission_checks=True)
     return version
 
@@ -130,7 +130,7 @@ def publish(*, standing: GuidelineStanding, user: User | None = None) -> Guideli
 @transaction.atomic
 def revise(
     *,
-    standing: GuidelineStanding,
+    lifecycle: GuidelineLifecycle,
     trigger: str,
     reason: str,
     transmitted_to: str = "",
@@ -148,12 +148,12 @@ def revise(
         raise BusinessRuleError("Dites pourquoi la révision est ouverte.")
     if bool(transmitted_to.strip()) != bool(transmitted_on):
         raise BusinessRuleError("Une transmission se note avec son destinataire et son jour.")
-    standing = lock_guideline(standing)
+    lifecycle = lock_guideline(lifecycle)
     apply_guideline_action(
-        standing, GuidelineAction.REVISE, on=on, user=user, changes={"reason": ["", reason.strip()]}
+        lifecycle, GuidelineAction.REVISE, on=on, user=user, changes={"reason": ["", reason.strip()]}
     )
     return GuidelineRevision.objects.create(
-        page=standing.page,
+        page=lifecycle.page,
         trigger=trigger,
         reason=reason.strip(),
         opened_on=on or today(),
@@ -165,8 +165,8 @@ def revise(
 
 @transaction.atomic
 def withdraw(
-    *, standing: GuidelineStanding, reason: str, on: date | None = None, user: User | None = None
-) -> GuidelineStanding:
+    *, lifecycle: GuidelineLifecycle, reason: str, on: date | None = None, user: User | None = None
+) -> GuidelineLifecycle:
     """Withdraw a published guideline. Its page stays online and says that it must no longer be used.
 
     Raises:
@@ -174,12 +174,12 @@ def withdraw(
     """
     if not reason.strip():
         raise BusinessRuleError("Dites pourquoi ce référentiel est retiré : le public le lira.")
-    standing = lock_guideline(standing)
-    standing.withdrawn_on = standing.withdrawn_on or on or today()
-    standing.withdrawn_because = reason.strip()[:300]
-    reset_validation(standing)
+    lifecycle = lock_guideline(lifecycle)
+    lifecycle.withdrawn_on = lifecycle.withdrawn_on or on or today()
+    lifecycle.withdrawal_reason = reason.strip()[:300]
+    reset_validation(lifecycle)
     apply_guideline_action(
-        standing, GuidelineAction.WITHDRAW, on=on, user=user, changes={"reason": ["", reason.strip()]}
+        lifecycle, GuidelineAction.WITHDRAW, on=on, user=user, changes={"reason": ["", reason.strip()]}
     )
-    end_workflow(standing, user)
-    return standing
+    end_workflow(lifecycle, user)
+    return lifecycle

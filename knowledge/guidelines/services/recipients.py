@@ -18,7 +18,7 @@ from cms.mail import objections
 from cms.site.pages.models import NetworkSettings
 from knowledge.models import GuidelineDispatch, GuidelinePage
 
-Circle = GuidelineDispatch.Circle
+Audience = GuidelineDispatch.Audience
 
 
 def reminder_recipients(page: GuidelinePage, on: date | None = None) -> dict[str, str]:
@@ -39,16 +39,16 @@ def reminder_recipients(page: GuidelinePage, on: date | None = None) -> dict[str
     return names_by_email
 
 
-def dispatch_recipients(circle: str) -> dict[str, Recipient]:
+def dispatch_recipients(audience: str) -> dict[str, Recipient]:
     """Return the current recipients in an audience, keyed by lowercase e-mail address.
 
     General practitioners who opted out of e-mails are excluded.
     """
-    if circle == Circle.MEMBERS:
+    if audience == Audience.MEMBERS:
         return _get_person_recipients(
             Person.objects.filter(pk__in=Representative.objects.filter(active_on_q()).values("person"))
         )
-    if circle == Circle.TOWN:
+    if audience == Audience.PRIVATE_PRACTICE:
         practitioners = _get_person_recipients(
             Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES, gone_on=None)
         )
@@ -57,7 +57,7 @@ def dispatch_recipients(circle: str) -> dict[str, Recipient]:
         )
         return {email: recipient for email, recipient in practitioners.items() if email not in opted_out}
     organisation_ids = Partnership.objects.active().values_list("organisation", flat=True)
-    if circle == Circle.CENTRES:
+    if audience == Audience.CENTRES:
         centres = Organisation.objects.filter(
             type__code__in=(CENTRE_TYPE_CODE, "reseau-territorial"), closed_on=None
         )

@@ -9,7 +9,7 @@ from django.db import transaction
 from cms.core.dated import today
 from cms.mail.services import queue_email
 from cms.reminders import get_due_reminder
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import REMINDERS, State, is_overdue
 from knowledge.guidelines.services import recipients
 from knowledge.models import GuidelineReminder
@@ -23,21 +23,21 @@ def send_revision_reminders(on: date | None = None) -> int:
     """
     on = on or today()
     horizon = on + relativedelta(months=max(REMINDERS) + 1)
-    due = GuidelineStanding.objects.filter(state=State.PUBLISHED, current__review_due__lte=horizon)
+    due = GuidelineLifecycle.objects.filter(state=State.PUBLISHED, current_version__review_due__lte=horizon)
     due = due.filter(withdrawn_on=None).order_by("pk")
     return sum(_send_revision_reminder(pk, on) for pk in due.values_list("pk", flat=True))
 
 
 @transaction.atomic
-def _send_revision_reminder(standing_id: int, on: date) -> bool:
-    standing = GuidelineStanding.objects.select_for_update(of=("self",)).get(pk=standing_id)
-    if standing.state != State.PUBLISHED or standing.current is None:
+def _send_revision_reminder(lifecycle_id: int, on: date) -> bool:
+    lifecycle = GuidelineLifecycle.objects.select_for_update(of=("self",)).get(pk=lifecycle_id)
+    if lifecycle.state != State.PUBLISHED or lifecycle.current_version is None:
         return False
-    version = standing.current
+    version = lifecycle.current_version
     months = get_due_reminder(REMINDERS, version.review_due, on)
     if months is None:
         return False
-    names_by_email = recipients.reminder_recipients(standing.page, on)
+    names_by_email = recipients.reminder_recipients(lifecycle.page, on)
     reminder, created = GuidelineReminder.objects.get_or_create(
         version=version, months=months, defaults={"sent_on": on, "recipients": len(names_by_email)}
     )
@@ -50,11 +50,11 @@ def _send_revision_reminder(standing_id: int, on: date) -> bool:
             template="knowledge/review_reminder",
             context={
                 "name": name,
-                "page": standing.page,
+                "page": lifecycle.page,
                 "version": version,
                 "months": months,
                 "overdue": is_overdue(version.review_due, on),
-                "address": settings.SITE_URL + standing.get_backoffice_url(),
+                "address": settings.SITE_URL + lifecycle.get_backoffice_url(),
             },
         )
     return True

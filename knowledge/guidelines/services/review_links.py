@@ -22,7 +22,7 @@ from knowledge.models import GuidelineReview
 
 if TYPE_CHECKING:
     from association.people.models import Person
-    from knowledge.guidelines.models.versions import GuidelineStanding
+    from knowledge.guidelines.models.versions import GuidelineLifecycle
 
 
 #: The lifetime is counted from the last e-mail sent to the reviewer.
@@ -43,7 +43,7 @@ class ReviewLink(RevocableLink):
     def get_queryset(cls) -> QuerySet[GuidelineReview]:
         reviews = GuidelineReview.objects.filter(withdrawn_on=None, expires_on__gte=today())
         return reviews.select_related(
-            "person", "page__standing__current", "page__standing__submitted_revision"
+            "person", "page__lifecycle__current_version", "page__lifecycle__submitted_revision"
         )
 
     def get_recipient(self) -> Person:
@@ -57,23 +57,23 @@ class ReviewLink(RevocableLink):
         review = self.target
         return (
             bool(review.address)
-            and is_review_open(review.page.standing, review)
+            and is_review_open(review.page.lifecycle, review)
             and not review.person.has_departed()
         )
 
 
-def is_review_open(standing: GuidelineStanding, review: GuidelineReview) -> bool:
+def is_review_open(lifecycle: GuidelineLifecycle, review: GuidelineReview) -> bool:
     """Return whether a request is for the version and stage currently under review, and not yet closed."""
     return (
-        review.version == standing.next_number
-        and STAGE_BY_STATE.get(standing.state) == review.stage
-        and standing.reviews_closed_on is None
-        and standing.submitted_revision_id is not None
+        review.version == lifecycle.next_number
+        and STAGE_BY_STATE.get(lifecycle.state) == review.stage
+        and lifecycle.reviews_closed_on is None
+        and lifecycle.submitted_revision_id is not None
     )
 
 
-def send_review_link(review: GuidelineReview, standing: GuidelineStanding) -> GuidelineReview:
-    """E-mail the link to a reviewer. The caller must hold the row lock on `standing`.
+def send_review_link(review: GuidelineReview, lifecycle: GuidelineLifecycle) -> GuidelineReview:
+    """E-mail the link to a reviewer. The caller must hold the row lock on `lifecycle`.
 
     If the reviewer's address has changed since the last e-mail, the old link is revoked and a new one is
     sent.
@@ -84,10 +84,10 @@ def send_review_link(review: GuidelineReview, standing: GuidelineStanding) -> Gu
     address = review.person.preferred_email
     if not address:
         raise BusinessRuleError(f"{review.person} n’a pas d’adresse e-mail : notez-en une sur sa fiche.")
-    if review.letters and review.address != address.lower():
+    if review.emails_sent and review.address != address.lower():
         ReviewLink.revoke(review)
-    review.address, review.by_mail = address.lower(), True
-    review.letters, review.sent_at = review.letters + 1, timezone.now()
+    review.address, review.is_requested_by_email = address.lower(), True
+    review.emails_sent, review.sent_at = review.emails_sent + 1, timezone.now()
     review.expires_on = today() + REVIEW_LINK_LIFETIME
     review.save()
     queue_email(
@@ -97,23 +97,23 @@ def send_review_link(review: GuidelineReview, standing: GuidelineStanding) -> Gu
         context={
             "person": review.person,
             "review": review,
-            "page": standing.page,
+            "page": lifecycle.page,
             "token": ReviewLink(review).token,
-            "again": review.letters > 1,
+            "again": review.emails_sent > 1,
         },
         recipient=review.person,
-        key=f"knowledge.review_request:{review.pk}:{review.letters}",
+        key=f"knowledge.review_request:{review.pk}:{review.emails_sent}",
     )
     return review
 
 
-def send_pending_review_links(standing: GuidelineStanding) -> None:
-    """E-mail the link to each pending `by_mail` reviewer of the review stage that has just started.
+def send_pending_review_links(lifecycle: GuidelineLifecycle) -> None:
+    """E-mail the link to each pending reviewer, asked by e-mail, of the review stage that has just started.
 
     Reviewers who no longer have an e-mail address are skipped. The coordinator sees on the detail page that
     nothing was sent to them.
     """
-    rows = standing.page.reviews.filter(by_mail=True, answered_on=None, withdrawn_on=None)
+    rows = lifecycle.page.reviews.filter(is_requested_by_email=True, answered_on=None, withdrawn_on=None)
     for review in rows.select_for_update(of=("self",)).select_related("person"):
-        if is_review_open(standing, review) and review.person.preferred_email:
-            send_review_link(review, standing)
+        if is_review_open(lifecycle, review) and review.person.preferred_email:
+            send_review_link(review, lifecycle)

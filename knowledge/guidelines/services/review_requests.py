@@ -17,13 +17,13 @@ from knowledge.models import GuidelineReview
 
 if TYPE_CHECKING:
     from association.people.models import User
-    from knowledge.guidelines.models.versions import GuidelineStanding
+    from knowledge.guidelines.models.versions import GuidelineLifecycle
 
 
-def _lock_pending_review(standing: GuidelineStanding, review: GuidelineReview) -> GuidelineReview:
+def _lock_pending_review(lifecycle: GuidelineLifecycle, review: GuidelineReview) -> GuidelineReview:
     """Reload a review request with a row lock, or raise BusinessRuleError if it is no longer pending."""
-    rows = standing.page.reviews.select_for_update(of=("self",)).select_related("person")
-    locked = rows.filter(pk=review.pk, version=standing.next_number).first()
+    rows = lifecycle.page.reviews.select_for_update(of=("self",)).select_related("person")
+    locked = rows.filter(pk=review.pk, version=lifecycle.next_number).first()
     if locked is None or locked.answered_on or locked.withdrawn_on:
         raise BusinessRuleError("Cette demande n’attend plus de réponse.")
     return locked
@@ -31,7 +31,7 @@ def _lock_pending_review(standing: GuidelineStanding, review: GuidelineReview) -
 
 @transaction.atomic
 def resend_review_link(
-    *, standing: GuidelineStanding, review: GuidelineReview, user: User | None = None
+    *, lifecycle: GuidelineLifecycle, review: GuidelineReview, user: User | None = None
 ) -> GuidelineReview:
     """E-mail the link to a reviewer, again or for the first time.
 
@@ -39,37 +39,37 @@ def resend_review_link(
         BusinessRuleError: The request is no longer pending, its review stage is not open, the reviewer has no
             e-mail address, or the link was already sent to that address today.
     """
-    standing = lock_guideline(standing)
-    review = _lock_pending_review(standing, review)
-    if not is_review_open(standing, review):
+    lifecycle = lock_guideline(lifecycle)
+    review = _lock_pending_review(lifecycle, review)
+    if not is_review_open(lifecycle, review):
         raise BusinessRuleError(
             "Cette relecture n’est pas ouverte : le message partira quand elle commencera."
         )
     same_email = review.address == (review.person.preferred_email or "").lower()
     if review.expires_on and same_email and timezone.localdate(review.sent_at) == today():
         raise BusinessRuleError("Un message lui est déjà parti aujourd’hui.")
-    send_review_link(review, standing)
+    send_review_link(review, lifecycle)
     data = {"person": review.person_id, "review": review.pk}
-    audit.record(standing, "knowledge.write_to_reviewer", user=user, data=data)
+    audit.record(lifecycle, "knowledge.write_to_reviewer", user=user, data=data)
     return review
 
 
 @transaction.atomic
 def withdraw_request(
-    *, standing: GuidelineStanding, review: GuidelineReview, user: User | None = None
+    *, lifecycle: GuidelineLifecycle, review: GuidelineReview, user: User | None = None
 ) -> GuidelineReview:
     """Withdraw a review request and revoke its link.
 
     Raises:
         BusinessRuleError: The request is no longer pending.
     """
-    standing = lock_guideline(standing)
-    review = _lock_pending_review(standing, review)
+    lifecycle = lock_guideline(lifecycle)
+    review = _lock_pending_review(lifecycle, review)
     ReviewLink.revoke(review)
     review.withdrawn_on, review.expires_on = today(), None
     review.save()
     data = {"person": review.person_id, "review": review.pk}
-    audit.record(standing, "knowledge.withdraw_review_request", user=user, data=data)
+    audit.record(lifecycle, "knowledge.withdraw_review_request", user=user, data=data)
     return review
 
 
@@ -80,14 +80,14 @@ def answer_by_link(*, review: GuidelineReview, answer: str, comment: str = "") -
     Raises:
         BusinessRuleError: The link is no longer valid, or the reviewer has already answered.
     """
-    standing = lock_guideline(review.page.standing)
+    lifecycle = lock_guideline(review.page.lifecycle)
     link = ReviewLink.load(ReviewLink(review).token)
     if link is None or link.target.address != review.address:
         raise BusinessRuleError(
             "Ce lien ne s’ouvre plus : la relecture est close, ou la demande a été retirée."
         )
-    review = record_review_answer(standing=standing, review=link.target, answer=answer, comment=comment)
+    review = record_review_answer(lifecycle=lifecycle, review=link.target, answer=answer, comment=comment)
     GuidelineReview.objects.filter(pk=review.pk).update(answered_online=True)
     review.answered_online = True
-    audit.record(standing, "knowledge.answer_by_link", data={"review": review.pk})
+    audit.record(lifecycle, "knowledge.answer_by_link", data={"review": review.pk})
     return review

@@ -15,7 +15,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from knowledge.guidelines.models.reviews import Stage
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import GuidelineAction, State
 from knowledge.guidelines.services.review_links import (
     STAGE_BY_STATE,
@@ -55,74 +55,79 @@ def get_or_create_review_workflow() -> Workflow:
 
 
 @transaction.atomic
-def submit(*, standing: GuidelineStanding, user: User | None = None) -> GuidelineStanding:
+def submit(*, lifecycle: GuidelineLifecycle, user: User | None = None) -> GuidelineLifecycle:
     """Submit the latest page revision for internal review, which locks the text.
 
     Raises:
         BusinessRuleError: The guideline is neither being drafted nor under revision.
     """
-    standing = lock_guideline(standing)
-    reset_validation(standing)
-    end_workflow(standing, user)
-    page = standing.page
+    lifecycle = lock_guideline(lifecycle)
+    reset_validation(lifecycle)
+    end_workflow(lifecycle, user)
+    page = lifecycle.page
     if page.latest_revision_id is None:
         page.save_revision(user=user)
-    standing.submitted_revision_id = page.latest_revision_id
-    apply_guideline_action(standing, GuidelineAction.SUBMIT, user=user)
+    lifecycle.submitted_revision_id = page.latest_revision_id
+    apply_guideline_action(lifecycle, GuidelineAction.SUBMIT, user=user)
     get_or_create_review_workflow().start(page, user)
-    send_pending_review_links(standing)
-    return standing
+    send_pending_review_links(lifecycle)
+    return lifecycle
 
 
 @transaction.atomic
 def request_review(
     *,
-    standing: GuidelineStanding,
+    lifecycle: GuidelineLifecycle,
     stage: str,
     person: Person,
     on: date | None = None,
-    by_mail: bool = False,
+    is_requested_by_email: bool = False,
     user: User | None = None,
 ) -> GuidelineReview:
     """Record that a person was asked to review the version in preparation.
 
     Args:
-        by_mail: Whether to e-mail them the review link, immediately if the stage is open or else when it
-            starts.
+        is_requested_by_email: Whether to e-mail them the review link, immediately if the stage is open or
+            else when it starts.
 
     Raises:
         BusinessRuleError: No version is being written or reviewed, an author is chosen as an external
-            reviewer, the person has already been asked, or `by_mail` is set and they have no e-mail address.
+            reviewer, the person has already been asked, or `is_requested_by_email` is set and they have no
+            e-mail address.
     """
-    standing = lock_guideline(standing)
-    if standing.state not in State.written() | State.reviewed():
+    lifecycle = lock_guideline(lifecycle)
+    if lifecycle.state not in State.editable_states() | State.review_states():
         raise BusinessRuleError("Une relecture se demande pendant la préparation d’une version.")
-    if stage == Stage.EXTERNAL and person.pk in get_author_ids(get_latest_contents([standing])[standing.pk]):
+    if stage == Stage.EXTERNAL and person.pk in get_author_ids(
+        get_latest_contents([lifecycle])[lifecycle.pk]
+    ):
         raise BusinessRuleError(f"{person} est auteur de ce référentiel : choisissez quelqu’un d’autre.")
-    if by_mail and not person.preferred_email:
+    if is_requested_by_email and not person.preferred_email:
         raise BusinessRuleError(
             f"{person} n’a pas d’adresse e-mail : notez-en une, ou ne lui écrivez pas d’ici."
         )
     on = on or today()
-    defaults = {"asked_on": on, "by_mail": by_mail}
+    defaults = {"asked_on": on, "is_requested_by_email": is_requested_by_email}
     review, created = GuidelineReview.objects.get_or_create(
-        page=standing.page, version=standing.next_number, stage=stage, person=person, defaults=defaults
+        page=lifecycle.page, version=lifecycle.next_number, stage=stage, person=person, defaults=defaults
     )
     if not created:
         if review.withdrawn_on is None:
             raise BusinessRuleError(f"Cette relecture est déjà demandée à {person}.")
-        review.asked_on, review.by_mail, review.withdrawn_on = on, by_mail, None
+        review.asked_on, review.is_requested_by_email, review.withdrawn_on = on, is_requested_by_email, None
         review.save()
-    audit.record(standing, "knowledge.ask_review", user=user, data={"person": person.pk, "review": review.pk})
-    if by_mail and is_review_open(standing, review):
-        send_review_link(review, standing)
+    audit.record(
+        lifecycle, "knowledge.ask_review", user=user, data={"person": person.pk, "review": review.pk}
+    )
+    if is_requested_by_email and is_review_open(lifecycle, review):
+        send_review_link(review, lifecycle)
     return review
 
 
 @transaction.atomic
 def record_review_answer(
     *,
-    standing: GuidelineStanding,
+    lifecycle: GuidelineLifecycle,
     review: GuidelineReview,
     answer: str,
     comment: str = "",
@@ -135,9 +140,9 @@ def record_review_answer(
         BusinessRuleError: The request is for another version, is already answered or was withdrawn, or `on`
             is before the request date or in the future.
     """
-    standing, on = lock_guideline(standing), on or today()
-    locked = standing.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
-    if locked is None or locked.version != standing.next_number:
+    lifecycle, on = lock_guideline(lifecycle), on or today()
+    locked = lifecycle.page.reviews.select_for_update(of=("self",)).filter(pk=review.pk).first()
+    if locked is None or locked.version != lifecycle.next_number:
         raise BusinessRuleError("Cette relecture n’est pas celle de la version en préparation.")
     review = locked
     if review.answered_on:
@@ -149,33 +154,33 @@ def record_review_answer(
     review.answer, review.comment, review.answered_on = answer, comment.strip(), on
     review.save()
     data = {"person": review.person_id, "review": review.pk}
-    audit.record(standing, "knowledge.answer_review", user=user, data=data)
+    audit.record(lifecycle, "knowledge.answer_review", user=user, data=data)
     return review
 
 
 @transaction.atomic
 def close_review(
-    *, standing: GuidelineStanding, user: User | None = None, comment: str = ""
-) -> GuidelineStanding:
+    *, lifecycle: GuidelineLifecycle, user: User | None = None, comment: str = ""
+) -> GuidelineLifecycle:
     """Close the current review stage: internal review leads to external review, then to validation.
 
     Raises:
         BusinessRuleError: No review is open, no reviewer has answered, or the text changed after it was
             submitted.
     """
-    standing = lock_guideline(standing)
-    stage = STAGE_BY_STATE.get(State(standing.state))
-    if stage is None or standing.reviews_closed_on:
+    lifecycle = lock_guideline(lifecycle)
+    stage = STAGE_BY_STATE.get(State(lifecycle.state))
+    if stage is None or lifecycle.reviews_closed_on:
         raise BusinessRuleError("Aucune relecture n’est en cours.")
-    check_unchanged_since_submission(standing)
-    if not standing.page.answered_reviews(stage).exists():
+    check_unchanged_since_submission(lifecycle)
+    if not lifecycle.page.answered_reviews(stage).exists():
         raise BusinessRuleError("Aucun relecteur n’a répondu : notez d’abord une réponse.")
-    _get_current_task_state(standing).approve(user=user, comment=comment)
-    return lock_guideline(standing)
+    _get_current_task_state(lifecycle).approve(user=user, comment=comment)
+    return lock_guideline(lifecycle)
 
 
 @transaction.atomic
-def send_back(*, standing: GuidelineStanding, reason: str, user: User | None = None) -> GuidelineStanding:
+def send_back(*, lifecycle: GuidelineLifecycle, reason: str, user: User | None = None) -> GuidelineLifecycle:
     """Send the text back to its authors. It becomes editable and must be reviewed again.
 
     Raises:
@@ -183,42 +188,44 @@ def send_back(*, standing: GuidelineStanding, reason: str, user: User | None = N
     """
     if not reason.strip():
         raise BusinessRuleError("Dites aux auteurs ce qu’il faut reprendre.")
-    standing = lock_guideline(standing)
-    reset_validation(standing)
+    lifecycle = lock_guideline(lifecycle)
+    reset_validation(lifecycle)
     apply_guideline_action(
-        standing, GuidelineAction.SEND_BACK, user=user, changes={"reason": ["", reason.strip()]}
+        lifecycle, GuidelineAction.SEND_BACK, user=user, changes={"reason": ["", reason.strip()]}
     )
-    end_workflow(standing, user)
-    return standing
+    end_workflow(lifecycle, user)
+    return lifecycle
 
 
 @transaction.atomic
-def handle_review_approved(*, page: GuidelinePage, stage: str, user: User | None = None) -> GuidelineStanding:
+def handle_review_approved(
+    *, page: GuidelinePage, stage: str, user: User | None = None
+) -> GuidelineLifecycle:
     """Advance the guideline after the Wagtail task for a review stage is approved."""
-    standing = lock_guideline(GuidelineStanding.objects.get(page=page))
+    lifecycle = lock_guideline(GuidelineLifecycle.objects.get(page=page))
     if stage == Stage.INTERNAL:
-        apply_guideline_action(standing, GuidelineAction.PASS, user=user)
-        send_pending_review_links(standing)
-        return standing
-    standing.reviews_closed_on = today()
-    standing.save()
-    audit.record(standing, "knowledge.close_reviews", user=user)
-    return standing
+        apply_guideline_action(lifecycle, GuidelineAction.PASS, user=user)
+        send_pending_review_links(lifecycle)
+        return lifecycle
+    lifecycle.reviews_closed_on = today()
+    lifecycle.save()
+    audit.record(lifecycle, "knowledge.close_reviews", user=user)
+    return lifecycle
 
 
 @transaction.atomic
-def handle_review_stopped(*, page: GuidelinePage, user: User | None = None) -> GuidelineStanding:
+def handle_review_stopped(*, page: GuidelinePage, user: User | None = None) -> GuidelineLifecycle:
     """Send the text back to its authors after a Wagtail task is rejected or the workflow is cancelled."""
-    standing = lock_guideline(GuidelineStanding.objects.get(page=page))
-    if standing.state in State.reviewed():
-        reset_validation(standing)
-        apply_guideline_action(standing, GuidelineAction.SEND_BACK, user=user)
-        end_workflow(standing, user)
-    return standing
+    lifecycle = lock_guideline(GuidelineLifecycle.objects.get(page=page))
+    if lifecycle.state in State.review_states():
+        reset_validation(lifecycle)
+        apply_guideline_action(lifecycle, GuidelineAction.SEND_BACK, user=user)
+        end_workflow(lifecycle, user)
+    return lifecycle
 
 
-def _get_current_task_state(standing: GuidelineStanding) -> TaskState:
-    state = standing.page.current_workflow_task_state
+def _get_current_task_state(lifecycle: GuidelineLifecycle) -> TaskState:
+    state = lifecycle.page.current_workflow_task_state
     if state is None:
         raise BusinessRuleError(
             "Aucune relecture n’est en cours : rendez le texte aux auteurs, puis soumettez-le."
@@ -226,12 +233,12 @@ def _get_current_task_state(standing: GuidelineStanding) -> TaskState:
     return state
 
 
-def end_workflow(standing: GuidelineStanding, user: User | None) -> None:
+def end_workflow(lifecycle: GuidelineLifecycle, user: User | None) -> None:
     """Cancel the page's active workflow, if any.
 
     Call this while the guideline is outside the review states, so that the cancellation signal causes no
     further transition.
     """
-    state = WorkflowState.objects.for_instance(standing.page).active().first()
+    state = WorkflowState.objects.for_instance(lifecycle.page).active().first()
     if state is not None and state.current_task_state_id:
         state.cancel(user=user)

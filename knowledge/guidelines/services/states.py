@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from knowledge.guidelines.rules import GuidelineAction, State, next_state
 
 if TYPE_CHECKING:
@@ -26,21 +26,21 @@ AUDIT_ACTIONS = {
 }
 
 
-def lock_guideline(standing: GuidelineStanding) -> GuidelineStanding:
+def lock_guideline(lifecycle: GuidelineLifecycle) -> GuidelineLifecycle:
     """Reload a guideline with its page and current version, locking its row until the transaction ends."""
-    rows = GuidelineStanding.objects.select_for_update(of=("self",))
-    return rows.select_related("page", "current").get(pk=standing.pk)
+    rows = GuidelineLifecycle.objects.select_for_update(of=("self",))
+    return rows.select_related("page", "current_version").get(pk=lifecycle.pk)
 
 
 def apply_guideline_action(
-    standing: GuidelineStanding,
+    lifecycle: GuidelineLifecycle,
     action: GuidelineAction,
     *,
     on: date | None = None,
     user: User | None = None,
     changes: dict[str, list] | None = None,
     data: dict | None = None,
-) -> GuidelineStanding:
+) -> GuidelineLifecycle:
     """Apply a transition to a locked guideline, save it and add it to the audit log.
 
     Args:
@@ -49,30 +49,30 @@ def apply_guideline_action(
     Raises:
         BusinessRuleError: The action is not allowed in the current state.
     """
-    before = standing.state
-    after = next_state(State(before), action, published=standing.published)
+    before = lifecycle.state
+    after = next_state(State(before), action, published=lifecycle.is_published)
     if after is None:
-        label = standing.get_state_display().lower()
-        raise BusinessRuleError(f"« {standing} » est « {label} » : cet acte n’est pas possible.")
-    standing.state, standing.state_since = after, on or today()
-    standing.save()
+        label = lifecycle.get_state_display().lower()
+        raise BusinessRuleError(f"« {lifecycle} » est « {label} » : cet acte n’est pas possible.")
+    lifecycle.state, lifecycle.state_since = after, on or today()
+    lifecycle.save()
     changes = {"state": [State(before).label, after.label]} | (changes or {})
-    audit.record(standing, AUDIT_ACTIONS[action], user=user, data=data, changes=changes)
-    return standing
+    audit.record(lifecycle, AUDIT_ACTIONS[action], user=user, data=data, changes=changes)
+    return lifecycle
 
 
-def reset_validation(standing: GuidelineStanding) -> None:
+def reset_validation(lifecycle: GuidelineLifecycle) -> None:
     """Clear the review and validation fields of the version in preparation, without saving."""
-    standing.reviews_closed_on = standing.validated_on = standing.review_due = None
-    standing.validating_body, standing.validated_revision = "", None
+    lifecycle.reviews_closed_on = lifecycle.validated_on = lifecycle.review_due = None
+    lifecycle.validating_body, lifecycle.validated_revision = "", None
 
 
-def check_unchanged_since_submission(standing: GuidelineStanding) -> None:
+def check_unchanged_since_submission(lifecycle: GuidelineLifecycle) -> None:
     """Raise BusinessRuleError if a locked guideline's latest revision is not the one submitted for review.
 
     The page is locked during review, but a save that started just before the submission can finish after it.
     """
-    if standing.page.latest_revision_id != standing.submitted_revision_id:
+    if lifecycle.page.latest_revision_id != lifecycle.submitted_revision_id:
         raise BusinessRuleError(
             "Le texte a changé depuis qu’il a été soumis : rendez-le aux auteurs, puis soumettez-le."
         )

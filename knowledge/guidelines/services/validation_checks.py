@@ -31,7 +31,7 @@ from knowledge.guidelines.rules import (
 from knowledge.models import GuidelineReview
 
 if TYPE_CHECKING:
-    from knowledge.guidelines.models.versions import GuidelineStanding
+    from knowledge.guidelines.models.versions import GuidelineLifecycle
 
 
 REQUIREMENT_MESSAGES = {
@@ -39,24 +39,24 @@ REQUIREMENT_MESSAGES = {
     Requirement.DERIVATION: "L’origine n’est pas dite : texte adopté, adapté, interrégional ou régional.",
     Requirement.SOURCE_TEXT: "Le texte d’origine n’est pas nommé avec son adresse.",
     Requirement.TEXT: "Les recommandations sont vides.",
-    Requirement.TREE_TEXT: "L’arbre « {of} » n’a pas son équivalent en texte.",
+    Requirement.TREE_TEXT: "L’arbre « {subject} » n’a pas son équivalent en texte.",
     Requirement.SOURCE: "Aucune source nationale ou internationale n’est citée : il en faut une au moins.",
     Requirement.METHOD: "La méthode n’est pas décrite.",
     Requirement.AUTHORS: "Aucun auteur n’est nommé.",
-    Requirement.DECLARATION: "{of} n’a pas de déclaration d’intérêts à jour.",
+    Requirement.DECLARATION: "{subject} n’a pas de déclaration d’intérêts à jour.",
 }
 
 
-def get_latest_contents(standings: Collection[GuidelineStanding]) -> dict[int, dict]:
-    """Return the content of each guideline's latest page revision, keyed by GuidelineStanding ID."""
+def get_latest_contents(lifecycles: Collection[GuidelineLifecycle]) -> dict[int, dict]:
+    """Return the content of each guideline's latest page revision, keyed by GuidelineLifecycle ID."""
     revisions = Revision.objects.in_bulk(
-        {standing.page.latest_revision_id for standing in standings} - {None}
+        {lifecycle.page.latest_revision_id for lifecycle in lifecycles} - {None}
     )
     return {
-        standing.pk: revisions[standing.page.latest_revision_id].content
-        if standing.page.latest_revision_id in revisions
-        else standing.page.serializable_data()
-        for standing in standings
+        lifecycle.pk: revisions[lifecycle.page.latest_revision_id].content
+        if lifecycle.page.latest_revision_id in revisions
+        else lifecycle.page.serializable_data()
+        for lifecycle in lifecycles
     }
 
 
@@ -106,7 +106,7 @@ def get_validation_errors(
     )
     prose = f"{get_block_values(content, 'body')} {content.get('method', '')}"
     return [
-        REQUIREMENT_MESSAGES[requirement.lack].format(of=requirement.of) for requirement in unmet
+        REQUIREMENT_MESSAGES[item.requirement].format(subject=item.subject) for item in unmet
     ] + get_placeholder_errors(prose)
 
 
@@ -121,19 +121,17 @@ def get_plain_text(html: str | None) -> str:
 
 
 def get_blockers_by_guideline(
-    standings: Collection[GuidelineStanding], on: date | None = None
+    lifecycles: Collection[GuidelineLifecycle], on: date | None = None
 ) -> dict[int, list[str]]:
-    """Return the reasons why each version in preparation cannot be published, by GuidelineStanding ID."""
-    in_preparation = [
-        guideline for guideline in standings if guideline.state not in (State.PUBLISHED, State.WITHDRAWN)
-    ]
+    """Return the reasons why each version in preparation cannot be published, by GuidelineLifecycle ID."""
+    in_preparation = [guideline for guideline in lifecycles if guideline.is_in_preparation]
     contents = get_latest_contents(in_preparation)
     authors = get_authors_with_status(contents.values(), on)
     answered = defaultdict(set)
     rows = GuidelineReview.objects.filter(page__in=[guideline.page_id for guideline in in_preparation])
     for page, version, stage in rows.exclude(answered_on=None).values_list("page", "version", "stage"):
         answered[page, version].add(stage)
-    blockers: dict[int, list[str]] = {standing.pk: [] for standing in standings}
+    blockers: dict[int, list[str]] = {lifecycle.pk: [] for lifecycle in lifecycles}
     for guideline in in_preparation:
         errors = get_validation_errors(contents[guideline.pk], on, authors)
         blockers[guideline.pk] = errors + _get_remaining_steps(
@@ -142,15 +140,15 @@ def get_blockers_by_guideline(
     return blockers
 
 
-def _get_remaining_steps(standing: GuidelineStanding, answered_stages: Collection[str]) -> list[str]:
-    if standing.state == State.VALIDATED:
+def _get_remaining_steps(lifecycle: GuidelineLifecycle, answered_stages: Collection[str]) -> list[str]:
+    if lifecycle.state == State.VALIDATED:
         return []
     steps = [
         f"{stage.label} : aucun relecteur n’a répondu." for stage in Stage if stage not in answered_stages
     ]
-    if standing.state in State.written():
+    if lifecycle.state in State.editable_states():
         return [*steps, "Le texte n’est pas encore soumis à la relecture."]
-    if not standing.reviews_closed_on:
+    if not lifecycle.reviews_closed_on:
         return [*steps, "Les relectures ne sont pas closes."]
     return [*steps, "La validation n’est pas prononcée."]
 
@@ -161,9 +159,9 @@ def get_undeclared_authors(content: dict, authors: dict[int, tuple[Person, str]]
     return [person for person, status in own_authors if status not in VALID_DECLARATION_STATUSES]
 
 
-def get_authors_without_declaration(standing: GuidelineStanding) -> list[Person]:
+def get_authors_without_declaration(lifecycle: GuidelineLifecycle) -> list[Person]:
     """Return the authors of the latest revision who have no valid declaration of interests today."""
-    content = get_latest_contents([standing])[standing.pk]
+    content = get_latest_contents([lifecycle])[lifecycle.pk]
     return get_undeclared_authors(content, get_authors_with_status([content]))
 
 

@@ -19,6 +19,6 @@ class LibraryPage(IntroducedPage):
 
     def get_context(self, request, *args, **kwargs):
         search = LibrarySearch(request.GET)
-        page_obj = paginate(search.found, request.GET.get("page"), PER_PAGE)
+        page_obj = paginate(search.matching_ids, request.GET.get("page"), PER_PAGE)
         page_obj.object_list = search.load_resources(page_obj.object_list)
         return super().get_context(request, *args, **kwargs) | {"search": search, "page_obj": page_obj}

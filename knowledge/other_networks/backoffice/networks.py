@@ -21,8 +21,8 @@ class NetworkInspectView(RecordInspectView):
     def get_notices(self):
         if not settings.CHECK_EXTERNAL_LINKS:
             return [Notice(FETCHING_DISABLED_NOTICE)]
-        if self.object.problem:
-            return [Notice(self.object.problem)]
+        if self.object.last_error:
+            return [Notice(self.object.last_error)]
         if not self.object.read_at:
             return [Notice("Ses publications seront là dans une dizaine de minutes.", tone="info")]
         return []
@@ -50,9 +50,9 @@ class OtherNetworkViewSet(RecordViewSet):
         "name",
         Column("url", label="Adresse"),
         AbsoluteDateColumn("read_at", label="Lu le", sort_key="read_at"),
-        Column("problem", label="Constat"),
+        Column("last_error", label="Constat"),
     ]
-    export = [("Réseau", "name"), ("Adresse", "url"), ("Lu le", "read_at"), ("Constat", "problem")]
+    export = [("Réseau", "name"), ("Adresse", "url"), ("Lu le", "read_at"), ("Constat", "last_error")]
     sections = [("Le réseau", ["url", "read_at"])]
 
     def saved(self, record, user):

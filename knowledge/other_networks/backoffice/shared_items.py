@@ -35,7 +35,7 @@ MAX_PANEL_ROWS = 5
 def format_item_status(item: SharedItem) -> str:
     if item.page_id:
         return "Repris"
-    return "Vu" if item.seen else "Nouveau"
+    return "Vu" if item.is_seen else "Nouveau"
 
 
 def draft_link(item: SharedItem) -> str:
@@ -58,7 +58,7 @@ class SharedItemFilterSet(WagtailFilterSet):
         fields = []
 
     def only_new(self, items, name, value):
-        return items.filter(seen=False) if value else items
+        return items.filter(is_seen=False) if value else items
 
 
 class SharedItemIndexView(RecordIndexView):
@@ -67,7 +67,7 @@ class SharedItemIndexView(RecordIndexView):
         """Offer to add a network if there is none, or else to mark the new items as seen."""
         if not OtherNetwork.objects.exists():
             label, url, icon = "Suivre un réseau", reverse("othernetwork:add"), "plus"
-        elif SharedItem.objects.filter(seen=False).exists():
+        elif SharedItem.objects.filter(is_seen=False).exists():
             label, url, icon = MarkSeenView.label, reverse("shareditem:seen"), MarkSeenView.icon
         else:
             return []
@@ -80,7 +80,7 @@ class MarkSeenView(ActionView):
     done_message = "Plus rien n’est signalé comme nouveau."
 
     def consequences(self):
-        new = SharedItem.objects.filter(seen=False).count()
+        new = SharedItem.objects.filter(is_seen=False).count()
         return [
             f"{format_count(new, 'nouveauté')} à voir : l’accueil n’en parlera plus.",
             "Tout reste dans la liste, et peut encore être repris.",
@@ -134,21 +134,21 @@ class SharedItemViewSet(RecordViewSet):
     menu_order = 500
     add_enabled = False
     edit_enabled = False
-    form_fields = ["seen"]
+    form_fields = ["is_seen"]
     index_view_class = SharedItemIndexView
     inspect_view_class = SharedItemInspectView
     filterset_class = SharedItemFilterSet
     search_fields = ("title", "summary", "network__name")
     select_related = ("network", "page")
     transitions = (ImportAsDraftView,)
-    screens = (("tout-vu/", MarkSeenView, "seen"),)
+    screens = (("tout-vu/", MarkSeenView, "is_seen"),)
     list_display = [
         "title",
         Column("network", label="Réseau", sort_key="network__name"),
         Column("get_kind_display", label="Nature", sort_key="kind"),
         AbsoluteDateColumn("published_on", label="Publié le", sort_key="published_on"),
         StatusTagColumn(
-            "state", label="État", accessor=format_item_status, primary=lambda item: not item.seen
+            "state", label="État", accessor=format_item_status, primary=lambda item: not item.is_seen
         ),
     ]
     export = [
@@ -181,7 +181,7 @@ shared_item_viewset = SharedItemViewSet()
 @dashboard.register(permission="knowledge.change_shareditem")
 def from_other_networks(user: User) -> dashboard.DashboardPanel:
     """Return the dashboard panel of other networks' publications that are not marked as seen."""
-    new = SharedItem.objects.filter(seen=False)
+    new = SharedItem.objects.filter(is_seen=False)
     lines = [
         (
             f"{item.network} : {item}" + (f". {item.warning}" if item.warning else ""),

@@ -17,7 +17,7 @@ from cms.security.keys import load_signed_value
 from observatory.indicators import inca_grid, services, value_fields
 from observatory.indicators.sources import SOURCES
 from observatory.models import Definition, IndicatorValue
-from observatory.texts import without_patient
+from observatory.texts import validate_no_patient_data
 
 Status = IndicatorValue.Status
 
@@ -125,7 +125,7 @@ class ValueForm(forms.Form):
     )
     source = forms.CharField(label="Source", max_length=200)
     comment = forms.CharField(
-        label="Commentaire", max_length=500, required=False, validators=[without_patient]
+        label="Commentaire", max_length=500, required=False, validators=[validate_no_patient_data]
     )
 
     def __init__(self, *args, indicator, **kwargs):

@@ -21,11 +21,11 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from observatory.indicators import inca_grid, rules, value_fields
 from observatory.indicators.backoffice import actions
-from observatory.indicators.figures import Figure, Figures, Readings
+from observatory.indicators.figures import Figure, Figures, YearMeasurements
 from observatory.indicators.models import Topic
 from observatory.indicators.sources import SOURCES
 from observatory.lessons.backoffice import build_lessons_section
-from observatory.models import Edition, Indicator, Return
+from observatory.models import Edition, Indicator, Submission
 
 YEARS_SHOWN = 6
 
@@ -138,12 +138,12 @@ def build_chart_section(figures: Sequence[Figure]) -> ChartSection:
 
 
 class IndicatorDetailView(RecordInspectView):
-    template_name = "backoffice/observatory/sheet.html"
+    template_name = "backoffice/observatory/indicator_detail.html"
 
     @cached_property
-    def readings(self) -> dict[int, Readings]:
+    def readings(self) -> dict[int, YearMeasurements]:
         last = actions.get_requested_year(self.request)
-        return {year: Readings(year) for year in range(last - YEARS_SHOWN, last + 1)}
+        return {year: YearMeasurements(year) for year in range(last - YEARS_SHOWN, last + 1)}
 
     @cached_property
     def figures(self) -> list[Figure]:
@@ -168,7 +168,7 @@ class IndicatorDetailView(RecordInspectView):
 
     def by_organisation(self) -> list[CollapsedTableSection]:
         year, unit = self.figures[-1].year, self.object.unit
-        now, before = (self.readings[one].by_organisation(self.object) for one in (year, year - 1))
+        now, before = (self.readings[period].by_organisation(self.object) for period in (year, year - 1))
 
         def shown(reading):
             if reading is None:
@@ -178,8 +178,8 @@ class IndicatorDetailView(RecordInspectView):
             )
 
         rows = [
-            [str(one), shown(now.get(one.pk)), shown(before.get(one.pk))]
-            for one in Organisation.objects.filter(pk__in={*now, *before})
+            [str(organisation), shown(now.get(organisation.pk)), shown(before.get(organisation.pk))]
+            for organisation in Organisation.objects.filter(pk__in={*now, *before})
         ]
         return (
             [
@@ -260,7 +260,9 @@ class IndicatorDetailView(RecordInspectView):
                 if lines
                 else []
             ),
-            self.facts("Réglages", ["code", "unit", "topic", "domain", "asked_of", "public", "in_grid"]),
+            self.facts(
+                "Réglages", ["code", "unit", "topic", "domain", "requested_from", "public", "in_grid"]
+            ),
         ]
 
 
@@ -285,7 +287,10 @@ class EditView(RecordEditView):
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
         form.fields["code"].disabled = True
-        is_asked = any(self.object.pk in asked for asked in Return.objects.values_list("asked", flat=True))
+        is_asked = any(
+            self.object.pk in indicator_ids
+            for indicator_ids in Submission.objects.values_list("indicator_ids", flat=True)
+        )
         form.fields["unit"].disabled = is_asked or self.object.code in SOURCES or self.object.values.exists()
         return form
 
@@ -300,10 +305,10 @@ class IndicatorViewSet(RecordViewSet):
     inspect_template_name = IndicatorDetailView.template_name
     list_per_page = 100
     form_fields = (
-        "code", "label", "unit", "topic", "domain", "asked_of", "lower_is_better", "of_patients", "headline",
-        "in_grid", "public", "in_use",
+        "code", "label", "unit", "topic", "domain", "requested_from", "lower_is_better", "counts_patients",
+        "headline", "in_grid", "public", "in_use",
     )  # fmt: skip
-    list_filter = ("topic", "domain", "asked_of", "in_use")
+    list_filter = ("topic", "domain", "requested_from", "in_use")
     search_fields = ("label", "code")
     transitions = (actions.RecordValueView, actions.SetTargetView, actions.AddDefinitionView)
     list_display = [
@@ -312,8 +317,12 @@ class IndicatorViewSet(RecordViewSet):
         Column(
             "origin",
             label="Vient",
-            accessor=lambda one: (
-                "du site" if one.code in SOURCES else "d’une collecte" if one.asked_of else "d’une saisie"
+            accessor=lambda indicator: (
+                "du site"
+                if indicator.code in SOURCES
+                else "d’une collecte"
+                if indicator.requested_from
+                else "d’une saisie"
             ),
         ),
     ]

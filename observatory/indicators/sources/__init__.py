@@ -90,7 +90,9 @@ SOURCES = {
     "site.visites": _traffic_source("visits"),
     "site.telechargements": _traffic_source("downloads"),
     "site.actualites": Source(network_output.count_news, "editorial_follow_up"),
-    "site.medicaments": Source(network_output.count_drug_sheets, "knowledge_sheets_by_year", is_dated=False),
+    "site.medicaments": Source(
+        network_output.count_drug_sheets, "knowledge_drug_sheets_by_year", is_dated=False
+    ),
     "lettres.numeros": Source(network_output.count_newsletter_issues, "letters_results"),
     "formations.sessions": Source(network_output.count_course_sessions, "coursesession:index"),
     "formations.apprenants": Source(

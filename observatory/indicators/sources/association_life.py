@@ -28,20 +28,20 @@ def _get_members(year):
 def _get_member_ids(year: Year) -> tuple[set[int], set[int]]:
     """Return the organisations that are members on the last day counted, and those on the eve of the year."""
     earlier = Membership.objects.active(date(year.number - 1, 12, 31)).values_list("organisation", flat=True)
-    return {member.organisation for member in year.once(_get_members)}, set(earlier)
+    return {member.organisation for member in year.cached(_get_members)}, set(earlier)
 
 
 def count_members(year: Year) -> int:
-    return len(year.once(_get_members))
+    return len(year.cached(_get_members))
 
 
 def count_new_members(year: Year) -> int:
-    now, before = year.once(_get_member_ids)
+    now, before = year.cached(_get_member_ids)
     return len(now - before)
 
 
 def count_departed_members(year: Year) -> int:
-    now, before = year.once(_get_member_ids)
+    now, before = year.cached(_get_member_ids)
     return len(before - now)
 
 
@@ -57,7 +57,7 @@ def get_dues_paid_ratio(year: Year) -> tuple[int, int]:
 
 
 def get_member_tables(year: Year) -> list[tuple]:
-    now = year.once(_get_members)
+    now = year.cached(_get_members)
     names = dict(
         Department.objects.filter(pk__in={member.department for member in now}).values_list("pk", "name")
     )
@@ -118,11 +118,11 @@ def _get_partner_names(year: Year) -> list[str]:
 
 
 def count_partners(year: Year) -> int:
-    return len(year.once(_get_partner_names))
+    return len(year.cached(_get_partner_names))
 
 
 def get_partner_tables(year: Year) -> list[tuple]:
-    return [("Partenaires", ["Organisation"], [[name] for name in year.once(_get_partner_names)])]
+    return [("Partenaires", ["Organisation"], [[name] for name in year.cached(_get_partner_names)])]
 
 
 def count_groups(year: Year) -> int:

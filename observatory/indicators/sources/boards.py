@@ -12,11 +12,11 @@ from cms.core.dated import ends_after_q, today
 from observatory.activity import rules
 from observatory.activity.rules import MIN_COVERAGE, describe_same_boards
 from observatory.configuration import ObservatorySettings
-from observatory.deposits.models import MeetingCount, SeenTotal
-from observatory.deposits.rules.counts import Counts
 from observatory.indicators.models import IndicatorValue
 from observatory.indicators.rules import Comparison, Coverage, Unit, Value, format_terms
 from observatory.indicators.sources.year import Year
+from observatory.uploads.models import FortnightTotal, MeetingCount
+from observatory.uploads.rules.counts import Counts
 
 #: Maps the name of a figure to its MeetingCount field and, for a ratio, the field of its denominator.
 COLUMNS = {
@@ -68,13 +68,13 @@ def _compute_total(rows: list[dict], name: str) -> int | tuple[int, int] | None:
 
 
 def make_region_reader(name: str) -> Callable[[Year], int | tuple[int, int] | None]:
-    return lambda year: _compute_total(year.once(_get_board_sums), name)
+    return lambda year: _compute_total(year.cached(_get_board_sums), name)
 
 
 def get_grouped_totals(year: Year, name: str, by: str = "centre") -> dict[int, int | tuple[int, int]]:
     """Return the known totals of a figure, by id of "centre" (3C), "board" or "board__organisation"."""
     groups = defaultdict(list)
-    for row in year.once(_get_board_sums):
+    for row in year.cached(_get_board_sums):
         groups[row[by]].append(row)
     return {
         key: total
@@ -95,7 +95,7 @@ def _fortnights(year: Year) -> range:
 
 def _get_submitted_totals(year: Year) -> dict[int, dict[int, tuple]]:
     """Map each board id, then each fortnight it submitted, to its totals."""
-    rows = SeenTotal.objects.delivered().filter(fortnight__in=_fortnights(year))
+    rows = FortnightTotal.objects.delivered().filter(fortnight__in=_fortnights(year))
     deliveries = defaultdict(dict)
     for row in rows.values_list("board", "fortnight", *Counts._fields, named=True):
         deliveries[row.board][row.fortnight] = row
@@ -113,8 +113,8 @@ def count_fortnights(year: Year) -> dict[TumorBoard, tuple[int, int]]:
     only those that were closed or suspended all year are left out.
     """
     deliveries, counted = (
-        year.once(_get_submitted_totals),
-        {row["board"] for row in year.once(_get_board_sums)},
+        year.cached(_get_submitted_totals),
+        {row["board"] for row in year.cached(_get_board_sums)},
     )
     ends = {number: rules.last_day(number) for number in _fortnights(year)}
     counts = {}
@@ -129,8 +129,8 @@ def count_fortnights(year: Year) -> dict[TumorBoard, tuple[int, int]]:
 def _describe_coverage(
     year: Year, boards: Collection[TumorBoard], returned_by: Collection[int] = ()
 ) -> Coverage:
-    counts = year.once(count_fortnights)
-    known = {row["board"] for row in year.once(_get_board_sums)} | year.once(_get_submitted_totals).keys()
+    counts = year.cached(count_fortnights)
+    known = {row["board"] for row in year.cached(_get_board_sums)} | year.cached(_get_submitted_totals).keys()
     returned = {board for board in boards if board.centre_id in returned_by}
     counted = {board for board in boards if board.pk in known} - returned
     delivered, expected = (sum(counts[board][rank] for board in counted) for rank in (0, 1))
@@ -140,7 +140,7 @@ def _describe_coverage(
         text += f", dont {len(returned)} d’après le total annuel de leur 3C"
     if delivered < expected:
         text += f", quinzaines déposées : {format_terms(Value(delivered, expected), Unit.PERCENT)}"
-    has_gaps = delivered < expected or rules.get_fortnight(year.day) > year.once(_settled_until)
+    has_gaps = delivered < expected or rules.get_fortnight(year.day) > year.cached(_settled_until)
     if len(covered) < len(boards):
         return Coverage(text, share, has_gaps, frozenset(covered))
     is_whole_year = year.is_over and delivered == expected
@@ -153,15 +153,15 @@ def get_coverage(year: Year, returned_by: Collection[int] = ()) -> Coverage:
     Args:
         returned_by: The 3Cs whose own yearly total replaces the counts of their boards.
     """
-    return _describe_coverage(year, year.once(count_fortnights), returned_by)
+    return _describe_coverage(year, year.cached(count_fortnights), returned_by)
 
 
 def get_coverage_by_centre(year: Year) -> dict[int, Coverage]:
     """Say, for each 3C, how many of its boards its total covers."""
-    by_key, by_centre = {board.pk: board for board in year.once(count_fortnights)}, defaultdict(set)
+    by_key, by_centre = {board.pk: board for board in year.cached(count_fortnights)}, defaultdict(set)
     for board in by_key.values():
         by_centre[board.centre_id].add(board)
-    for row in year.once(_get_board_sums):
+    for row in year.cached(_get_board_sums):
         by_centre[row["centre"]].add(by_key[row["board"]])
     return {centre: _describe_coverage(year, boards) for centre, boards in by_centre.items()}
 
@@ -172,16 +172,16 @@ def compare_fortnights(name: str, year: Year, previous: Year) -> Comparison | No
     Provisional fortnights are left out, because their late entries are still missing, and so are those that
     straddle two years.
     """
-    columns, settled_until = [column for column in COLUMNS[name] if column], year.once(_settled_until)
+    columns, settled_until = [column for column in COLUMNS[name] if column], year.cached(_settled_until)
     numbers = {
         number
         for number in _fortnights(year)
         if number <= settled_until and rules.first_day(number).year == rules.last_day(number).year
     }
-    earlier = previous.once(_get_submitted_totals)
+    earlier = previous.cached(_get_submitted_totals)
     pairs = [
         (row, before)
-        for board, rows in year.once(_get_submitted_totals).items()
+        for board, rows in year.cached(_get_submitted_totals).items()
         for number, row in rows.items()
         if number in numbers
         and (before := earlier.get(board, {}).get(number - rules.FORTNIGHTS_PER_YEAR))
@@ -206,7 +206,7 @@ def _get_dcc_flags(year: Year) -> list[bool]:
 
 
 def count_boards(year: Year) -> int | None:
-    return len(year.once(_get_dcc_flags)) or None
+    return len(year.cached(_get_dcc_flags)) or None
 
 
 def get_computerised_ratio(year: Year) -> tuple[int, int] | None:
@@ -214,20 +214,20 @@ def get_computerised_ratio(year: Year) -> tuple[int, int] | None:
 
     The directory keeps no history of this, so a past year has only its year-end snapshot.
     """
-    return None if year.is_over else (sum(year.once(_get_dcc_flags)), len(year.once(_get_dcc_flags)))
+    return None if year.is_over else (sum(year.cached(_get_dcc_flags)), len(year.cached(_get_dcc_flags)))
 
 
 def get_exhaustiveness_ratio(year: Year) -> tuple[int, Decimal] | None:
     """Return (new patients, regional incidence) for a past year with nearly all fortnights submitted."""
-    counts = year.once(count_fortnights).values()
+    counts = year.cached(count_fortnights).values()
     delivered, expected = (sum(count[rank] for count in counts) for rank in (0, 1))
     if not year.is_over or delivered < MIN_COVERAGE * expected:
         return None
-    incidence = IndicatorValue.objects.standing().filter(
+    incidence = IndicatorValue.objects.current().filter(
         indicator__code=INCIDENCE_CODE, year=year.number, organisation=None, quarter=0
     )
     new, estimated = (
-        _compute_total(year.once(_get_board_sums), "new"),
+        _compute_total(year.cached(_get_board_sums), "new"),
         incidence.values_list("numerator", flat=True).first(),
     )
     return (new, estimated) if new is not None and estimated else None

@@ -17,7 +17,7 @@ from django.utils.text import capfirst
 from cms.core.french import format_count
 from cms.site.pages.models import NewsPage
 from cms.site.traffic.yearly_figures import get_yearly_series
-from knowledge.drugs.backoffice.sheets_by_year import count_drug_sheets_by_year as drug_sheets_by_year
+from knowledge.drugs.backoffice.drug_sheets_by_year import count_drug_sheets_by_year as drug_sheets_by_year
 from knowledge.guidelines.rules import State, is_overdue
 from knowledge.models import GuidelineFeedback, GuidelineVersion
 from newsletter.sending.models import Campaign
@@ -39,18 +39,18 @@ def _get_review_dates(year: Year) -> dict[int, date | None]:
         validated_on__lte=year.day, published_at__isnull=False, page__live=True, page__family="referentiel"
     )
     versions = versions.exclude(
-        page__standing__state=State.WITHDRAWN, page__standing__state_since__lte=year.day
+        page__lifecycle__state=State.WITHDRAWN, page__lifecycle__state_since__lte=year.day
     )
     return dict(versions.order_by("number").values_list("page", "review_due"))
 
 
 def count_guidelines(year: Year) -> int:
-    return len(year.once(_get_review_dates))
+    return len(year.cached(_get_review_dates))
 
 
 def count_overdue_guidelines(year: Year) -> int:
     """Count the guidelines past their review date, under revision or not, as their list and the site do."""
-    return sum(is_overdue(due, year.day) for due in year.once(_get_review_dates).values())
+    return sum(is_overdue(due, year.day) for due in year.cached(_get_review_dates).values())
 
 
 def count_validated_guidelines(year: Year) -> int:
@@ -75,9 +75,9 @@ def get_adherence_ratio(year: Year) -> tuple[int, int] | None:
     totals = (
         _get_audit_measures(year)
         .filter(sample__gte=MIN_PUBLISHED_PATIENTS)
-        .aggregate(met=Sum("met"), sample=Sum("sample"))
+        .aggregate(compliant_count=Sum("compliant_count"), sample=Sum("sample"))
     )
-    return (totals["met"], totals["sample"]) if totals["sample"] else None
+    return (totals["compliant_count"], totals["sample"]) if totals["sample"] else None
 
 
 def get_audit_tables(year: Year) -> list[tuple]:
@@ -96,12 +96,12 @@ def get_sentinel_response_ratio(year: Year) -> tuple[int, int]:
 
 
 def _count_difficulties_by_theme(year: Year) -> Counter[str]:
-    new = Difficulty.objects.filter(answer__cycle__opened_on__range=year.period, lasting=False)
+    new = Difficulty.objects.filter(answer__cycle__opened_on__range=year.period, is_ongoing=False)
     return Counter(Difficulty.Theme(theme).label for theme in new.values_list("theme", flat=True))
 
 
 def count_difficulties(year: Year) -> int:
-    return year.once(_count_difficulties_by_theme).total()
+    return year.cached(_count_difficulties_by_theme).total()
 
 
 def get_sentinel_tables(year: Year) -> list[tuple]:
@@ -109,7 +109,7 @@ def get_sentinel_tables(year: Year) -> list[tuple]:
         (
             "Difficultés nouvelles, par thème",
             ["Thème", "Signalements"],
-            year.once(_count_difficulties_by_theme).most_common(),
+            year.cached(_count_difficulties_by_theme).most_common(),
         )
     ]
 
@@ -124,13 +124,13 @@ def _get_traffic_totals(year: Year) -> dict:
 
 
 def count_traffic(measure: str, year: Year) -> int | None:
-    total = year.once(_get_traffic_totals).get(measure)
+    total = year.cached(_get_traffic_totals).get(measure)
     return total and total.count
 
 
 def get_traffic_coverage(measure: str, year: Year) -> Coverage:
     """Say which months a finished year lacks, as in the year when counting began."""
-    lacks = year.once(_get_traffic_totals)[measure].lacks if year.is_over else ""
+    lacks = year.cached(_get_traffic_totals)[measure].lacks if year.is_over else ""
     return Coverage(capfirst(lacks), lacks, has_gaps=bool(lacks))
 
 
@@ -167,17 +167,17 @@ def _count_incomplete_sessions(year: Year) -> int:
 
 def get_training_coverage(year: Year) -> Coverage:
     """State how many sessions have seats left out because they lack a name or recorded attendance."""
-    session_count = year.once(_count_incomplete_sessions)
+    session_count = year.cached(_count_incomplete_sessions)
     text = f"Hors places sans nom ou sans présence notée, dans {format_count(session_count, 'session')}"
     return Coverage(text if session_count else "")
 
 
 def count_learners(year: Year) -> int:
-    return len(year.once(_get_learners))
+    return len(year.cached(_get_learners))
 
 
 def sum_training_hours(year):
-    return sum(learner.hours for learner in year.once(_get_learners))
+    return sum(learner.hours for learner in year.cached(_get_learners))
 
 
 def get_usefulness_ratio(year: Year) -> tuple[int, int] | None:
@@ -197,13 +197,13 @@ def _get_funding_files(year: Year) -> list:
 
 
 def get_industry_funding_ratio(year: Year) -> tuple[Decimal, Decimal]:
-    meter = register.measure_dossiers(year.once(_get_funding_files))
+    meter = register.measure_dossiers(year.cached(_get_funding_files))
     return meter.industry, meter.budget
 
 
 def get_funder_tables(year: Year) -> list[tuple]:
     amounts = Counter()
-    for dossier in year.once(_get_funding_files):
+    for dossier in year.cached(_get_funding_files):
         for line in dossier.lines:
             amounts[line.payer] += line.counted
     return [
@@ -226,7 +226,7 @@ def _get_finance_lines(year: Year) -> list[FinanceLine]:
 def _sum_actual_amounts(year: Year, spent: bool) -> Decimal | None:
     amounts = [
         line.actual
-        for line in year.once(_get_finance_lines)
+        for line in year.cached(_get_finance_lines)
         if line.is_spent == spent and line.actual is not None
     ]
     return sum(amounts) if amounts else None
@@ -250,7 +250,7 @@ def get_finance_tables(year: Year) -> list[tuple]:
             ["Poste", "Budget", "Réalisé"],
             [
                 (line.label, shown(line.budget), shown(line.actual))
-                for line in year.once(_get_finance_lines)
+                for line in year.cached(_get_finance_lines)
                 if line.kind == kind
             ],
         )

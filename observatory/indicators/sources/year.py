@@ -31,7 +31,7 @@ class Year:
         """The first and the last day counted."""
         return date(self.number, 1, 1), self.day
 
-    def once(self, read: Callable[[Self], Any]) -> Any:
+    def cached(self, read: Callable[[Self], Any]) -> Any:
         """Return `read(self)`, cached so that several figures can share one query."""
         if read not in self._read:
             self._read[read] = read(self)

@@ -18,16 +18,16 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count, french_date
 from cms.documents import exports
 from observatory.indicators.services import FIRST_YEAR
-from observatory.models import Edition, ObservatoryPage, Report, Sending
+from observatory.models import Edition, EditionDelivery, ObservatoryPage, Report
 from observatory.reports import services
 from observatory.reports.content import EditionContent, get_changes_since
 from observatory.reports.downloads import download_edition_file
 
 SENDING_COLUMNS = ["À", "Qui", "Adresse", "Le", "État"]
 HEADING_BY_RECIPIENT_TYPE = {
-    Sending.To.MEMBER: "Membres",
-    Sending.To.AUTHORITY: "ARS et INCa",
-    Sending.To.REQUEST: "Demandes",
+    EditionDelivery.RecipientType.MEMBER: "Membres",
+    EditionDelivery.RecipientType.AUTHORITY: "ARS et INCa",
+    EditionDelivery.RecipientType.REQUEST: "Demandes",
 }
 
 
@@ -38,7 +38,7 @@ class FreezeForm(forms.Form):
     accepted = forms.BooleanField(
         label="J’ai lu ces remarques, et j’arrête l’édition quand même", required=False
     )
-    seen = forms.CharField(widget=forms.HiddenInput)
+    displayed_version = forms.CharField(widget=forms.HiddenInput)
 
 
 class FreezeEditionView(ActionView):
@@ -63,8 +63,8 @@ class FreezeEditionView(ActionView):
         return EditionContent(kind, year)
 
     @cached_property
-    def objections(self):
-        return self.content.objections()
+    def problems(self):
+        return self.content.get_problems()
 
     def get_page_subtitle(self):
         return f"{Edition.Kind(self.content.kind).label} {self.content.year}"
@@ -78,11 +78,11 @@ class FreezeEditionView(ActionView):
         )
 
     def get_initial(self):
-        return {"seen": services.get_content_digest(self.content.whole())}
+        return {"displayed_version": services.get_content_digest(self.content.serialize())}
 
     def get_form(self):
         form = super().get_form()
-        if not self.objections:
+        if not self.problems:
             del form.fields["accepted"]
         if not Edition.objects.published().filter(kind=self.content.kind, year=self.content.year).exists():
             del form.fields["reason"]
@@ -90,7 +90,7 @@ class FreezeEditionView(ActionView):
 
     def form_invalid(self, form):
         form.data = form.data.copy()
-        form.data["seen"] = form.initial["seen"]
+        form.data["displayed_version"] = form.initial["displayed_version"]
         return super().form_invalid(form)
 
     def perform(self, data):
@@ -196,11 +196,15 @@ class SendView(TransitionView):
         return edition.published_on is not None and not edition.superseded
 
     def get_initial(self):
-        last = Sending.objects.filter(to=Sending.To.AUTHORITY).last()
-        last_sendings = (
-            Sending.objects.filter(to=Sending.To.AUTHORITY, edition=last.edition_id) if last else ()
+        last = EditionDelivery.objects.filter(to=EditionDelivery.RecipientType.AUTHORITY).last()
+        last_deliveries = (
+            EditionDelivery.objects.filter(
+                to=EditionDelivery.RecipientType.AUTHORITY, edition=last.edition_id
+            )
+            if last
+            else ()
         )
-        return {"authorities": "\n".join(sending.address for sending in last_sendings)}
+        return {"authorities": "\n".join(delivery.address for delivery in last_deliveries)}
 
     def consequences(self):
         recipients = list(services.get_pending_member_recipients(self.object).values())
@@ -234,26 +238,26 @@ class EditionFileView(PermissionCheckedMixin, View):
                 "csv",
                 f"envois-{edition.kind}-{edition.year}",
                 SENDING_COLUMNS,
-                get_sending_rows(edition),
+                get_delivery_rows(edition),
                 whole=True,
             )
         return download_edition_file(edition, what)
 
 
-def get_sending_rows(edition: Edition) -> list[list[str]]:
+def get_delivery_rows(edition: Edition) -> list[list[str]]:
     """Return one row per delivery of an edition, in the order of SENDING_COLUMNS."""
-    sendings = edition.sendings.select_related("organisation", "message").defer(
+    deliveries = edition.deliveries.select_related("organisation", "message").defer(
         "page", "message__text", "message__html"
     )
     return [
         [
-            sending.get_to_display(),
-            str(sending.organisation or sending.name),
-            sending.address,
-            french_date(sending.asked_on),
-            sending.standing,
+            delivery.get_to_display(),
+            str(delivery.organisation or delivery.name),
+            delivery.address,
+            french_date(delivery.asked_on),
+            delivery.status_display,
         ]
-        for sending in sendings
+        for delivery in deliveries
     ]
 
 
@@ -274,7 +278,7 @@ class EditionDetailView(RecordInspectView):
     def get_notices(self):
         if self.object.superseded:
             return [Notice("Une édition plus récente la corrige.", "info")]
-        if not self.object.sendings.exists() and (earlier := self.get_earlier_sent_edition()):
+        if not self.object.deliveries.exists() and (earlier := self.get_earlier_sent_edition()):
             return [
                 Notice(
                     f"L’édition {earlier.number} a été envoyée : une fois publiée, envoyez aussi celle-ci."
@@ -289,14 +293,14 @@ class EditionDetailView(RecordInspectView):
     def get_earlier_sent_edition(self) -> Edition | None:
         edition = self.object
         earlier = Edition.objects.filter(kind=edition.kind, year=edition.year, number__lt=edition.number)
-        return earlier.filter(sendings__isnull=False).defer("content").first()
+        return earlier.filter(deliveries__isnull=False).defer("content").first()
 
     def address(self, file_key: str) -> str:
         """Return the download URL of one file of the edition."""
         return reverse("edition:file", args=[self.object.pk, file_key])
 
     def get_sections(self):
-        edition, sent = self.object, get_sending_rows(self.object)
+        edition, sent = self.object, get_delivery_rows(self.object)
         files = [("PDF", self.address("pdf")), ("Chiffres (CSV)", self.address("csv"))]
         files += [
             (item["title"], self.address(f"annexe-{rank}"))
@@ -326,7 +330,7 @@ class EditionDetailView(RecordInspectView):
                     [*self.moves, (freeze_link, "", "")],
                 )
             )
-        for recipient_type in Sending.To:
+        for recipient_type in EditionDelivery.RecipientType:
             if rows := [row[1:] for row in sent if row[0] == recipient_type.label]:
                 delivered_count = sum(row[-1].startswith("Remis") for row in rows)
                 sections.append(

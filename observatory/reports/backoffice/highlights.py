@@ -52,14 +52,14 @@ class HighlightSource:
     Attributes:
         topic: The chapter proposed by default.
         day: Returns the date or datetime of a record, or None for today.
-        possible: Returns whether a record can be starred. It must not query the database.
+        is_eligible: Returns whether a record can be starred. It must not query the database.
         title: Returns the title proposed for a record.
     """
 
     model: type
     topic: str
     day: Callable = lambda record: None
-    possible: Callable = lambda record: True
+    is_eligible: Callable = lambda record: True
     title: Callable = str
 
 
@@ -76,15 +76,17 @@ HIGHLIGHT_SOURCES = {
     "reunion": HighlightSource(
         GroupMeeting,
         Topic.GROUPS,
-        lambda one: one.starts_at,
-        title=lambda one: f"{one.group} : {one.title}",
+        lambda record: record.starts_at,
+        title=lambda record: f"{record.group} : {record.title}",
     ),
-    "seance": HighlightSource(Meeting, Topic.BODIES, lambda one: one.starts_at, title=lambda one: one.title),
+    "seance": HighlightSource(
+        Meeting, Topic.BODIES, lambda record: record.starts_at, title=lambda record: record.title
+    ),
     "decision": HighlightSource(
         Resolution,
         Topic.BODIES,
-        lambda one: one.decided_at,
-        lambda one: one.state == one.State.ADOPTED and one.item.audience == "everyone",
+        lambda record: record.decided_at,
+        lambda record: record.state == record.State.ADOPTED and record.item.audience == "everyone",
     ),
     "formation": HighlightSource(Course, Topic.INFORMATION),
 }
@@ -94,7 +96,7 @@ def get_star_buttons(model: type[Model] | None, record: Model, user: User) -> li
     return [
         Button(LABEL, url=reverse("report:star", args=[kind, record.pk]), icon_name="pick", priority=60)
         for kind, source in HIGHLIGHT_SOURCES.items()
-        if model is source.model and source.possible(record) and user.has_perm(MAY_STAR)
+        if model is source.model and source.is_eligible(record) and user.has_perm(MAY_STAR)
     ]
 
 
@@ -164,24 +166,24 @@ class StarView(HighlightView):
         self.kind = HIGHLIGHT_SOURCES.get(kwargs["kind"])
         if self.kind is None:
             raise Http404
-        self.is_page = self.kind.possible is is_live
+        self.is_page = self.kind.is_eligible is is_live
         if not (request.user.has_perm(MAY_STAR) and (self.is_page or can_view_model(self.kind.model))):
             raise PermissionDenied
         self.record = get_object_or_404(self.kind.model, id=kwargs["pk"])
-        if not self.kind.possible(self.record) or (
+        if not self.kind.is_eligible(self.record) or (
             self.is_page and not self.record.permissions_for_user(request.user).can_edit()
         ):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
     def highlight(self):
-        record, starred = self.record, f"{self.kwargs['kind']}-{self.record.pk}"
+        record, source_key = self.record, f"{self.kwargs['kind']}-{self.record.pk}"
         day = self.kind.day(record) or today()
         is_public = (
             self.is_page and filter_public_pages(self.kind.model.objects.filter(pk=record.pk)).exists()
         )
-        return Highlight.objects.filter(starred=starred).first() or Highlight(
-            starred=starred,
+        return Highlight.objects.filter(source_key=source_key).first() or Highlight(
+            source_key=source_key,
             title=self.kind.title(record)[:300],
             topic=self.kind.topic,
             on=timezone.localdate(day) if hasattr(day, "hour") else day,

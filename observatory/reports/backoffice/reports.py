@@ -49,7 +49,7 @@ class ChapterForm(forms.Form):
         label="Texte", max_length=20000, required=False, widget=forms.Textarea({"rows": 12}),
         help_text="Ne recopiez pas un chiffre : cliquez-le dans la liste, il se tiendra à jour.",
     )  # fmt: skip
-    seen = forms.CharField(widget=forms.HiddenInput)
+    displayed_version = forms.CharField(widget=forms.HiddenInput)
     owner = forms.ModelChoiceField(
         User.objects.filter(is_active=True, groups__isnull=False).distinct().order_by("last_name"),
         label="Confié à", required=False,
@@ -103,7 +103,7 @@ class ChapterView(ActionView):
         chapter = self.chapter
         return {
             "text": chapter.text,
-            "seen": services.get_chapter_digest(chapter),
+            "displayed_version": services.get_chapter_digest(chapter),
             "owner": chapter.owner,
             "due_on": chapter.due_on,
         }
@@ -116,7 +116,7 @@ class ChapterView(ActionView):
 
     def form_invalid(self, form):
         form.data = form.data.copy()
-        form.data["seen"] = services.get_chapter_digest(self.chapter)
+        form.data["displayed_version"] = services.get_chapter_digest(self.chapter)
         return super().form_invalid(form)
 
     def perform(self, data):
@@ -196,7 +196,7 @@ class DraftPdfView(PermissionCheckedMixin, View):
     def get(self, request, pk):
         year = get_object_or_404(Report, pk=pk).year
         return generated_file_response(
-            rendering.render_edition_pdf(EditionContent(KIND, year).whole(), "Brouillon"),
+            rendering.render_edition_pdf(EditionContent(KIND, year).serialize(), "Brouillon"),
             f"brouillon-{year}.pdf",
         )
 
@@ -220,7 +220,7 @@ class ReportDetailView(RecordInspectView):
     def get_notices(self):
         return [
             Notice(f"{chapter} : {problem.text}" if chapter else problem.text)
-            for chapter, problem in self.content.objections()
+            for chapter, problem in self.content.get_problems()
         ]
 
     def get_action_buttons(self):

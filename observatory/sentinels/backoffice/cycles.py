@@ -64,7 +64,7 @@ class SynthesisForm(forms.Form):
     text = make_patient_free_text_field(
         "Texte publié", 4000, rows=10, help_text="Ajoutez ce que le réseau en fait. Aucune structure nommée."
     )
-    seen = forms.JSONField(widget=forms.HiddenInput)
+    displayed_version = forms.JSONField(widget=forms.HiddenInput)
 
 
 class PublishSynthesisView(TransitionView):
@@ -83,11 +83,14 @@ class PublishSynthesisView(TransitionView):
         return services.get_cycle_figures(self.object)
 
     def get_initial(self):
-        return {"text": self.object.text or rules.draft_synthesis(self.figures), "seen": self.figures}
+        return {
+            "text": self.object.text or rules.draft_synthesis(self.figures),
+            "displayed_version": self.figures,
+        }
 
     def form_invalid(self, form):
         form.data = form.data.copy()
-        form.data["seen"] = form.fields["seen"].prepare_value(self.figures)
+        form.data["displayed_version"] = form.fields["displayed_version"].prepare_value(self.figures)
         return super().form_invalid(form)
 
     def consequences(self):
@@ -133,7 +136,7 @@ class PhoneAnswerView(ActionView):
 
     label, button_label = "Noter une réponse", "Enregistrer ces difficultés"
     permission_required = "change"
-    template_name = "backoffice/observatory/call.html"
+    template_name = "backoffice/observatory/phone_answer.html"
 
     @cached_property
     def answer(self):
@@ -171,7 +174,7 @@ class PhoneAnswerView(ActionView):
         services.record_answer(
             cycle=answer.cycle,
             organisation=answer.organisation,
-            said=self.form.said(),
+            reported=self.form.get_difficulties(),
             user=self.request.user,
         )
 
@@ -228,7 +231,7 @@ class CycleDetailView(RecordInspectView):
             list(answers.order_by("organisation__search_text")),
             services.get_sentinels_by_organisation(),
         )
-        reported = [
+        difficulties = [
             [
                 link(record.get_theme_display(), record.get_backoffice_url()),
                 record.answer.organisation,
@@ -261,7 +264,7 @@ class CycleDetailView(RecordInspectView):
             TableSection(
                 "Difficultés",
                 ["Thème", "Structure", "Gravité", "Précisions"],
-                reported,
+                difficulties,
                 "Aucune n’est signalée.",
             ),
             TableSection(
@@ -294,7 +297,7 @@ def describe_severity(difficulty: Difficulty) -> str:
     label = difficulty.get_severity_display()
     if difficulty.was_severe and difficulty.severity != Difficulty.Severity.SEVERE:
         return f"{label} (d’abord dite grave)"
-    return f"{label} (déjà signalée)" if difficulty.lasting and difficulty.severity else label
+    return f"{label} (déjà signalée)" if difficulty.is_ongoing and difficulty.severity else label
 
 
 class CycleViewSet(RecordViewSet):
@@ -336,7 +339,7 @@ class DifficultyDetailView(RecordInspectView):
 
 def format_difficulty_contacts(difficulty: Difficulty) -> str:
     organisation = difficulty.answer.organisation
-    return format_phone_contacts(organisation.sentinels.serving().select_related("person"), organisation)
+    return format_phone_contacts(organisation.sentinels.in_office().select_related("person"), organisation)
 
 
 class DifficultyViewSet(RecordViewSet):
@@ -369,7 +372,7 @@ class DifficultyViewSet(RecordViewSet):
             [
                 ("Gravité", describe_severity),
                 "text",
-                ("Point", lambda one: one.answer.cycle),
+                ("Point", lambda difficulty: difficulty.answer.cycle),
                 ("Qui appeler", format_difficulty_contacts),
             ],
         )

@@ -32,7 +32,7 @@ class AppointSentinelForm(forms.Form):
     organisation = forms.ModelChoiceField(Organisation.objects.all(), label="Structure")
     person = forms.ModelChoiceField(Person.objects.all(), label="Personne")
     role = forms.ChoiceField(
-        label="Rôle", choices=Sentinel.Role, initial=Sentinel.Role.HOLDER, widget=forms.RadioSelect
+        label="Rôle", choices=Sentinel.Role, initial=Sentinel.Role.CORRESPONDENT, widget=forms.RadioSelect
     )
 
     def __init__(self, *args, **kwargs):
@@ -119,7 +119,7 @@ class SentinelFilters(WagtailFilterSet):
     role = django_filters.ChoiceFilter(label="Rôle", choices=Sentinel.Role)
 
     def only_serving(self, rows, name, value):
-        return rows.serving()
+        return rows.in_office()
 
     def only_handed(self, rows, name, value):
         return rows.exclude(successor_name="")

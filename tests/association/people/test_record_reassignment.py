@@ -19,7 +19,7 @@ from association.people.services.email_verification import EmailVerificationLink
 from association.people.services.emails import add_email, remove_email, set_preferred_email
 from association.privacy.services.erasure import erase_person
 from association.privacy.services.requests import grant_request, request_erasure
-from care.models import Keeper
+from care.models import DirectoryContact
 from cms.backoffice.roles import Role
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
@@ -230,7 +230,7 @@ def test_unconfirmed_person_cannot_be_sentinel_or_directory_contact(stranger):
     with pytest.raises(BusinessRuleError, match="confirmer son identité"):
         appoint_sentinel(organisation=centre, person=namesake, role=Sentinel.Role.values[0])
     with pytest.raises(ValidationError, match="confirmer son identité"):
-        Keeper(organisation=centre, person=namesake).clean()
+        DirectoryContact(organisation=centre, person=namesake).clean()
 
 
 def test_confirming_namesake_shows_email_and_record_and_closes_no_account(client, site, staff):

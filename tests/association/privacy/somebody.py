@@ -54,8 +54,8 @@ PLAIN = {
 NEEDED = (
     "care.Entry.organisation",
     "observatory.Forwarding.alert",
-    "steering.Paper.project",
-    "steering.ReadingRound.founding_text",
+    "steering.Attachment.project",
+    "steering.AcknowledgementRound.founding_text",
 )
 #: Extra values that make a row consistent, keyed by column name or by table and column.
 WANTED = {

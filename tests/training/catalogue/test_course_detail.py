@@ -9,7 +9,7 @@ from django.utils.html import escape
 from association.people.models import Profession
 from cms.backoffice.roles import Role
 from cms.core.dated import today
-from knowledge.guidelines.models.versions import GuidelineStanding, GuidelineVersion
+from knowledge.guidelines.models.versions import GuidelineLifecycle, GuidelineVersion
 from knowledge.guidelines.services import publication
 from tests.cms.backoffice.forms import shown
 from tests.knowledge.making import published
@@ -37,7 +37,7 @@ def test_course_shows_status_of_its_guidelines(site, manager):
     assert "enseigné ici" not in sheet()
     GuidelineVersion.objects.update(review_due=today() - timedelta(days=1))
     assert "enseigné ici, devait être révisé avant le" in sheet()
-    publication.withdraw(standing=GuidelineStanding.objects.get(), reason="Dépassé")
+    publication.withdraw(lifecycle=GuidelineLifecycle.objects.get(), reason="Dépassé")
     assert "enseigné ici, est retiré depuis le" in sheet()
 
 

@@ -20,7 +20,7 @@ from cms.core.dated import today
 from cms.core.french import french_date
 from cms.core.primary_keys import parse_pk
 from cms.site.pages.models import Theme
-from knowledge.guidelines.models.versions import GuidelineStanding
+from knowledge.guidelines.models.versions import GuidelineLifecycle
 from training.catalogue.backoffice.detail_parts import BUTTON_DEFAULTS, DetailPartsMixin
 from training.catalogue.models import Course, TrainingProvider
 from training.catalogue.services import unassign_former_trainers
@@ -76,13 +76,13 @@ class BaseCourseInspectView(RecordInspectView):
 
     def get_notices(self):
         """Warn about the guidelines taught in the course that are withdrawn or overdue for review."""
-        taught = GuidelineStanding.objects.filter(page__in=self.object.guidelines.all())
+        taught = GuidelineLifecycle.objects.filter(page__in=self.object.guidelines.all())
         notices = []
-        for guideline in taught.select_related("page", "current"):
+        for guideline in taught.select_related("page", "current_version"):
             if guideline.withdrawn_on:
                 problem = f"est retiré depuis le {french_date(guideline.withdrawn_on)}"
             elif guideline.is_overdue_on(today()):
-                problem = f"devait être révisé avant le {french_date(guideline.current.review_due)}"
+                problem = f"devait être révisé avant le {french_date(guideline.current_version.review_due)}"
             else:
                 continue
             notices.append(Notice(f"Le référentiel « {guideline} », enseigné ici, {problem}."))

@@ -27,9 +27,9 @@ def guideline(site, title, **fields):
     return published(site, title=title, on=days(-30), review_due=days(1), authors=[author(ago=60)], **fields)
 
 
-def make_overdue(standing):
+def make_overdue(lifecycle):
     """Move the review date into the past without sending signals."""
-    GuidelineVersion.objects.filter(pk=standing.current_id).update(review_due=days(-1))
+    GuidelineVersion.objects.filter(pk=lifecycle.current_version_id).update(review_due=days(-1))
 
 
 def test_guideline_is_dated_by_its_validation(site, client, index):
@@ -44,7 +44,7 @@ def test_withdrawn_guideline_is_labelled_and_ranked_last(site, client, found, no
         current, withdrawn = guideline(site, "Cancer du côlon"), published(site, title="Cancer du côlon")
     assert {row.notice for row in SearchEntry.objects.filter(title="Cancer du côlon")} == {""}
     with now():
-        withdraw(standing=withdrawn, reason="Contredit par une étude.")
+        withdraw(lifecycle=withdrawn, reason="Contredit par une étude.")
     found = [result["entry"] for result in client.get("/recherche/?q=colon").context["results"]]
     assert [row.url for row in found] == [current.page.url, withdrawn.page.url]
     page = client.get("/recherche/?q=colon").text
@@ -72,7 +72,7 @@ def three(site):
     """Return the pages of a current, an overdue and a withdrawn guideline."""
     current, overdue, withdrawn = (guideline(site, title) for title in ("Le neuf", "Le vieux", "Le retiré"))
     make_overdue(overdue)
-    withdraw(standing=withdrawn, reason="Faux")
+    withdraw(lifecycle=withdrawn, reason="Faux")
     return [status.page for status in (current, overdue, withdrawn)]
 
 

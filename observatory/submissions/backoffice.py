@@ -1,0 +1,345 @@
+"""Back-office views for data collections: opening one, following its progress and reviewing submissions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from django import forms
+from django.db.models import Count
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.functional import cached_property
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic import PermissionCheckedMixin
+from wagtail.admin.widgets.button import HeaderButton
+from wagtail.permissions import policy_registry
+
+from association.organisations.backoffice import sections
+from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.fields import DatePickerField
+from cms.backoffice.transitions import ActionView, TransitionView
+from cms.backoffice.views.inspection import Notice, RecordInspectView, TableSection
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.core.french import french_date
+from observatory.indicators.backoffice.actions import year_field
+from observatory.indicators.rules import ExpectedResponse, describe_response_rate
+from observatory.models import Collection, Indicator, Submission
+from observatory.submissions import services
+from observatory.submissions.lines import get_submission_lines
+from observatory.submissions.views import BaseSubmissionFormView
+from observatory.texts import make_patient_free_text_field
+
+if TYPE_CHECKING:
+    from association.organisations.models import Organisation
+    from association.people.models import User
+
+
+State = Submission.State
+
+
+class IndicatorsField(forms.ModelMultipleChoiceField):
+    def label_from_instance(self, indicator):
+        return (
+            f"{indicator} "
+            f"({indicator.get_requested_from_display()[0].lower()}{indicator.get_requested_from_display()[1:]})"
+        )
+
+
+class OpenCollectionForm(forms.Form):
+    title = forms.CharField(label="Nom", max_length=120, initial="Données annuelles")
+    year = year_field("Données de l’année")
+    due_on = DatePickerField("À rendre pour le", initial=lambda: today() + timedelta(days=45))
+    indicators = IndicatorsField(
+        Indicator.objects.filter(in_use=True).exclude(requested_from=""),
+        label="Ce qui est demandé",
+        widget=forms.CheckboxSelectMultiple,
+        help_text="Un indicateur est proposé ici quand sa fiche dit à qui le demander.",
+    )
+
+    def clean_due_on(self):
+        if self.cleaned_data["due_on"] <= today():
+            raise forms.ValidationError("Choisissez un jour à venir.")
+        return self.cleaned_data["due_on"]
+
+
+class OpenCollectionView(ActionView):
+    label = "Ouvrir une collecte"
+    permission_required = "add"
+    form_class = OpenCollectionForm
+    done_message = "la collecte est ouverte."
+
+    def get_initial(self):
+        """Preselect the six quality criteria with `?autoevaluation`, else all other indicators."""
+        offered, criteria = (
+            OpenCollectionForm.base_fields["indicators"].queryset,
+            {"code__startswith": "criteres."},
+        )
+        if "autoevaluation" in self.request.GET:
+            return {"title": "Autoévaluation des six critères", "indicators": offered.filter(**criteria)}
+        return {"indicators": offered.exclude(**criteria)}
+
+    def consequences(self):
+        centres, facilities = (
+            services.get_expected_organisations(kind).count() for kind in Indicator.Respondents
+        )
+        expected = f"Sont attendus, selon ce que vous demandez : {centres} 3C et {facilities} établissements."
+        if "autoevaluation" in self.request.GET:
+            expected = (
+                f"{facilities} établissements examinent chacun un échantillon de dossiers, sur six critères."
+            )
+        return [
+            f"{expected} Cette liste ne changera plus.",
+            "Chacun reçoit son lien aussitôt, puis un rappel 15 jours avant la date, le jour même et une "
+            "semaine après.",
+        ]
+
+    def perform(self, data):
+        return services.open_collection(user=self.request.user, **data)
+
+
+class CloseView(TransitionView):
+    slug, label, icon = "clore", "Clore la collecte", "lock"
+    outcome = [
+        "Plus personne ne peut répondre, ni n’est relancé. Les totaux ne sont plus provisoires.",
+        "Ce qui est rendu peut encore être validé.",
+    ]
+
+    @classmethod
+    def possible(cls, collection):
+        return collection.closed_on is None
+
+    def perform(self, data):
+        services.set_closed(
+            collection=self.object, closed=self.object.closed_on is None, user=self.request.user
+        )
+        return self.object
+
+
+class ReopenView(CloseView):
+    slug, label, icon = "rouvrir", "Rouvrir la collecte", "lock-open"
+    outcome = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
+
+    @classmethod
+    def possible(cls, collection):
+        return collection.closed_on is not None
+
+
+def describe_completeness(submissions: Iterable[Submission]) -> str:
+    return describe_response_rate(
+        [
+            ExpectedResponse(submission.state == State.VALIDATED, submission.is_on_time, submission.weight)
+            for submission in submissions
+        ]
+    )
+
+
+class CollectionDetailView(RecordInspectView):
+    @cached_property
+    def rows(self):
+        return list(
+            self.object.submissions.select_related("organisation").order_by("organisation__search_text")
+        )
+
+    def get_summary(self):
+        submitted_count = sum(submission.submitted_on is not None for submission in self.rows)
+        return (
+            f"{submitted_count} reçus au moins une fois sur {len(self.rows)} attendus. Validés : "
+            f"{describe_completeness(self.rows)}."
+        )
+
+    def get_notices(self):
+        collection = self.object
+        return [
+            Notice(
+                f"Close le {french_date(collection.closed_on)}."
+                if collection.closed_on
+                else f"À rendre pour le {french_date(collection.due_on)}.",
+                "info",
+            )
+        ]
+
+    def get_sections(self):
+        recipients = services.get_submission_recipients(
+            [submission.organisation_id for submission in self.rows]
+        )
+        listings = []
+        for state in (State.SUBMITTED, State.TO_FILL, State.SENT_BACK, State.VALIDATED):
+            rows = [
+                [
+                    link(submission.organisation, submission.get_backoffice_url()),
+                    french_date(submission.submitted_on),
+                ]
+                + [
+                    submission.address
+                    or ", ".join(
+                        recipient.address for recipient in recipients.get(submission.organisation_id, ())
+                    )
+                    or "Aucune adresse"
+                ]
+                + [submission.organisation.phone.replace(" ", "\u00a0")]
+                for submission in self.rows
+                if submission.state == state
+            ]
+            listings += (
+                [
+                    TableSection(
+                        f"{state.label} ({len(rows)})",
+                        ["Structure", "Rendu le", "Écrit à", "Téléphone"],
+                        rows,
+                    )
+                ]
+                if rows
+                else []
+            )
+        return listings
+
+
+class SubmissionReviewForm(forms.Form):
+    requested_corrections = make_patient_free_text_field(
+        "Ce qui est à corriger", 1000, rows=3, required=False, help_text="Envoyé tel quel à la structure."
+    )
+    address = forms.EmailField(
+        label="Envoyer le lien à une autre adresse",
+        max_length=254,
+        required=False,
+        help_text="Les liens déjà envoyés se ferment.",
+    )
+    revision = forms.IntegerField(widget=forms.HiddenInput)
+
+
+class SubmissionMixin:
+    """A view mixin that loads the submission named in the URL as `self.submission`."""
+
+    permission_required = "change"
+
+    @cached_property
+    def submission(self):
+        return get_object_or_404(
+            Submission.objects.select_related("collection", "organisation"), pk=self.kwargs["pk"]
+        )
+
+
+class StaffSubmissionFormView(SubmissionMixin, PermissionCheckedMixin, BaseSubmissionFormView):
+    """The submission form, for staff who take an organisation's figures by telephone.
+
+    Changes are logged under the staff member's name.
+    """
+
+    @cached_property
+    def permission_policy(self):
+        return policy_registry.get_by_type(Collection)
+
+
+class SubmissionReviewView(SubmissionMixin, ActionView):
+    """The review page of a submission: its figures, and the actions that its state allows."""
+
+    label = "Données rendues"
+    form_class = SubmissionReviewForm
+    template_name = "backoffice/observatory/submission.html"
+
+    def get_page_subtitle(self):
+        return f"{self.submission} : {self.submission.get_state_display().lower()}"
+
+    def get_initial(self):
+        return {"revision": self.submission.revision}
+
+    def back_url(self):
+        return self.submission.collection.get_backoffice_url()
+
+    def get_context_data(self, **kwargs):
+        submission, rows = self.submission, []
+        if submission.state not in Submission.OPEN_STATES:
+            rows = [
+                [line.indicator, line.text_with_counts, line.before, line.median_text, line.reason_text]
+                for line in get_submission_lines(submission)
+            ]
+        year = submission.collection.year
+        section = TableSection(
+            "Chiffres",
+            ["Indicateur", str(year), str(year - 1), "Médiane", "Explication"],
+            rows,
+            "Rien n’est rendu pour l’instant.",
+        )
+        return super().get_context_data(**kwargs) | {"submission": submission, "section": section}
+
+    def perform(self, data):
+        action, arguments = (
+            self.request.POST.get("acte"),
+            {"submission": self.submission, "user": self.request.user},
+        )
+        if action == "valider" and not data["requested_corrections"]:
+            services.validate_submission(revision=data["revision"], **arguments)
+            self.done_message = f"les données de « {self.submission.organisation} » sont validées."
+        elif action == "renvoyer" and data["requested_corrections"]:
+            services.request_correction(requested_corrections=data["requested_corrections"], **arguments)
+            self.done_message = f"les données sont renvoyées à « {self.submission.organisation} »."
+        elif action == "adresse" and data["address"]:
+            services.send_link_to_address(address=data["address"], **arguments)
+        else:
+            raise BusinessRuleError(
+                "Pour renvoyer, dites ce qui est à corriger ; pour valider, laissez ce texte "
+                "vide ; pour écrire ailleurs, donnez l’adresse."
+            )
+
+
+class CollectionIndexView(RecordIndexView):
+    @property
+    def header_buttons(self):
+        if not self.user_has_permission("add"):
+            return []
+        url = reverse("collection:add", query={"autoevaluation": "oui"})
+        return [*super().header_buttons, HeaderButton("Ouvrir l’autoévaluation", url=url, icon_name="tasks")]
+
+
+class CollectionViewSet(RecordViewSet):
+    model = Collection
+    icon = "form"
+    menu_label = "Collectes"
+    add_label = OpenCollectionView.label
+    add_view_class, inspect_view_class = OpenCollectionView, CollectionDetailView
+    index_view_class = CollectionIndexView
+    edit_enabled = False
+    form_fields = ()
+    transitions = (CloseView, ReopenView)
+    list_display = [
+        "__str__",
+        Column(
+            "sent", label="Rendus", accessor=lambda collection: f"{collection.sent} sur {collection.expected}"
+        ),
+        AbsoluteDateColumn("due_on", label="Pour le"),
+        AbsoluteDateColumn("closed_on", label="Close le"),
+    ]
+    screens = (
+        ("rendu/<int:pk>/", SubmissionReviewView, "return"),
+        ("remplir/<int:pk>/", StaffSubmissionFormView, "fill"),
+    )
+
+    def get_queryset(self, request):
+        counts = {"expected": Count("submissions"), "sent": Count("submissions__submitted_on")}
+        return Collection.objects.annotate(**counts).order_by("-year", "-pk")
+
+
+@sections.register
+def get_submissions_section(organisation: Organisation, user: User) -> TableSection | None:
+    """List an organisation's submissions on its detail page."""
+    if not user.has_perm("observatory.change_collection"):
+        return None
+    rows = [
+        [
+            link(submission.collection, submission.get_backoffice_url()),
+            submission.get_state_display(),
+            french_date(submission.submitted_on),
+        ]
+        for submission in Submission.objects.filter(organisation=organisation)
+        .select_related("collection")
+        .order_by("-pk")
+    ]
+    return TableSection("Données rendues", ["Collecte", "État", "Rendu le"], rows) if rows else None
+
+
+collection_viewset = CollectionViewSet()

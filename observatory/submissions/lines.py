@@ -1,0 +1,149 @@
+"""The lines of a submission: each indicator with its entered, known and previous values."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import TYPE_CHECKING
+
+from observatory.indicators import rules, value_fields
+from observatory.indicators.figures import Measurement, YearMeasurements
+from observatory.indicators.models import Indicator, IndicatorValue
+from observatory.indicators.rules import Value
+
+if TYPE_CHECKING:
+    from observatory.submissions.models import Submission
+
+
+Status = IndicatorValue.Status
+NO_VALUE_REASONS = [(status.value, status.label) for status in (Status.NOT_CONCERNED, Status.UNAVAILABLE)]
+
+
+@dataclass
+class SubmissionLine:
+    """One indicator of a submission.
+
+    Attributes:
+        cell: The entry of Submission.cells, or None before anything was saved.
+        known: The value that prefills the form. It covers all the tumour boards of the 3C for the whole year.
+        earlier: The organisation's value for the previous year.
+        median: The median of all organisations, if it can be shown anonymously.
+        partial: What was counted when it covers less than `known` requires. It is only shown as a hint.
+    """
+
+    indicator: Indicator
+    year: int
+    cell: dict | None
+    known: Value | None
+    earlier: Value | None
+    median: Decimal | None
+    partial: Measurement | None
+
+    def describe_choice(self, value: Value | None) -> str:
+        return (
+            rules.format_indicator_value(value.number(self.indicator.unit), self.indicator.unit)
+            if value
+            else ""
+        )
+
+    @property
+    def typed(self) -> tuple[Decimal | None, Decimal | None]:
+        """The two numbers of the form: the saved ones, else those of the known value."""
+        if self.cell is None:
+            return value_fields.get_initial_numbers(self.indicator, self.known)
+        return tuple(Decimal(self.cell[name]) if self.cell[name] else None for name in ("first", "second"))
+
+    @property
+    def reason(self) -> str:
+        return self.cell["reason"] if self.cell else ""
+
+    @property
+    def reason_text(self) -> str:
+        """The explanation entered with the figure."""
+        return self.cell["why"] if self.cell else ""
+
+    @property
+    def value(self) -> Value | None:
+        """The entered value. Only read it once the form was submitted, because a draft is not validated."""
+        return None if self.reason else value_fields.clean_indicator_value(self.indicator, *self.typed)
+
+    @property
+    def text(self) -> str:
+        return Status(self.reason).label if self.reason else self.describe_choice(self.value)
+
+    @property
+    def before(self) -> str:
+        """The previous year's value, formatted."""
+        return self.describe_choice(self.earlier)
+
+    def format_counts(self, value: Value | None) -> str:
+        """Format the terms of a ratio ("412 sur 640") or a mean ("sur 640"). Return "" for other values."""
+        first, second = value_fields.get_initial_numbers(self.indicator, value)
+        if second is None:
+            return ""
+        numerator = "" if value_fields.is_mean(self.indicator) else value_fields.format_plain_number(first)
+        return f"{numerator} sur {value_fields.format_plain_number(second)}".strip()
+
+    @property
+    def earlier_typed(self) -> str:
+        """The terms of the previous year's value, formatted."""
+        return self.format_counts(self.earlier)
+
+    @property
+    def text_with_counts(self) -> str:
+        return f"{self.text} ({counts})" if (counts := self.format_counts(self.value)) else self.text
+
+    @property
+    def details(self) -> str:
+        definition = self.indicator.get_definition(self.year)
+        changed = (
+            "La définition a changé cette année. " if self.indicator.has_series_break_in(self.year) else ""
+        )
+        return changed + (definition.details if definition else "")
+
+    @property
+    def hint(self) -> str:
+        if self.partial is None:
+            return ""
+        return (
+            f"Le réseau n’a qu’un chiffre partiel : {self.describe_choice(self.partial.value)} "
+            f"({self.partial.coverage.limit}). Indiquez celui de toute votre structure, pour l’année entière."
+        )
+
+    @property
+    def median_text(self) -> str:
+        return rules.format_indicator_value(self.median, self.indicator.unit)
+
+    def is_large_change(self, value: Value | None) -> bool:
+        """Return whether a value differs enough from the previous year's to need an explanation."""
+        if not (value and self.earlier) or self.indicator.has_series_break_in(self.year):
+            return False
+        return rules.is_large_change(
+            *(compared.number(self.indicator.unit) for compared in (value, self.earlier))
+        )
+
+
+def get_submission_lines(submission: Submission) -> list[SubmissionLine]:
+    year = submission.collection.year
+    readings, previous_readings, lines = YearMeasurements(year), YearMeasurements(year - 1), []
+    for indicator in Indicator.objects.filter(pk__in=submission.indicator_ids).prefetch_related(
+        "definitions"
+    ):
+        values_by_organisation = readings.get_complete_values(indicator)
+        numbers = [
+            number
+            for value in values_by_organisation.values()
+            if (number := value.number(indicator.unit)) is not None
+        ]
+        earlier = previous_readings.get_complete_values(indicator).get(submission.organisation_id)
+        known, median = (
+            values_by_organisation.get(submission.organisation_id),
+            rules.anonymous_median(numbers),
+        )
+        partial = None if known else readings.by_organisation(indicator).get(submission.organisation_id)
+        lines.append(
+            SubmissionLine(
+                indicator, year, submission.cells.get(indicator.code), known, earlier, median, partial
+            )
+        )
+    return lines

@@ -1,0 +1,97 @@
+"""Models for data collections and for the submission (Submission) of each organisation expected to answer."""
+
+from typing import Self
+
+from django.db import models
+from django.urls import reverse
+
+from association.organisations.models import Organisation
+from cms.core.account_field import account_field
+from cms.core.dated import today
+from observatory.indicators.models import year_field
+
+
+class Collection(models.Model):
+    title = models.CharField("nom", max_length=120)
+    year = year_field("données de l’année")
+    opened_on = models.DateField("ouverte le", default=today)
+    due_on = models.DateField("à rendre pour le")
+    closed_on = models.DateField("close le", null=True)
+
+    class Meta:
+        verbose_name = "collecte"
+        verbose_name_plural = "collectes"
+        ordering = ["-year", "-pk"]
+        default_permissions = ("add", "change", "view")
+        constraints = [models.UniqueConstraint(fields=["title", "year"], name="collection_opened_once")]
+
+    def __str__(self):
+        return f"{self.title} {self.year}"
+
+    def get_backoffice_url(self):
+        return reverse("collection:inspect", args=[self.pk])
+
+
+class SubmissionQuerySet(models.QuerySet):
+    def pending(self) -> Self:
+        """Filter to the submissions of open collections that are still to be sent, or sent again."""
+        return self.filter(collection__closed_on=None, state__in=Submission.OPEN_STATES)
+
+
+class Submission(models.Model):
+    """One organisation's submission for a collection. It is created empty when the collection opens."""
+
+    class State(models.TextChoices):
+        TO_FILL = "to_fill", "À remplir"
+        SENT_BACK = "sent_back", "Renvoyé pour correction"
+        SUBMITTED = "submitted", "À valider"
+        VALIDATED = "validated", "Validé"
+
+    OPEN_STATES = (State.TO_FILL, State.SENT_BACK)
+
+    collection = models.ForeignKey(
+        Collection, models.CASCADE, related_name="submissions", verbose_name="collecte"
+    )
+    organisation = models.ForeignKey(Organisation, models.PROTECT, related_name="+", verbose_name="structure")
+    #: The primary keys of the requested indicators.
+    indicator_ids = models.JSONField("demandé", default=list)
+    #: The number of cases that its tumour boards reviewed the year before, or None if unknown.
+    weight = models.PositiveIntegerField("poids", null=True)
+    state = models.CharField("état", max_length=10, choices=State, default=State.TO_FILL)
+    #: The entered values as strings, by indicator code: {code: {"first", "second", "reason", "why"}}.
+    cells = models.JSONField("réponses", default=dict)
+    comment = models.TextField("votre année", max_length=6000, blank=True)
+    #: Incremented on each save, so that two people editing at once do not silently overwrite each other.
+    revision = models.PositiveIntegerField(default=0)
+    submitted_on = models.DateField("rendu le", null=True)
+    requested_corrections = models.TextField("à corriger", max_length=1000, blank=True)
+    decided_by = account_field("relu par")
+    #: An e-mail address chosen by staff, which replaces the usual recipients.
+    address = models.EmailField("autre adresse", blank=True)
+
+    objects = SubmissionQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "données rendues"
+        verbose_name_plural = "données rendues"
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(
+                fields=["collection", "organisation"], name="submission_one_per_collection"
+            )
+        ]
+
+    def __str__(self):
+        return f"{self.organisation}, {self.collection.year}"
+
+    @property
+    def is_open(self) -> bool:
+        return self.state in self.OPEN_STATES and self.collection.closed_on is None
+
+    @property
+    def is_on_time(self) -> bool:
+        """Whether it was first submitted by the due date. Later corrections do not count."""
+        return self.submitted_on is not None and self.submitted_on <= self.collection.due_on
+
+    def get_backoffice_url(self):
+        return reverse("collection:return", args=[self.pk])

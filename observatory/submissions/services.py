@@ -1,0 +1,320 @@
+"""Services for the yearly submissions of coordination centres."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, timedelta
+from typing import TYPE_CHECKING, cast
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from association.membership.representatives.services import (
+    Recipient,
+    get_link_recipients,
+    get_organisation_recipients,
+)
+from association.organisations.models import Organisation
+from care.entries.models.contacts import CENTRE_TYPE_CODE
+from care.models import DirectoryContact
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from cms.links.tokens import RevocableLink
+from cms.mail.services import queue_email
+from cms.reminders import get_due_reminder
+from observatory.indicators.services import record_value
+from observatory.indicators.sources import SOURCES, boards
+from observatory.indicators.sources.year import Year
+from observatory.models import Collection, Indicator, IndicatorValue, ObservatorySettings, Submission
+from observatory.submissions.lines import get_submission_lines
+
+if TYPE_CHECKING:
+    from association.people.models import Person, User
+
+
+# The submission link, and the e-mails to the people who fill in the form.
+
+
+class SubmissionLink(RevocableLink):
+    """The link by which an organisation submits its yearly figures."""
+
+    purpose = "observatory.return"
+    url_name = "submission_form"
+    max_age = timedelta(days=400)  # The link must last until the next year's link has arrived.
+
+    @classmethod
+    def get_queryset(cls) -> QuerySet[Submission]:
+        return Submission.objects.select_related("collection", "organisation")
+
+    def get_allowed_recipients(self) -> Iterator[Person | str]:
+        """Yield the address staff chose, then the contacts and representatives of the site or its parent."""
+        submission = self.target
+        if submission.address:
+            yield submission.address
+        organisations = [submission.organisation, *filter(None, [submission.organisation.parent])]
+        yield from (contact.person for contact in _get_directory_contacts(organisations))
+        for organisation in organisations:
+            yield from get_link_recipients(organisation)
+
+
+def _get_directory_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
+    contacts = DirectoryContact.objects.active().filter(organisation__in=organisations, person__gone_on=None)
+    return contacts.select_related("person")
+
+
+def get_submission_recipients(organisation_ids: list[int]) -> dict[int, list[Recipient]]:
+    """Return the e-mail recipients of each organisation, by primary key.
+
+    They are its directory contacts (the secretaries of its tumour boards), else its usual recipient.
+    """
+    contact_recipients = defaultdict(list)
+    for contact in _get_directory_contacts(organisation_ids).prefetch_related("person__emails"):
+        if address := contact.person.preferred_email:
+            contact_recipients[contact.organisation_id].append(
+                Recipient(address, contact.person.formal_name, contact.person)
+            )
+    return {
+        organisation_id: [recipient]
+        for organisation_id, recipient in get_organisation_recipients(organisation_ids).items()
+    } | contact_recipients
+
+
+def send_submission_emails(submissions: Sequence[Submission], occasion: str, once: str | int = "") -> None:
+    """Queue an e-mail to the recipients of each submission.
+
+    Args:
+        occasion: "opening", "reminder", "sent_back" or "validated".
+        once: Part of the deduplication key. It distinguishes e-mails sent for the same occasion.
+    """
+    usual_recipients = get_submission_recipients([submission.organisation_id for submission in submissions])
+    for submission in submissions:
+        for recipient in (
+            [Recipient(submission.address, "", submission.organisation)]
+            if submission.address
+            else usual_recipients.get(submission.organisation_id, [])
+        ):
+            queue_email(
+                kind="observatory.submission",
+                to=recipient.address,
+                template="observatory/submission",
+                context={
+                    "name": recipient.name,
+                    "submission": submission,
+                    "occasion": occasion,
+                    "path": SubmissionLink(submission, recipient.reader).path,
+                },
+                recipient=recipient.record,
+                key=f"observatory.submission:{submission.pk}:{occasion}:{once}:{recipient.address}",
+            )
+
+
+# Collections: opening, reminders and closing.
+
+#: Each reminder is named by its number of days after the due date.
+REMINDERS = {days: timedelta(days=days) for days in (-15, 0, 7)}
+
+
+def get_expected_organisations(kind: str) -> QuerySet[Organisation]:
+    """Return the open organisations that an Indicator.Respondents value designates today."""
+    organisations = Organisation.objects.open()
+    centres = {"type__code": CENTRE_TYPE_CODE}
+    return (
+        organisations.filter(**centres)
+        if kind == Indicator.Respondents.CENTRES
+        else organisations.authorised().exclude(**centres)
+    )
+
+
+@transaction.atomic
+def open_collection(
+    *, title: str, year: int, due_on: date, indicators: Iterable[Indicator], user: User | None = None
+) -> Collection:
+    """Open a collection, create a submission for each expected organisation and e-mail the links.
+
+    The list of organisations does not change afterwards.
+
+    Raises:
+        BusinessRuleError: The title is already used for that year, or no organisation is concerned.
+    """
+    ObservatorySettings.locked()
+    if Collection.objects.filter(title=title, year=year).exists():
+        raise BusinessRuleError("Une collecte de ce nom existe déjà pour cette année.")
+    collection, previous_year, submissions = (
+        Collection.objects.create(title=title, year=year, due_on=due_on),
+        Year(year - 1),
+        [],
+    )
+    for kind, group_by in (
+        (Indicator.Respondents.CENTRES, "centre"),
+        (Indicator.Respondents.FACILITIES, "board__organisation"),
+    ):
+        if indicator_ids := [record.pk for record in indicators if record.requested_from == kind]:
+            # Only ratios are pairs: a total of cases is a single number.
+            weights = cast(dict[int, int], boards.get_grouped_totals(previous_year, "cases", group_by))
+            submissions += [
+                Submission(
+                    collection=collection,
+                    organisation=record,
+                    indicator_ids=indicator_ids,
+                    weight=weights.get(record.pk),
+                )
+                for record in get_expected_organisations(kind)
+            ]
+    if not submissions:
+        raise BusinessRuleError("Aucun 3C ni établissement autorisé n’est concerné.")
+    send_submission_emails(Submission.objects.bulk_create(submissions), "opening")
+    audit.record(collection, "observatory.open_collection", user=user)
+    return collection
+
+
+def send_reminders(on: date | None = None) -> None:
+    """Remind organisations that have not submitted: 15 days before the due date, on it, and a week after.
+
+    Each reminder is sent once.
+    """
+    on = on or today()
+    for collection in Collection.objects.filter(closed_on=None):
+        reminder = get_due_reminder(
+            REMINDERS, collection.due_on, on, last_written=collection.opened_on, max_delay=timedelta(weeks=1)
+        )
+        if reminder is not None:
+            awaited = collection.submissions.pending().select_related("organisation", "collection")
+            send_submission_emails(list(awaited), "reminder", once=reminder)
+
+
+@transaction.atomic
+def set_closed(*, collection: Collection, closed: bool, user: User | None = None) -> None:
+    """Close a collection, which stops submissions and makes its totals final, or reopen it."""
+    Collection.objects.filter(pk=collection.pk).update(closed_on=today() if closed else None)
+    audit.record(
+        collection, "observatory.close_collection" if closed else "observatory.open_collection", user=user
+    )
+
+
+# Submissions: saving, submitting, requesting a correction and validating.
+
+State = Submission.State
+SUBMISSION_CLOSED_MESSAGE = (
+    "Ces données étaient déjà envoyées, ou la collecte close : ce que vous venez de saisir n’est pas gardé."
+)
+EDIT_CONFLICT_MESSAGE = (
+    "Quelqu’un d’autre a enregistré ce formulaire entre-temps. Vos chiffres sont ci-dessous, pas encore "
+    "enregistrés : validez à nouveau pour remplacer les siens."
+)
+
+
+def _lock_submission(submission: Submission) -> Submission:
+    return (
+        Submission.objects.select_for_update(of=("self",))
+        .select_related("collection", "organisation")
+        .get(pk=submission.pk)
+    )
+
+
+@transaction.atomic
+def save_submission(
+    *,
+    submission: Submission,
+    cells: dict[str, dict[str, str]],
+    comment: str,
+    revision: int,
+    is_submitting: bool,
+) -> None:
+    """Save a submission as a draft or, if `is_submitting` is true, submit it for validation.
+
+    Args:
+        revision: The revision that the user started from.
+
+    Raises:
+        BusinessRuleError: The link was replaced since the submission was loaded, it is already submitted, the
+            collection is closed, or someone else saved different values first.
+    """
+    address, submission = submission.address, _lock_submission(submission)
+    if address != submission.address:
+        raise BusinessRuleError("Ce lien vient d’être remplacé.")
+    if not submission.is_open:
+        raise BusinessRuleError(SUBMISSION_CLOSED_MESSAGE)
+    if revision != submission.revision and (cells, comment) != (submission.cells, submission.comment):
+        raise BusinessRuleError(EDIT_CONFLICT_MESSAGE)
+    submission.cells, submission.comment, submission.revision = cells, comment, submission.revision + 1
+    if is_submitting:
+        submission.state, submission.submitted_on = State.SUBMITTED, submission.submitted_on or today()
+    audit.record(submission, "observatory.submit" if is_submitting else "observatory.save_return")
+    submission.save()
+
+
+@transaction.atomic
+def reopen_submission(*, submission: Submission) -> None:
+    """Let an organisation edit its submission again, unless it is validated or the collection is closed."""
+    waiting = Submission.objects.filter(pk=submission.pk, state=State.SUBMITTED, collection__closed_on=None)
+    if waiting.update(state=State.TO_FILL):
+        audit.record(submission, "observatory.take_back_return")
+
+
+@transaction.atomic
+def validate_submission(*, submission: Submission, revision: int, user: User | None = None) -> None:
+    """Validate a submission, record its figures as indicator values and notify the organisation.
+
+    Raises:
+        BusinessRuleError: It is not awaiting validation, or it changed since the reviewed revision.
+    """
+    submission = _lock_submission(submission)
+    if (submission.state, submission.revision) != (State.SUBMITTED, revision):
+        raise BusinessRuleError("Ces données ont changé, ou sont déjà relues : rouvrez-les.")
+    for line in get_submission_lines(submission):
+        if line.indicator.code in SOURCES and line.value and line.value == line.known:
+            # No value is stored, so that the computed value keeps following the uploaded tumour board data.
+            continue
+        record_value(
+            indicator=line.indicator, year=line.year, organisation=submission.organisation, value=line.value,
+            status=line.reason or IndicatorValue.Status.KNOWN, source=str(submission.collection),
+            comment=line.reason_text, user=user,
+        )  # fmt: skip
+    submission.state, submission.requested_corrections, submission.decided_by = State.VALIDATED, "", user
+    submission.save()
+    audit.record(submission, "observatory.validate", user=user)
+    send_submission_emails([submission], "validated", once=submission.revision)
+
+
+@transaction.atomic
+def request_correction(
+    *, submission: Submission, requested_corrections: str, user: User | None = None
+) -> None:
+    """Ask the organisation to correct its submission.
+
+    Values validated earlier stay in place until the next validation.
+
+    Args:
+        requested_corrections: What to correct. It is sent to the organisation unchanged.
+
+    Raises:
+        BusinessRuleError: The organisation can already edit it, or the collection is closed.
+    """
+    submission = _lock_submission(submission)
+    if submission.state in Submission.OPEN_STATES or submission.collection.closed_on:
+        raise BusinessRuleError("Ces données sont déjà chez leur structure, ou la collecte est close.")
+    submission.state, submission.requested_corrections, submission.decided_by = (
+        State.SENT_BACK,
+        requested_corrections,
+        user,
+    )
+    submission.save()
+    audit.record(submission, "observatory.send_back", user=user)
+    send_submission_emails([submission], "sent_back", once=submission.revision)
+
+
+@transaction.atomic
+def send_link_to_address(*, submission: Submission, address: str, user: User | None = None) -> None:
+    """E-mail the link to this address and use it from now on. A change of address revokes earlier links."""
+    submission = _lock_submission(submission)
+    if submission.address != address:
+        changes = {"address": [submission.address, address]}
+        SubmissionLink.revoke(submission)
+        submission.address = address
+        submission.save()
+        audit.record(submission, "observatory.send_return", user=user, changes=changes)
+    # An address that is chosen again on the same day needs its new link too.
+    replacements = SubmissionLink.get_revocations(submission.pk).count()
+    send_submission_emails([submission], "opening", once=f"{replacements}:{today()}")

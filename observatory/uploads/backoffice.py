@@ -1,0 +1,178 @@
+"""Back-office views for uploads of counts, and the report on submission quality and rejected files."""
+
+from collections import defaultdict
+
+from django.db.models import Count
+from django.urls import reverse
+from django.utils.text import capfirst
+from wagtail.admin.ui.tables import Column
+from wagtail.admin.views.generic import PermissionCheckedMixin, WagtailAdminTemplateMixin
+from wagtail.admin.widgets.button import HeaderButton
+
+from care.models import TumorBoard
+from cms.backoffice import reports
+from cms.backoffice.display import AbsoluteDateColumn
+from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.inspection import CollapsedTableSection, Notice, RecordInspectView, TableSection
+from cms.backoffice.views.listing import RecordIndexView
+from cms.backoffice.viewsets import RecordViewSet
+from cms.core.dated import today
+from cms.core.french import french_date
+from observatory.activity import rules
+from observatory.activity.backoffice import PublishBulletinView
+from observatory.activity.series import RECENT_FORTNIGHTS, get_submitter
+from observatory.activity.services import get_due_fortnight, get_submission_status
+from observatory.models import Extract, RejectedUpload
+from observatory.uploads import quality, services, views
+
+
+class StaffUploadMixin(PermissionCheckedMixin):
+    model = None
+    permission_required = "add"
+    url_names = {
+        "deposit": "extract:deposit",
+        "aliases": "extract:aliases",
+        "counter": "extract:counter",
+        "done": "observatory_activity",
+    }
+
+
+class StaffUploadPageMixin(StaffUploadMixin, WagtailAdminTemplateMixin):
+    header_icon = "upload"
+
+    def get_breadcrumbs_items(self):
+        index = {"url": reverse("extract:index"), "label": "Dépôts de comptes"}
+        return [*self.breadcrumbs_items, index, {"url": "", "label": self.page_title}]
+
+
+class UploadCountsView(StaffUploadPageMixin, views.UploadCountsView):
+    page_title = "Déposer des comptes"
+    template_name = "backoffice/observatory/upload.html"
+
+
+class AliasesView(StaffUploadPageMixin, views.AliasesView):
+    page_title = "Autres noms des RCP"
+    template_name = "backoffice/observatory/aliases.html"
+
+
+class CounterView(StaffUploadMixin, views.CounterView):
+    pass
+
+
+class WithdrawView(TransitionView):
+    slug, label, icon, serious = "annuler", "Annuler ce dépôt", "rotate", True
+    permission_required = "add"
+    service, subject = staticmethod(services.withdraw), "extract"
+    done_message = "le dépôt est annulé."
+    outcome = [
+        "Ses comptes sont retirés, et ceux qu’il remplaçait reviennent.",
+        "Les bulletins déjà publiés ne changent pas.",
+    ]
+
+    @classmethod
+    def possible(cls, extract):
+        return extract.withdrawn_on is None
+
+
+class ExtractDetailView(RecordInspectView):
+    def get_notices(self):
+        reason = services.get_withdrawal_error(self.object)
+        return [Notice(reason, "info")] if reason else []
+
+    def get_action_buttons(self):
+        return [] if services.get_withdrawal_error(self.object) else super().get_action_buttons()
+
+    def get_sections(self):
+        boards = self.object.boards.select_related("organisation", "centre")
+        rows = [[str(board), board.centre or ""] for board in boards]
+        return [*super().get_sections(), CollapsedTableSection(f"{len(rows)} RCP", ["RCP", "3C"], rows)]
+
+
+class ExtractIndexView(RecordIndexView):
+    @property
+    def header_buttons(self):
+        deposit = HeaderButton(
+            UploadCountsView.page_title, url=reverse("extract:deposit"), icon_name="upload"
+        )
+        return [deposit] if self.user_has_permission("add") else []
+
+    def get_list_more_buttons(self, instance):
+        """Keep only the first button, because only the detail page checks whether withdrawal is possible."""
+        return super().get_list_more_buttons(instance)[:1]
+
+
+class ExtractViewSet(RecordViewSet):
+    model = Extract
+    icon = "upload"
+    menu_label = "Dépôts de comptes"
+    add_enabled = edit_enabled = False
+    index_view_class, inspect_view_class = ExtractIndexView, ExtractDetailView
+    form_fields = ()
+    transitions = (WithdrawView,)
+    list_display = [
+        "__str__",
+        Column("board_count", label="RCP"),
+        Column("cases", label="Dossiers"),
+        AbsoluteDateColumn("received_on", label="Déposé le", sort_key="received_on"),
+        Column("received_by", label="Par"),
+        AbsoluteDateColumn("withdrawn_on", label="Annulé le"),
+    ]
+    sections = [("Dépôt", ["meetings", "cases", "received_on", "received_by", "sha256", "withdrawn_on"])]
+    screens = (
+        ("deposer/", UploadCountsView, "deposit"),
+        ("noms/", AliasesView, "aliases"),
+        ("compteur/", CounterView, "counter"),
+        ("publier/", PublishBulletinView, "publish"),
+    )
+
+    def get_queryset(self, request):
+        return (
+            Extract.objects.select_related("received_by")
+            .annotate(board_count=Count("boards"))
+            .order_by("-pk")
+        )
+
+
+class QualityReport(reports.Report):
+    model = Extract
+    page_title = "Qualité des dépôts"
+    header_icon = "tasks"
+    url_name = "observatory_quality"
+    template_name = "backoffice/observatory/quality.html"
+
+    def table(self):
+        boards, due = TumorBoard.objects.validated(), get_due_fortnight()
+        delivered = defaultdict(list)
+        for board, is_delivered in get_submission_status(due, boards).items():
+            delivered[get_submitter(board)].append(is_delivered)
+        rows = [
+            [
+                str(submitter),
+                quality.format_share(sum(delivered[submitter]), len(delivered[submitter])),
+                *statistics.cells(),
+            ]
+            for submitter, statistics in quality.get_submission_quality(boards, due).items()
+        ]
+        return f"{self.page_title} {today():%Y-%m-%d}", ["3C", "RCP à jour", *quality.HEADINGS], rows
+
+    def get_context_data(self, **kwargs):
+        last = get_due_fortnight()
+        period = rules.format_period(rules.first_day(last - RECENT_FORTNIGHTS + 1), rules.last_day(last))
+        refused = [
+            [french_date(rejection.at, "j F Y à H:i"), rejection.sent_by or "", str(rejection)]
+            for rejection in RejectedUpload.objects.select_related("sent_by")[:30]
+        ]
+        sections = [
+            TableSection(capfirst(period), *self.table()[1:], "Aucun dépôt."),
+            TableSection(
+                "Derniers fichiers refusés : rien d’autre n’en est gardé",
+                ["Le", "Par", "Motif"],
+                refused,
+                "Aucun.",
+            ),
+        ]
+        return super().get_context_data(**kwargs) | {"sections": sections}
+
+
+reports.register(QualityReport, "qualite-des-depots", order=263)
+extracts = ExtractViewSet()

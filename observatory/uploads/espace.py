@@ -1,0 +1,99 @@
+"""The Mon espace pages where a board's directory contact uploads counts and checks their completeness."""
+
+from __future__ import annotations
+
+from django.contrib import messages
+from django.db.models import QuerySet
+from django.http import Http404
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import path
+from django.views.generic import TemplateView
+
+from association.people.espace.pages import PersonalAreaMixin
+from cms.core.errors import BusinessRuleError
+from cms.core.primary_keys import parse_pk
+from observatory.activity import rules
+from observatory.activity.services import get_due_fortnight, get_submission_status
+from observatory.models import Extract
+from observatory.uploads import quality, services, views
+
+
+class BoardContactPage(PersonalAreaMixin):
+    """Base for the upload pages of Mon espace. It returns 404 to a user who manages no board."""
+
+    by_directory_contact = True
+    url_names = {
+        "deposit": "espace_deposit",
+        "aliases": "espace_aliases",
+        "counter": "espace_counter",
+        "done": "espace_activity",
+    }
+
+    def dispatch(self, request, *args, **kwargs):
+        if request.user.is_authenticated and not self.directory.allowed().exists():
+            raise Http404
+        return super().dispatch(request, *args, **kwargs)
+
+
+class ActivityView(BoardContactPage, views.UploadViewMixin, TemplateView):
+    title = "Activité de mes RCP"
+    template_name = "observatory/espace/activity.html"
+
+    def extracts(self) -> QuerySet[Extract]:
+        """Return the extracts uploaded in Mon espace whose boards are all managed by the user."""
+        boards = self.directory.allowed()
+        links = Extract.boards.through.objects
+        extracts = Extract.objects.filter(
+            by_directory_contact=True, pk__in=links.filter(tumorboard__in=boards).values("extract")
+        )
+        return extracts.exclude(pk__in=links.exclude(tumorboard__in=boards).values("extract"))
+
+    def get_context_data(self, **kwargs):
+        boards, due = self.directory.allowed(), get_due_fortnight()
+        status = get_submission_status(due, boards)
+        extracts = list(self.extracts()[:6])
+        last = next((item for item in extracts if not item.withdrawn_on), None)
+        return super().get_context_data(**kwargs) | {
+            "due": rules.format_fortnight(due),
+            "expected": len(status),
+            "missing": [board for board, is_delivered in status.items() if not is_delivered],
+            "headings": quality.HEADINGS,
+            "rows": [
+                (board, item.cells())
+                for board, item in quality.get_submission_quality(boards, due, lambda board: board).items()
+            ],
+            "extracts": extracts,
+            "undoable": last if last and not services.get_withdrawal_error(last) else None,
+        }
+
+    def post(self, request):
+        extract = get_object_or_404(self.extracts(), pk=parse_pk(request.POST.get("annuler", "")))
+        try:
+            services.withdraw(extract=extract, user=request.user)
+        except BusinessRuleError as error:
+            messages.warning(request, str(error))
+        else:
+            messages.success(request, "Le dépôt est annulé : les comptes qu’il remplaçait sont revenus.")
+        return redirect(request.path)
+
+
+class UploadCountsView(BoardContactPage, views.UploadCountsView):
+    title = "Déposer des comptes"
+    template_name = "observatory/espace/upload.html"
+
+
+class AliasesView(BoardContactPage, views.AliasesView):
+    title = "Autres noms des RCP"
+    template_name = "observatory/espace/aliases.html"
+
+
+class CounterView(BoardContactPage, views.CounterView):
+    pass
+
+
+urlpatterns = [
+    path("", ActivityView.as_view(), name="espace_activity"),
+    path("deposer/", UploadCountsView.as_view(), name="espace_deposit"),
+    path("noms/", AliasesView.as_view(), name="espace_aliases"),
+    path("compteur/", CounterView.as_view(), name="espace_counter"),
+]

@@ -1,0 +1,174 @@
+"""Uploaded extracts, their meeting counts and the history of fortnight totals.
+
+Apart from board aliases, no field stores text from an uploaded file.
+"""
+
+from typing import Self
+
+from django.db import models
+from django.db.models import Q
+from django.urls import reverse
+
+from care.models import TumorBoard
+from cms.core.account_field import account_field
+from cms.core.dated import today
+from observatory.activity.rules import format_period
+from observatory.uploads.rules.counts import Counts
+from observatory.uploads.rules.rejections import Rule
+
+
+class Extract(models.Model):
+    """An accepted file. It is the complete record of its boards from `first_on` to `last_on` inclusive."""
+
+    received_on = models.DateField("déposé le", default=today)
+    received_by = account_field("déposé par")
+    by_directory_contact = models.BooleanField("déposé dans Mon espace", default=False)
+    first_on = models.DateField("du")
+    last_on = models.DateField("au")
+    boards = models.ManyToManyField(TumorBoard, related_name="+", verbose_name="RCP")
+    sha256 = models.CharField("empreinte du fichier (SHA-256)", max_length=64)
+    #: `layout` is a hash of the headings, and `column_types` the confirmed type of each column. The same types
+    #: are proposed for the next file with the same headings.
+    layout = models.CharField(max_length=64)
+    column_types = models.JSONField(default=list)
+    meetings = models.PositiveIntegerField("séances")
+    cases = models.PositiveIntegerField("dossiers")
+    withdrawn_on = models.DateField("annulé le", null=True)
+
+    class Meta:
+        verbose_name = "dépôt de comptes"
+        verbose_name_plural = "dépôts de comptes"
+        ordering = ["-pk"]
+        default_permissions = ("add", "view")
+
+    def __str__(self):
+        return f"Comptes {format_period(self.first_on, self.last_on)}"
+
+    def get_backoffice_url(self) -> str:
+        return reverse("extract:inspect", args=[self.pk])
+
+
+class CountsQuerySet(models.QuerySet):
+    def current(self) -> Self:
+        """Return the rows that no later extract has replaced."""
+        return self.filter(replaced_by=None)
+
+
+def count_field(name: str) -> models.PositiveIntegerField:
+    return models.PositiveIntegerField(name, null=True)
+
+
+class CountsBase(models.Model):
+    """Abstract base with the fields of `Counts`.
+
+    Counts are never updated: a later extract adds a new row and sets `replaced_by` on the old one.
+    """
+
+    board = models.ForeignKey(
+        TumorBoard, models.PROTECT, related_name="+", db_index=False, verbose_name="RCP"
+    )
+    extract = models.ForeignKey(Extract, models.PROTECT, related_name="+", verbose_name="dépôt")
+    replaced_by = models.ForeignKey(Extract, models.PROTECT, null=True, related_name="+", db_index=False)
+    meetings = count_field("séances tenues")
+    cases = count_field("dossiers")
+    first_presentations = count_field("premières présentations")
+    new_patients = count_field("nouveaux patients")
+    recorded = count_field("dossiers enregistrés sans discussion")
+    discussed = count_field("dossiers discutés")
+    physicians = count_field("présences de médecins")
+    quorums = count_field("séances avec quorum")
+
+    class Meta:
+        abstract = True
+
+    @property
+    def counts(self) -> Counts:
+        return Counts(*(getattr(self, name) for name in Counts._fields))
+
+
+class MeetingCount(CountsBase):
+    """The counts of one meeting, or the total of a few days, dated on the first of them."""
+
+    on = models.DateField("le")
+    rank = models.PositiveSmallIntegerField("rang dans la journée", default=0)
+
+    objects = CountsQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "comptes d’une séance"
+        verbose_name_plural = "comptes des séances"
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(
+                fields=["on", "board", "rank"], condition=Q(replaced_by=None), name="meeting_counted_once"
+            )
+        ]
+
+    def __str__(self):
+        return f"{self.board}, le {self.on:%d/%m/%Y}"
+
+
+class TotalQuerySet(CountsQuerySet):
+    def delivered(self) -> Self:
+        """Return the current totals whose submissions cover every working day of the fortnight."""
+        return self.current().filter(is_complete=True)
+
+
+class FortnightTotal(CountsBase):
+    """A snapshot of a board's fortnight total after an extract. Zeros mean that the board did not meet."""
+
+    fortnight = models.SmallIntegerField("quinzaine", db_index=True)
+    #: A bitmask of the days that extracts have covered (see activity.rules.get_days_mask).
+    days = models.PositiveSmallIntegerField("jours couverts")
+    is_complete = models.BooleanField("entière")
+
+    objects = TotalQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = "total d’une quinzaine"
+        verbose_name_plural = "totaux des quinzaines"
+        default_permissions = ()
+        constraints = [
+            models.UniqueConstraint(
+                fields=["fortnight", "board"], condition=Q(replaced_by=None), name="fortnight_totalled_once"
+            )
+        ]
+
+    def __str__(self):
+        return f"{self.board}, quinzaine {self.fortnight}"
+
+
+class BoardAlias(models.Model):
+    """The name of a board in one user's files. Other users are asked to confirm it once."""
+
+    name = models.CharField("nom dans le fichier", max_length=250)
+    board = models.ForeignKey(TumorBoard, models.CASCADE, related_name="+", verbose_name="RCP")
+    noted_by = account_field("noté par")
+    #: The upload during which the alias was created. Withdrawing that upload deletes the alias.
+    extract = models.ForeignKey(Extract, models.CASCADE, null=True, related_name="aliases")
+
+    class Meta:
+        verbose_name = "autre nom de RCP"
+        verbose_name_plural = "autres noms des RCP"
+        ordering = ["name", "pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return self.name
+
+
+class RejectedUpload(models.Model):
+    """A log entry for a rejected upload. Nothing about the file is stored, not even its name or hash."""
+
+    at = models.DateTimeField("le", auto_now_add=True)
+    sent_by = account_field("envoyé par")
+    rule = models.CharField("motif", max_length=20, choices=Rule)
+
+    class Meta:
+        verbose_name = "fichier refusé"
+        verbose_name_plural = "fichiers refusés"
+        ordering = ["-pk"]
+        default_permissions = ()
+
+    def __str__(self):
+        return self.get_rule_display()

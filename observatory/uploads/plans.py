@@ -1,0 +1,282 @@
+"""The changes that importing a file would make, shown in the preview and applied by `services.record`."""
+
+from __future__ import annotations
+
+import hashlib
+from collections import Counter, defaultdict
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from itertools import pairwise
+from typing import TYPE_CHECKING
+
+from django.db.models import Avg
+from django.utils.functional import cached_property
+
+from care.models import TumorBoard
+from cms.core.errors import BusinessRuleError
+from cms.imports.summaries import format_count_with_noun, format_thousands
+from observatory.activity import rules
+from observatory.models import FortnightTotal, MeetingCount
+from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
+from observatory.uploads.rules.tables import MAX_TABLE_ROWS
+
+if TYPE_CHECKING:
+    from observatory.uploads.drafts import Draft
+
+
+#: The number of row numbers, or of unusual meetings, that a warning lists.
+MAX_LISTED_ROWS = 5
+MAX_UNCONFIRMED_REMOVALS = 3
+NO_ROWS_MESSAGE = "Aucune ligne du fichier n’est retenue."
+#: A board is assumed not to have met for up to this many fortnights before its first row.
+MAX_IDLE_FORTNIGHTS = 2
+#: The first limit counts one board's meetings in a day, under all its names. The second counts the stored
+#: meetings that one file may be compared with.
+MAX_DAILY_MEETINGS, MAX_COMPARED_MEETINGS = 10, 2 * MAX_TABLE_ROWS
+
+
+@dataclass(frozen=True)
+class ImportOptions:
+    """The uploader's answers about a file.
+
+    Attributes:
+        column_types: The type of each column, or "" to ignore it.
+        boards: Maps each board label to a board id. Ignored labels are absent.
+        first_on: The first day that the file covers.
+        last_on: The last day that it covers.
+        idle_board_ids: The ids of the boards that have no row because they did not meet.
+    """
+
+    column_types: list
+    boards: dict
+    first_on: date
+    last_on: date
+    idle_board_ids: frozenset = field(default_factory=frozenset)
+
+
+class ImportPlan:
+    """The difference between an uploaded file and the stored counts.
+
+    Its properties raise BusinessRuleError if the file's dates cover more than MAX_COMPARED_MEETINGS stored
+    meetings.
+    """
+
+    def __init__(self, draft: Draft, choices: ImportOptions) -> None:
+        self.draft, self.choices = draft, choices
+        self.row_warnings = defaultdict(list)
+        #: Maps (board id, day, rank within the day) to Counts.
+        self.meetings = self._read()
+        self.boards = {board for board, _, _ in self.meetings} | choices.idle_board_ids
+        self.fortnights = rules.get_overlapping_fortnights(choices.first_on, choices.last_on)
+
+    def _read(self) -> dict[tuple[int, date, int], Counts]:
+        choices, meetings, ranks = self.choices, {}, Counter()
+        seen = set()
+        for line in self.draft.table.lines:
+            board = choices.boards.get(line.label)
+            if board is None:
+                self.row_warnings["RCP laissée de côté"].append(line.number)
+            elif not choices.first_on <= line.day <= (line.until or line.day) <= choices.last_on:
+                self.row_warnings["hors des dates du dépôt, non compté"].append(line.number)
+            elif (board, line.day, line.values) in seen:
+                self.row_warnings["en double, compté une fois"].append(line.number)
+            elif ranks[board, line.day] >= MAX_DAILY_MEETINGS:
+                self.row_warnings[
+                    f"plus de {MAX_DAILY_MEETINGS} séances d’une RCP en un jour, non compté"
+                ].append(line.number)
+            else:
+                seen.add((board, line.day, line.values))
+                values = dict(zip(choices.column_types, line.values, strict=True))
+                counts, warnings = build_counts(values, is_meeting=line.until is None)
+                for warning in warnings:
+                    self.row_warnings[warning].append(line.number)
+                meetings[board, line.day, ranks[board, line.day]] = counts
+                ranks[board, line.day] += 1
+        return meetings
+
+    @cached_property
+    def departments(self) -> dict[int, str | None]:
+        """The department code of each board, for its public holidays."""
+        boards = TumorBoard.objects.filter(pk__in=self.boards)
+        return dict(boards.values_list("pk", "organisation__department"))
+
+    @cached_property
+    def _stored(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
+        """The stored (pk, counts) by (board id, day, rank), for the file's boards and entire fortnights."""
+        days = rules.first_day(self.fortnights[0]), rules.last_day(self.fortnights[-1])
+        rows = MeetingCount.objects.current().filter(board__in=self.boards, on__range=days)
+        rows = rows.values_list("pk", "board", "on", "rank", *Counts._fields)[: MAX_COMPARED_MEETINGS + 1]
+        if len(rows) > MAX_COMPARED_MEETINGS:
+            raise BusinessRuleError(
+                "Ces dates couvrent trop de séances déjà connues : déposez une année à la fois."
+            )
+        return {(board, day, rank): (pk, Counts(*counts)) for pk, board, day, rank, *counts in rows}
+
+    @cached_property
+    def before(self) -> dict[tuple[int, date, int], tuple[int, Counts]]:
+        """The stored meetings within the file's dates, which the file replaces."""
+        first, last = self.choices.first_on, self.choices.last_on
+        return {key: row for key, row in self._stored.items() if first <= key[1] <= last}
+
+    @cached_property
+    def written(self) -> dict[tuple[int, date, int], Counts]:
+        """The meetings that are new, or whose counts change."""
+        return {key: new for key, new in self.meetings.items() if new != self.before.get(key, (0, None))[1]}
+
+    @cached_property
+    def removed(self) -> set[tuple[int, date, int]]:
+        """The keys of the stored meetings that the file no longer contains."""
+        return self.before.keys() - self.meetings.keys()
+
+    @cached_property
+    def totals_before(self) -> dict[tuple[int, int], tuple[int, int, Counts]]:
+        """The stored (pk, bitmask of covered days, counts) by (board id, fortnight)."""
+        span = self.fortnights[0], self.fortnights[-1]
+        rows = FortnightTotal.objects.current().filter(board__in=self.boards, fortnight__range=span)
+        rows = rows.values_list("pk", "board", "fortnight", "days", *Counts._fields)
+        return {(board, number): (pk, days, Counts(*counts)) for pk, board, number, days, *counts in rows}
+
+    @cached_property
+    def totals(self) -> dict[tuple[int, int], tuple[int, Counts]]:
+        """The (bitmask of covered days, counts) by (board id, fortnight) after the import.
+
+        A board that starts partway through a long file gets no zero totals more than MAX_IDLE_FORTNIGHTS
+        before its first row, unless those fortnights already had a total.
+        """
+        untouched = {key: counts for key, (_, counts) in self._stored.items() if key not in self.before}
+        grouped, first_fortnights = defaultdict(list), {}
+        for (board, day, _), counts in (untouched | self.meetings).items():
+            number = rules.get_fortnight(day)
+            grouped[board, number].append(counts)
+            first_fortnights[board] = min(number, first_fortnights.get(board, number))
+        totals = {}
+        for number in self.fortnights:
+            covered = rules.get_days_mask(number, self.choices.first_on, self.choices.last_on)
+            for board in self.boards:
+                _, days, _ = self.totals_before.get((board, number), (None, 0, None))
+                if days or number >= first_fortnights.get(board, number) - MAX_IDLE_FORTNIGHTS:
+                    totals[board, number] = (days | covered, sum_counts(grouped.get((board, number), ())))
+        return totals
+
+    @cached_property
+    def changed_totals(self) -> set[tuple[int, int]]:
+        return {key for key, new in self.totals.items() if new != self.totals_before.get(key, (0,))[1:]}
+
+    @property
+    def has_changes(self) -> bool:
+        return bool(self.written or self.removed or self.changed_totals)
+
+    @property
+    def needs_removal_confirmation(self) -> bool:
+        """Whether so many meetings would be removed that the uploader must confirm it."""
+        return len(self.removed) > MAX_UNCONFIRMED_REMOVALS
+
+    @property
+    def fingerprint(self) -> str:
+        """A hash that changes whenever the file, the options or the rows to replace change."""
+        choices = self.choices
+        options = (
+            choices.column_types,
+            sorted(choices.boards.items()),
+            choices.first_on,
+            choices.last_on,
+            sorted(choices.idle_board_ids),
+        )
+        replaced = sorted(row[0] for row in (*self.before.values(), *self.totals_before.values()))
+        return hashlib.sha256(repr((self.draft.sha256, options, replaced)).encode()).hexdigest()
+
+    def by_board(self) -> dict[int, list[int | None]]:
+        """Map each board id to [meetings, cases, cases already stored for these dates or None]."""
+        summary = {board: [0, 0, None] for board in self.boards}
+        for (board, _, _), counts in self.meetings.items():
+            summary[board][0] += counts.meetings or 0
+            summary[board][1] += counts.cases or 0
+        for (board, _, _), (_, counts) in self.before.items():
+            summary[board][2] = (summary[board][2] or 0) + (counts.cases or 0)
+        return summary
+
+    def get_unusual_totals(self) -> list[tuple[int, date, int, int]]:
+        """Return (board id, day, cases, average) for meetings far above the previous 13 weeks' average."""
+        previous_quarter = (
+            self.choices.first_on - timedelta(weeks=13),
+            self.choices.first_on - timedelta(days=1),
+        )
+        rows = MeetingCount.objects.current().filter(
+            board__in=self.boards, on__range=previous_quarter, meetings=1
+        )
+        averages = dict(rows.exclude(cases=None).values_list("board").annotate(Avg("cases")))
+        return [
+            (board, day, counts.cases, round(averages[board]))
+            for (board, day, _), counts in self.written.items()
+            if board in averages and counts.meetings == 1 and (counts.cases or 0) > 2 * averages[board] + 10
+        ][:MAX_LISTED_ROWS]
+
+    def sum_measure(self, name: str) -> int:
+        return sum(getattr(counts, name) or 0 for counts in self.meetings.values())
+
+    def describe_choice(self) -> list[str]:
+        """Return French sentences that summarise the file and how it differs from the stored counts."""
+        if not self.has_changes:
+            return [
+                "Rien de nouveau : ces comptes sont déjà enregistrés." if self.meetings else NO_ROWS_MESSAGE
+            ]
+        period = rules.format_period(self.choices.first_on, self.choices.last_on)
+        held = (
+            f" en {format_count_with_noun(self.sum_measure('meetings'), 'séance', 'séances')}"
+            if self.sum_measure("meetings")
+            else ""
+        )
+        sentences = [
+            f"{format_count_with_noun(self.sum_measure('cases'), 'dossier', 'dossiers')}{held}, "
+            f"pour {len(self.boards)} RCP, "
+            f"{period}."
+        ]
+        if self.before:
+            corrected = len(self.written.keys() & self.before.keys())
+            added = len(self.written) - corrected
+            known = sum(counts.cases or 0 for _, counts in self.before.values())
+            sentences.append(
+                f"Il remplace les {format_thousands(known)} dossiers connus pour ces RCP à ces dates : "
+                f"{format_count_with_noun(added, 'ligne nouvelle', 'lignes nouvelles')}, "
+                f"{format_count_with_noun(corrected, 'corrigée', 'corrigées')}, "
+                f"{format_count_with_noun(len(self.removed), 'retirée', 'retirées')}."
+            )
+        partial = sorted(
+            {
+                number
+                for (board, number), (days, _) in self.totals.items()
+                if not rules.covers_all_working_days(number, days, self.departments[board])
+            }
+        )
+        return sentences + [
+            f"La quinzaine {rules.format_fortnight(number)} n’est pas couverte en entier : elle attendra "
+            "un autre dépôt."
+            for number in partial[-2:]
+        ]
+
+    def remarks(self) -> list[str]:
+        """Return French warnings about the rows that were skipped or look wrong."""
+        remarks = [
+            f"Ligne{'s' * (len(lines) > 1)} {', '.join(map(str, lines[:MAX_LISTED_ROWS]))}"
+            f"{f' et {len(lines) - MAX_LISTED_ROWS} autres' if len(lines) > MAX_LISTED_ROWS else ''} : "
+            f"{warning}."
+            for warning, row_numbers in self.row_warnings.items()
+            if (lines := sorted(set(row_numbers)))
+        ]
+        if totals := self.draft.table.totals:
+            remarks.append(
+                f"{format_count_with_noun(totals, 'ligne de total laissée', 'lignes de total laissées')} "
+                "de côté."
+            )
+        if days := [line.until or line.day for line in self.draft.table.lines]:
+            gaps = [(a, b) for a, b in pairwise(sorted(set(days))) if b - a > timedelta(weeks=6)]
+            remarks += [
+                f"Aucune ligne entre le {a:%d/%m/%Y} et le {b:%d/%m/%Y} : une date est-elle fausse ?"
+                for a, b in gaps[:2]
+            ]
+            empty = max((min(days) - self.choices.first_on).days, (self.choices.last_on - max(days)).days)
+            if empty > rules.FORTNIGHT_DAYS:
+                remarks.append(
+                    f"Les dates du dépôt dépassent celles du fichier de {empty} jours, comptés sans séance."
+                )
+        return remarks

@@ -1,0 +1,112 @@
+"""Completeness of each 3C's counts, which is the feedback that circular 2007/357 requires."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass, field
+
+from django.db.models import Count, Min, Model, QuerySet
+
+from care.models import BoardSession, TumorBoard
+from observatory.activity import rules
+from observatory.activity.series import RECENT_FORTNIGHTS, get_submitter
+from observatory.models import FortnightTotal, ObservatorySettings
+
+DETAILS = {"first_presentations": "premières présentations", "physicians": "médecins", "quorums": "quorum"}
+HEADINGS = [
+    "Quinzaines déposées",
+    "Dont à temps",
+    "Séances tenues sur prévues",
+    "Quorum atteint",
+    "Colonnes non remplies",
+]
+
+
+def format_share(part: int, whole: int) -> str:
+    """Format a share as « 92,2 % (107/116) », or as a dash if `whole` is 0."""
+    return (
+        f"{part / whole * 100:.1f}".replace(".", ",").removesuffix(",0") + f" % ({part}/{whole})"
+        if whole
+        else "–"
+    )
+
+
+@dataclass
+class SubmissionQuality:
+    """Completeness statistics of a group of boards over the recent fortnights.
+
+    Attributes:
+        expected: The number of fortnight totals expected.
+        on_time: The number of them submitted by the deadline.
+        planned: The number of meetings scheduled in the directory.
+        held: The number of meetings reported for the fortnights that had some scheduled.
+        totals: The FortnightTotal rows that were submitted.
+    """
+
+    expected: int = 0
+    on_time: int = 0
+    planned: int = 0
+    held: int = 0
+    totals: list = field(default_factory=list)
+
+    def cells(self) -> list[str]:
+        """Return one table cell per item of HEADINGS."""
+        with_meetings = [total for total in self.totals if total.meetings]
+        with_quorum = [total for total in with_meetings if total.quorums is not None]
+        blank = [
+            label
+            for name, label in DETAILS.items()
+            if 2 * sum(getattr(total, name) is None for total in with_meetings) > len(with_meetings)
+        ]
+        return [
+            format_share(len(self.totals), self.expected),
+            format_share(self.on_time, len(self.totals)),
+            format_share(self.held, self.planned),
+            format_share(
+                sum(total.quorums for total in with_quorum), sum(total.meetings for total in with_quorum)
+            ),
+            ", ".join(blank) or "aucune",
+        ]
+
+
+def get_submission_quality(
+    boards: QuerySet[TumorBoard], last: int, group: Callable[[TumorBoard], Model] = get_submitter
+) -> dict[Model, SubmissionQuality]:
+    """Compute the statistics of the recent fortnights up to `last`, keyed by `group(board)`.
+
+    A board counts from the first fortnight that it submitted.
+    """
+    fortnights = range(last - RECENT_FORTNIGHTS + 1, last + 1)
+    seen = FortnightTotal.objects.filter(board__in=boards, is_complete=True)
+    since = dict(seen.values_list("board").annotate(Min("fortnight")))
+    recent = seen.filter(fortnight__in=fortnights)
+    totals = {(seen_total.board_id, seen_total.fortnight): seen_total for seen_total in recent.current()}
+    arrived = {
+        row[:2]: row[2]
+        for row in recent.values_list("board", "fortnight").annotate(Min("extract__received_on"))
+    }
+    days = rules.first_day(fortnights[0]), rules.last_day(last)
+    planned = defaultdict(int)
+    sessions = BoardSession.objects.held().filter(board__in=boards, starts_at__date__range=days)
+    for board, day, count in (
+        sessions.values_list("board", "starts_at__date").annotate(Count("pk")).order_by()
+    ):
+        planned[board, rules.get_fortnight(day)] += count
+    deadline_days, by_group = ObservatorySettings.current().delivery_days, defaultdict(SubmissionQuality)
+    for board in boards.select_related("organisation", "centre"):
+        for number in fortnights:
+            key, end = (board.pk, number), rules.last_day(number)
+            if since.get(board.pk, last + 1) > number or (key not in totals and board.is_paused(end)):
+                continue
+            quality = by_group[group(board)]
+            quality.expected += 1
+            if total := totals.get(key):
+                quality.totals.append(total)
+                quality.on_time += (arrived[key] - end).days <= deadline_days
+                if planned[key] and total.meetings is not None:
+                    quality.planned, quality.held = (
+                        quality.planned + planned[key],
+                        quality.held + total.meetings,
+                    )
+    return dict(sorted(by_group.items(), key=lambda pair: str(pair[0])))

@@ -1,0 +1,93 @@
+"""Conversion of a row's values into meeting counts, and summing of counts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from observatory.uploads.rules.headings import HELD, QUORUM, Measure
+
+#: A meeting above these numbers is unusual, and the uploader is asked to check it.
+MANY_CASES, MANY_PHYSICIANS = 150, 60
+#: A quorum needs at least three specialties (Code de la santé publique, D. 6124-131).
+MIN_QUORUM_PHYSICIANS = 3
+
+
+class Counts(NamedTuple):
+    """The counts of one or several meetings. None means unknown, which differs from 0.
+
+    Attributes:
+        meetings: The number of meetings held. For a single meeting, 1 if it was held and 0 if not.
+        physicians: Attendances, summed over the meetings.
+        quorums: The number of meetings that reached their quorum.
+    """
+
+    meetings: int | None = None
+    cases: int | None = None
+    first_presentations: int | None = None
+    new_patients: int | None = None
+    recorded: int | None = None
+    discussed: int | None = None
+    physicians: int | None = None
+    quorums: int | None = None
+
+
+ZERO_COUNTS = Counts(*[0] * len(Counts._fields))
+
+
+def build_counts(values: Mapping[str, float | None], is_meeting: bool) -> tuple[Counts, list[str]]:
+    """Return the counts of a row, and French warnings about doubtful values.
+
+    A breakdown that contradicts the number of cases is treated as unknown.
+
+    Args:
+        values: The row's values, keyed by column type.
+        is_meeting: Whether the row is a single meeting rather than the total of a period.
+    """
+    warnings = []
+    cases, recorded, discussed = (
+        values.get(item) for item in (Measure.CASES, Measure.RECORDED, Measure.DISCUSSED)
+    )
+    if recorded is not None and discussed is not None:
+        if cases is None:
+            cases = recorded + discussed
+        elif recorded + discussed != cases:
+            warnings.append(
+                "enregistrés et discutés ne font pas le nombre de dossiers : ce détail est laissé"
+            )
+            recorded = discussed = None
+    meetings = values.get(Measure.MEETINGS, values.get(HELD))
+    if meetings is None and is_meeting and cases is not None:
+        meetings = int(cases > 0)
+    if meetings == 0:
+        return ZERO_COUNTS, ["séance non tenue : ses dossiers ne sont pas comptés"] if cases else []
+    parts = [values.get(Measure.FIRST), values.get(Measure.NEW), recorded, discussed]
+    if cases is not None and any((part or 0) > cases for part in parts):
+        warnings.append("un détail dépasse le nombre de dossiers : il est laissé")
+        parts = [None if (part or 0) > cases else part for part in parts]
+    physicians, mean = values.get(Measure.PHYSICIANS), values.get(Measure.MEAN_PHYSICIANS)
+    if physicians is None and mean is not None and meetings:
+        physicians = mean * meetings
+    quorums = values.get(QUORUM) if meetings == 1 else None
+    numbers = (meetings, cases, *parts, physicians, quorums)
+    counts = Counts(*(None if item is None else round(item) for item in numbers))
+    return counts, warnings + (_get_meeting_warnings(counts) if is_meeting else [])
+
+
+def _get_meeting_warnings(counts: Counts) -> list[str]:
+    checks = {
+        "nombre de dossiers inconnu : cette RCP manquera à la quinzaine": counts.cases is None,
+        f"plus de {MANY_CASES} dossiers en une séance": (counts.cases or 0) > MANY_CASES,
+        f"plus de {MANY_PHYSICIANS} médecins en une séance": (counts.physicians or 0) > MANY_PHYSICIANS,
+        f"quorum atteint avec moins de {MIN_QUORUM_PHYSICIANS} médecins": counts.quorums
+        and counts.physicians is not None
+        and counts.physicians < MIN_QUORUM_PHYSICIANS,
+    }
+    return [warning for warning, applies in checks.items() if applies]
+
+
+def sum_counts(meetings: Iterable[Counts]) -> Counts:
+    """Sum counts field by field. A field is None if it is None in any of them. An empty input gives zeros."""
+    return Counts(
+        *(None if None in values else sum(values) for values in zip(ZERO_COUNTS, *meetings, strict=True))
+    )

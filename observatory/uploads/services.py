@@ -1,0 +1,170 @@
+"""Services that validate, import and withdraw a file of counts."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from datetime import date
+from typing import TYPE_CHECKING
+
+from django.db import transaction
+
+from association.records.names import normalize_for_search
+from cms.core import audit
+from cms.core.dated import today
+from cms.core.errors import BusinessRuleError
+from observatory.activity import rules
+from observatory.activity.services import raise_alerts
+from observatory.models import (
+    BoardAlias,
+    Extract,
+    FortnightTotal,
+    MeetingCount,
+    ObservatorySettings,
+    RejectedUpload,
+)
+from observatory.uploads import patient_data_filter
+from observatory.uploads.drafts import Draft
+from observatory.uploads.plans import ImportOptions, ImportPlan
+from observatory.uploads.rules.rejections import FileRejectedError
+
+if TYPE_CHECKING:
+    from association.people.models import User
+    from observatory.uploads.directory import BoardDirectory
+
+
+BATCH = 900
+STALE_PREVIEW_MESSAGE = "Un autre dépôt vient de changer ces comptes : relisez ce qui va se passer."
+
+
+def validate_upload(*, file_name: str, content: bytes, directory: BoardDirectory) -> Draft:
+    """Run a file through the patient-data filter and return it as a draft, without storing it.
+
+    Raises:
+        BusinessRuleError: The file is rejected. Only the user, the time and the reason are logged.
+    """
+    try:
+        table = patient_data_filter.parse_counts_file(file_name, content, directory.vocabulary(), today())
+    except FileRejectedError as rejected:
+        rule, message = rejected.rule, str(rejected)
+    else:
+        return Draft(table, hashlib.sha256(content).hexdigest())
+    RejectedUpload.objects.create(sent_by=directory.user, rule=rule)
+    raise BusinessRuleError(message)
+
+
+@transaction.atomic
+def record(
+    *,
+    draft: Draft,
+    choices: ImportOptions,
+    displayed_version: str | None = None,
+    user: User | None = None,
+    by_directory_contact: bool = False,
+    on: date | None = None,
+) -> Extract:
+    """Import a draft, replacing the stored counts of its boards for its dates.
+
+    Args:
+        displayed_version: The fingerprint of the plan that the user previewed. None skips that check.
+        by_directory_contact: Whether a directory contact uploaded the file in Mon espace.
+
+    Raises:
+        BusinessRuleError: The file changes nothing, or the plan has changed since the preview.
+    """
+    on, settings = on or today(), ObservatorySettings.locked()
+    plan = ImportPlan(draft, choices)
+    if not plan.has_changes:
+        raise BusinessRuleError(plan.describe_choice()[0])
+    if displayed_version not in (None, plan.fingerprint):
+        raise BusinessRuleError(STALE_PREVIEW_MESSAGE)
+    extract = Extract.objects.create(
+        received_on=on, received_by=user, by_directory_contact=by_directory_contact,
+        first_on=choices.first_on, last_on=choices.last_on,
+        sha256=draft.sha256, layout=draft.layout, column_types=choices.column_types,
+        meetings=plan.sum_measure("meetings"), cases=plan.sum_measure("cases"),
+    )  # fmt: skip
+    extract.boards.add(*plan.boards)
+    replaced_keys = (plan.written.keys() | plan.removed) & plan.before.keys()
+    _mark_replaced(MeetingCount, [plan.before[key][0] for key in replaced_keys], extract)
+    MeetingCount.objects.bulk_create(
+        MeetingCount(extract_id=extract.pk, board_id=board, on=day, rank=rank, **counts._asdict())
+        for (board, day, rank), counts in plan.written.items()
+    )
+    # Provisional totals are saved even when unchanged, because they show how fast late entries arrive.
+    settled = rules.get_last_ended_fortnight(on, settings.settling_days + 1)
+    totals = {key: new for key, new in plan.totals.items() if key in plan.changed_totals or key[1] > settled}
+    _mark_replaced(
+        FortnightTotal, [plan.totals_before[key][0] for key in totals if key in plan.totals_before], extract
+    )
+    FortnightTotal.objects.bulk_create(
+        FortnightTotal(
+            extract_id=extract.pk, board_id=board, fortnight=number, days=days,
+            is_complete=rules.covers_all_working_days(number, days, plan.departments[board]),
+            **counts._asdict(),
+        )
+        for (board, number), (days, counts) in totals.items()
+    )  # fmt: skip
+    audit.record(extract, "observatory.deposit", user=user)
+    return extract
+
+
+def _mark_replaced(model: type[MeetingCount | FortnightTotal], keys: list[int], extract: Extract) -> None:
+    for start in range(0, len(keys), BATCH):
+        model.objects.filter(pk__in=keys[start : start + BATCH]).update(replaced_by=extract)
+
+
+def get_withdrawal_error(extract: Extract) -> str:
+    """Return the French reason why an extract cannot be withdrawn, or "" if it can."""
+    if extract.withdrawn_on:
+        return "Ce dépôt est déjà annulé."
+    span = rules.get_overlapping_fortnights(extract.first_on, extract.last_on)
+    later = Extract.objects.filter(
+        pk__gt=extract.pk,
+        withdrawn_on=None,
+        boards__in=extract.boards.all(),
+        first_on__lte=rules.last_day(span[-1]),
+        last_on__gte=rules.first_day(span[0]),
+    ).first()
+    if later:
+        return (
+            f"Un dépôt plus récent porte sur les mêmes RCP (« {later} ») : annulez-le "
+            "d’abord, ou déposez un fichier corrigé."
+        )
+    return ""
+
+
+@transaction.atomic
+def withdraw(*, extract: Extract, user: User | None = None) -> None:
+    """Withdraw an extract: delete its counts and aliases, and restore the counts that it replaced.
+
+    Raises:
+        BusinessRuleError: It is already withdrawn, or a later extract covers the same boards and fortnights.
+    """
+    ObservatorySettings.locked()
+    extract.refresh_from_db()
+    if reason := get_withdrawal_error(extract):
+        raise BusinessRuleError(reason)
+    for model in (MeetingCount, FortnightTotal):
+        model.objects.filter(extract=extract).delete()
+        model.objects.filter(replaced_by=extract).update(replaced_by=None)
+    extract.aliases.all().delete()
+    extract.withdrawn_on = today()
+    extract.save(update_fields=["withdrawn_on"])
+    audit.record(extract, "observatory.withdraw", user=user)
+    raise_alerts()
+
+
+def save_aliases(*, boards: Mapping[str, int], user: User, extract: Extract | None = None) -> None:
+    """Save a user's board aliases, given as {name: board id}, replacing those with the same names."""
+    new = {
+        normalize_for_search(name): BoardAlias(
+            name=name[:250], board_id=board, noted_by=user, extract=extract
+        )
+        for name, board in boards.items()
+    }
+    user_aliases = BoardAlias.objects.filter(noted_by=user)
+    user_aliases.filter(
+        pk__in=[alias.pk for alias in user_aliases if normalize_for_search(alias.name) in new]
+    ).delete()
+    BoardAlias.objects.bulk_create(new.values())

@@ -1,0 +1,208 @@
+"""Back-office views for the editorial calendar and for news monitoring (« Veille »)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from django import forms
+from django.urls import reverse
+from wagtail.admin.admin_url_finder import AdminURLFinder
+from wagtail.admin.panels import FieldPanel, ObjectList
+from wagtail.admin.ui.tables import Column, StatusTagColumn
+from wagtail.admin.widgets import AdminPageChooser
+
+from cms.backoffice.display import AbsoluteDateColumn, link
+from cms.backoffice.link_permissions import get_current_user
+from cms.backoffice.transitions import TransitionView
+from cms.backoffice.views.inspection import RecordInspectView
+from cms.backoffice.viewsets import RecordViewSet
+from newsletter.letters.models import IssuePage
+from steering.backoffice.kinds import KindCreateView, KindForm
+from steering.editorial_calendar import services
+from steering.models import PublicationSchedule, WatchItem
+
+if TYPE_CHECKING:
+    from wagtail.models import Page
+
+
+Kind = PublicationSchedule.Kind
+
+
+def format_page_edit_link(page: Page | None) -> str | None:
+    """Return a page's title, linked to its editor if the current user may edit it."""
+    url = page and AdminURLFinder(get_current_user()).get_edit_url(page)
+    return link(page.draft_title, url) if url else page and page.draft_title
+
+
+class PublicationScheduleForm(KindForm):
+    KINDS_SHOWING_FIELD = {
+        "page": [Kind.PAGE],
+        "newsletter": [Kind.NEWSLETTER],
+        "indicator": [Kind.FIGURE],
+        "frequency": [Kind.PAGE, Kind.FIGURE],
+    }
+    KINDS_REQUIRING_FIELD = KINDS_SHOWING_FIELD | {"owner": Kind}
+
+
+class PublicationScheduleViewSet(RecordViewSet):
+    model = PublicationSchedule
+    icon = "date"
+    add_label = "Ajouter un rendez-vous"
+    add_view_class = KindCreateView
+    delete_enabled = True
+    search_fields = ("page__title", "newsletter__name", "indicator__label")
+    edit_handler = ObjectList(
+        [
+            FieldPanel("page", widget=AdminPageChooser(show_edit_link=False)),
+            FieldPanel("newsletter", widget=forms.Select),
+            FieldPanel("indicator", widget=forms.Select),
+            FieldPanel("frequency"),
+            FieldPanel(
+                "owner", help_text="Un e-mail le jour dit, puis chaque semaine tant que rien n’a paru."
+            ),
+        ],
+        base_form_class=PublicationScheduleForm,
+    )
+    list_display = [
+        "__str__",
+        Column("frequency_label", label="Rythme", classname="bo-wide"),
+        Column("owner", label="Qui", classname="bo-wide"),
+        AbsoluteDateColumn("due_on", label="Prochaine fois"),
+        StatusTagColumn(
+            "status_display", label="État", primary=lambda schedule: schedule.status_display == "À publier"
+        ),
+    ]
+    export = [
+        ("Quoi", str),
+        ("Rythme", "frequency_label"),
+        ("Dernière fois", "last_on"),
+        ("Prochaine fois", "due_on"),
+    ]
+    sections = [
+        (
+            "Rendez-vous",
+            [
+                ("Page", lambda schedule: format_page_edit_link(schedule.page)),
+                "newsletter",
+                "indicator",
+                ("Rythme", "frequency_label"),
+                "owner",
+                ("État", "status_display"),
+                ("Dernière fois", "last_on"),
+                ("Prochaines fois", lambda schedule: schedule.get_next_due_dates(4)),
+            ],
+        )
+    ]
+
+    def get_queryset(self, request):
+        return PublicationSchedule.objects.with_last()
+
+
+class ReuseForm(forms.Form):
+    issue = forms.ModelChoiceField(
+        IssuePage.objects.filter(first_published_at=None),
+        label="Dans",
+        required=False,
+        empty_label="Une actualité",
+    )
+
+
+class ReuseView(TransitionView):
+    """The action that copies a monitored item into a draft news page or newsletter issue.
+
+    The buttons on the detail page post without a confirmation step, because only a draft is changed.
+    """
+
+    label = "Reprendre dans un brouillon"
+    form_class = ReuseForm
+    done_message = "c’est dans le brouillon."
+    news = None
+
+    def perform(self, data):
+        if data["issue"]:
+            services.add_to_newsletter_issue(item=self.object, issue=data["issue"], user=self.request.user)
+            self.done_message = f"c’est dans le brouillon de « {data['issue'].draft_title} »."
+        else:
+            self.news = services.create_news_draft(item=self.object, user=self.request.user)
+        return self.object
+
+    def get_detail_url(self, record):
+        return (
+            reverse("wagtailadmin_pages:edit", args=[self.news.pk])
+            if self.news
+            else super().get_detail_url(record)
+        )
+
+
+@dataclass
+class ReuseSection:
+    """The section of the detail page with the reuse buttons.
+
+    Attributes:
+        news: Whether to offer creating a news page.
+        drafts: The newsletter issues that the item can be added to.
+    """
+
+    news: bool
+    drafts: list
+    template_name = "backoffice/steering/reuse.html"
+
+
+class WatchItemDetailView(RecordInspectView):
+    def get_sections(self):
+        item, user = self.object, self.request.user
+        reuse = ReuseSection(
+            not item.news_id and bool(services.get_writable_news_index(user)),
+            [] if item.issue_id else services.get_editable_draft_issues(user),
+        )
+        return [*super().get_sections(), *([reuse] if reuse.news or reuse.drafts else [])]
+
+
+def describe_reuse(item: WatchItem) -> str:
+    return ", ".join(name for name, key in (("actualité", item.news_id), ("lettre", item.issue_id)) if key)
+
+
+class WatchViewSet(RecordViewSet):
+    model = WatchItem
+    icon = "view"
+    menu_label = "Veille"
+    add_label = "Ajouter à la veille"
+    inspect_view_class = WatchItemDetailView
+    delete_enabled = True
+    select_related = ("theme",)
+    list_filter = ("theme",)
+    search_fields = ("title", "source", "summary")
+    panels = ["title", "source", "url", FieldPanel("theme", widget=forms.Select), "published_on", "summary"]
+    screens = (("reprendre/<int:pk>/", ReuseView, "reuse"),)
+    list_display = [
+        "title",
+        Column("source", label="Source", sort_key="source"),
+        Column("theme", label="Thème", classname="bo-wide"),
+        AbsoluteDateColumn("published_on", label="Paru le", sort_key="published_on"),
+        Column("reused", label="Repris dans", accessor=describe_reuse, classname="bo-wide"),
+    ]
+    export = [
+        ("Titre", "title"),
+        ("Source", "source"),
+        ("Lien", "url"),
+        ("Thème", "theme"),
+        ("Paru le", "published_on"),
+    ]
+    sections = [
+        (
+            "Note de veille",
+            [
+                "source",
+                "url",
+                "theme",
+                "published_on",
+                "summary",
+                ("Actualité", lambda item: format_page_edit_link(item.news)),
+                ("Lettre", lambda item: format_page_edit_link(item.issue)),
+            ],
+        )
+    ]
+
+
+schedules, watch = PublicationScheduleViewSet(), WatchViewSet()

@@ -1,5 +1,0 @@
-"""Read acknowledgements of procedures and founding texts by the people they apply to.
-
-A ReadingRound asks an audience to read one version of a text. Each person gets a Reading and a personal link
-with which to confirm. The entry points are in services.py.
-"""

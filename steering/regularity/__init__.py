@@ -1,4 +1,0 @@
-"""The editorial calendar (Routine), news monitoring (WatchItem) and yearly publication counts.
-
-services.py reminds owners of what is due, and turns a monitored item into a news page or a newsletter entry.
-"""

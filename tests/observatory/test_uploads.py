@@ -1,0 +1,275 @@
+"""Tests of importing meeting counts from a file: preview, remembered choices, replacement and rollback."""
+
+from datetime import date
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from cms.core.errors import BusinessRuleError
+from observatory.models import BoardAlias, Extract, FortnightTotal, MeetingCount
+from observatory.uploads import services
+from observatory.uploads.rules.counts import Counts, build_counts, sum_counts
+from tests.care import making as care
+from tests.cms.backoffice.forms import shown
+from tests.observatory import making
+from tests.observatory.drill import send
+from tests.observatory.files import as_csv
+from tests.queries import count_page_queries
+from tests.racing import run_race, without_locks
+
+HEAD = ["Date", "nom_rcp", "Nombre de dossiers", "nb_medecins"]
+TWO = [["12/01/2027", "RCP digestive", 18, 7], ["21/01/2027", "RCP digestive", 0, ""]]
+
+
+def confirm(client, preview, **answers):
+    """Submit the form of a preview response with its current values, overridden by `answers`."""
+    form, plan = preview.context["form"], preview.context["plan"]
+    data = {field.name: field.value() for field in form if field.value() is not None}
+    data |= {"draft": preview.context["packed"], "displayed_version": plan.fingerprint if plan else ""}
+    return client.post(preview.request["PATH_INFO"], data | answers)
+
+
+def deposit(client, *rows, head=HEAD, name="extract:deposit"):
+    response = confirm(client, send(client, as_csv([head, *rows]), name))
+    assert response.status_code == 302, shown(response)
+
+
+def known():
+    """Return (day of the month, cases) for each current meeting count."""
+    return list(MeetingCount.objects.current().order_by("on").values_list("on__day", "cases"))
+
+
+@pytest.fixture
+def board(site):
+    return making.board(centre=care.centre())
+
+
+def test_file_is_previewed_then_recorded_as_counts(manager, board):
+    preview = send(manager, as_csv([HEAD, *TWO, ["", "Total général", 18]]))
+    assert "18 dossiers en 1 séance, pour 1 RCP, du 11 au 24 janvier 2027." in shown(preview)
+    assert "1 ligne de total laissée de côté" in shown(preview)
+    assert not Extract.objects.exists()
+    confirm(manager, preview)
+    assert known() == [(12, 18), (21, 0)]
+    total = FortnightTotal.objects.delivered().get()
+    assert (total.meetings, total.cases, total.physicians, total.first_presentations) == (1, 18, 7, None)
+    assert len(Extract.objects.get().sha256) == 64
+
+
+def test_duplicate_file_or_double_submit_adds_nothing(manager, board):
+    preview = send(manager, as_csv([HEAD, *TWO]))
+    confirm(manager, preview)
+    assert "Rien de nouveau" in shown(confirm(manager, preview))
+    assert "Rien de nouveau" in shown(send(manager, as_csv([HEAD, *TWO])))
+    assert Extract.objects.count() == 1
+
+
+def test_new_extract_replaces_its_days_and_boards_and_can_be_rolled_back(manager, board):
+    other = making.board("RCP sein")
+    deposit(manager, *TWO, ["13/01/2027", "RCP sein", 9, 4], ["27/01/2027", "RCP digestive", 5, 4])
+    preview = send(
+        manager, as_csv([HEAD, ["12/01/2027", "RCP digestive", 20, 7], ["19/01/2027", "RCP digestive", 6, 7]])
+    )
+    confirm(manager, confirm(manager, preview, last_on="2027-01-24"))
+    assert known() == [(12, 20), (13, 9), (19, 6), (27, 5)]
+    totals = FortnightTotal.objects.filter(board=board, fortnight=making.NOW).order_by("pk")
+    assert [total.cases for total in totals] == [18, 26]
+    last, first = Extract.objects.all()
+    with pytest.raises(BusinessRuleError, match="plus récent"):
+        services.withdraw(extract=first)
+    manager.post(reverse("extract:annuler", args=[last.pk]))
+    assert known() == [(12, 18), (13, 9), (21, 0), (27, 5)]
+    assert FortnightTotal.objects.delivered().get(board=other).cases == 9
+
+
+def test_two_monthly_files_complete_a_fortnight_without_overwriting(manager, board):
+    deposit(manager, ["26/01/2027", "RCP digestive", 10, 5])
+    assert not FortnightTotal.objects.delivered().exists()
+    deposit(manager, ["28/01/2027", "RCP digestive", 4, 5], ["02/02/2027", "RCP digestive", 7, 5])
+    assert FortnightTotal.objects.delivered().get().cases == 21
+
+
+def test_meetings_of_fortnight_spanning_two_years_count_in_their_own_year(manager, board):
+    deposit(manager, ["30/12/2026", "RCP digestive", 10, 5], ["04/01/2027", "RCP digestive", 4, 5])
+    assert FortnightTotal.objects.delivered().get().cases == 14
+    assert MeetingCount.objects.get(on__year=2026).cases == 10
+
+
+def test_ambiguous_board_name_is_confirmed_once(manager, board):
+    twin = making.board()
+    preview = send(manager, as_csv([HEAD, *TWO]))
+    assert "De quelle RCP s’agit-il" in shown(preview)
+    assert "Choisissez sa RCP" in shown(confirm(manager, preview))
+    second_preview = confirm(manager, preview, board_0=twin.pk)
+    assert not BoardAlias.objects.exists()
+    confirm(manager, second_preview)
+    deposit(manager, ["02/02/2027", "rcp DIGESTIVE", 4, 5])
+    assert {count.board for count in MeetingCount.objects.all()} == {twin}
+    for extract in Extract.objects.all():
+        services.withdraw(extract=extract)
+    assert not BoardAlias.objects.exists()
+
+
+def test_unknown_board_name_is_rejected_until_added_as_alias(manager, board):
+    file = as_csv([HEAD, ["12/01/2027", "RCP IUCTO", 18, 7]])
+    assert "Autres noms des RCP" in send(manager, file).context["refusal"]
+    manager.post(reverse("extract:aliases"), {"name": "RCP IUCTO", "board": board.pk})
+    assert confirm(manager, send(manager, file)).status_code == 302
+    manager.post(reverse("extract:aliases"), {"oublier": BoardAlias.objects.get().pk})
+    assert send(manager, file).context["refusal"]
+
+
+def test_columns_are_confirmed_once(manager, board):
+    head = [*HEAD[:3], "Nouveaux patients"]
+    preview = send(manager, as_csv([head, *TWO]))
+    assert "comptent la même chose" in shown(confirm(manager, preview, column_1="cases"))
+    confirm(manager, confirm(manager, preview, column_1="first_presentations"))
+    deposit(manager, ["02/02/2027", "RCP digestive", 9, 5], head=head)
+    assert MeetingCount.objects.get(on__day=2).counts == Counts(1, 9, first_presentations=5)
+
+
+@pytest.mark.parametrize(("idle_board_ids", "delivered"), [("on", [0]), ("", [])])
+def test_board_absent_from_file_is_either_idle_or_unreported(manager, board, idle_board_ids, delivered):
+    monthly = making.board("RCP sarcomes", board.centre)
+    making.deliver({making.NOW - 1: {monthly: 6}})
+    preview = send(manager, as_csv([HEAD, *TWO]))
+    assert "Aucune séance, ou aucune donnée" in shown(preview)
+    if (response := confirm(manager, preview, idle_board_ids=idle_board_ids)).status_code == 200:
+        confirm(manager, response)
+    assert [
+        total.cases for total in FortnightTotal.objects.filter(board=monthly, fortnight=making.NOW)
+    ] == delivered
+
+
+def test_board_is_not_counted_years_before_its_first_row(site):
+    old, new = making.board(), making.board()
+    making.deliver({making.NOW - 26: {old: 20}, making.NOW: {old: 20, new: 9}})
+    assert not FortnightTotal.objects.filter(board=new, fortnight=making.NOW - 26).exists()
+
+
+def test_unknown_is_not_zero_and_contradictions_are_reported():
+    assert sum_counts([Counts(1, 5, 2), Counts(1, 4)])[:3] == (2, 9, None)
+    assert build_counts({"recorded": 3, "discussed": 4}, True)[0].cases == 7
+    assert build_counts({"meetings": 2, "cases": 9, "mean_physicians": 6.5}, False)[0].physicians == 13
+    for values, warning in [
+        ({"cases": 5, "first_presentations": 6}, "dépasse"),
+        ({"cases": 5, "recorded": 3, "discussed": 4}, "ne font pas"),
+        ({"cases": 5, "held": 0}, "non tenue"),
+        ({"cases": 5, "quorum": 1, "physicians": 2}, "quorum"),
+        ({"cases": 151}, "plus de 150"),
+        ({"cases": None, "held": 1}, "inconnu"),
+    ]:
+        assert warning in build_counts(values, True)[1][0]
+
+
+def test_secretary_can_upload_only_for_own_boards(client, manager, board):
+    other_board = making.board("RCP sein")
+    manager_draft = send(manager, as_csv([HEAD, *TWO])).context["packed"]
+    making.deliver({making.NOW: {other_board: 30}}, by_directory_contact=True)
+    client = Client()
+    client.force_login(care.secretary(board.centre))
+    preview = send(
+        client, as_csv([HEAD, *TWO, ["13/01/2027", other_board.reference, 2, 4]]), "espace_deposit"
+    )
+    assert confirm(client, preview, board_1=other_board.pk).context["form"].errors
+    client.post(reverse("espace_deposit"), {"draft": manager_draft})
+    assert client.post(reverse("espace_activity"), {"annuler": Extract.objects.get().pk}).status_code == 404
+    confirm(client, preview, board_1="aucune")
+    assert known() == [(12, 18), (14, 30), (21, 0)]
+    assert "RCP sein" not in client.get(reverse("espace_counter")).content.decode()
+    page = shown(client.get(reverse("espace_activity")))
+    assert "du 8 au 21 février 2027 manquent pour 1 RCP" in page
+    assert "33,3 % (1/3)" in page.replace("\u00a0", " ")
+    assert "premières présentations, quorum" in page
+    assert "Ils manquent pour 1 RCP" in shown(client.get("/espace/"))
+    client.post(reverse("espace_activity"), {"annuler": Extract.objects.first().pk})
+    assert known() == [(14, 30)]
+
+
+def test_filled_template_passes_patient_data_filter(manager, board):
+    head, line = (
+        manager.get(reverse("extract:deposit"), {"modele": ""}).content.decode("utf-8-sig").splitlines()
+    )
+    file = "modele.csv", f"{head}\n12/01/2027{line};oui;18;7;5;3;15;6;oui".encode()
+    confirm(manager, send(manager, file))
+    assert MeetingCount.objects.get().counts == (1, 18, 7, 5, 3, 15, 6, 1)
+
+
+def test_list_and_report_query_counts_are_constant(manager):
+    def asked():
+        names = ("extract:index", "observatory_activity", "observatory_quality", "wagtailadmin_home")
+        return [count_page_queries(manager, reverse(name)) for name in names]
+
+    def fill(count):
+        for _ in range(count):
+            board = making.board(centre=care.centre())
+            making.deliver({making.NOW - 26: {board: 20}, making.NOW + 1: {board: 20}})
+
+    fill(2)
+    baseline = asked()
+    fill(10)
+    assert asked() == baseline
+
+
+@pytest.mark.postgresql
+@pytest.mark.django_db(transaction=True)
+def test_concurrent_uploads_are_serialized():
+    board, day = making.board(organisation=care.facility(department_id=None)), date(2026, 1, 15)
+    making.deposit([(board, day, 1)], day, day)
+
+    def race(*counts):
+        actions = [lambda cases=cases: making.deposit([(board, day, cases)], day, day) for cases in counts]
+        return run_race(*actions, before=[(services, "_mark_replaced")])
+
+    assert race(5, 6) == ["done", "done"]
+    with without_locks():
+        assert race(7, 8) != ["done", "done"]
+
+
+def test_manual_entry_of_meetings_flags_likely_typo(manager, board):
+    deposit(manager, *TWO)
+    data = {"typed": "", "board_0": board.pk, "day_0": "2027-02-02", "board_1": board.pk}
+    assert "Il manque" in shown(manager.post(reverse("extract:deposit"), data))
+    preview = manager.post(reverse("extract:deposit"), data | {"cases_0": 170})
+    assert "170 dossiers le 2 février, contre 18 d’ordinaire" in shown(preview)
+    confirm(manager, manager.post(reverse("extract:deposit"), data | {"cases_0": 17, "first_0": 6}))
+    assert MeetingCount.objects.get(on__day=2).counts == Counts(1, 17, 6)
+
+
+def test_mistyped_year_removes_nothing_without_confirmation(manager, board):
+    making.deliver({number: {board: 20} for number in range(making.NOW - 9, making.NOW)})
+    preview = send(manager, as_csv([HEAD, ["12/01/2026", *TWO[0][1:]], TWO[1]]))
+    assert "une date est-elle fausse" in shown(preview)
+    assert "9 séances connues seraient retirées" in shown(confirm(manager, preview))
+    confirm(manager, preview, removing="on")
+    assert known() == [(12, 18), (21, 0)]
+
+
+def test_monthly_file_covers_no_day_of_next_month(manager, board):
+    preview = send(manager, as_csv([HEAD, ["02/09/2026", *TWO[0][1:]], ["30/09/2026", *TWO[0][1:]]]))
+    assert "du 1er au 30 septembre 2026" in shown(preview)
+
+
+def test_single_board_file_does_not_mark_other_boards_idle(manager, board):
+    others = [making.board(title, board.centre) for title in ("RCP sein", "RCP thorax")]
+    making.deliver({making.NOW - 1: dict.fromkeys(others, 6)})
+    deposit(manager, *TWO)
+    assert FortnightTotal.objects.get(fortnight=making.NOW).board == board
+
+
+def test_meetings_per_board_and_day_are_limited(manager, board, monkeypatch):
+    monkeypatch.setattr("observatory.uploads.plans.MAX_DAILY_MEETINGS", 1)
+    preview = send(manager, as_csv([HEAD, *TWO, ["12/01/2027", "RCP digestive", 9, 4]]))
+    assert "séances d’une RCP en un jour, non compté" in shown(preview)
+    confirm(manager, preview)
+    assert known() == [(12, 18), (21, 0)]
+
+
+def test_file_comparison_size_is_bounded(manager, board, monkeypatch):
+    deposit(manager, *TWO)
+    preview = send(manager, as_csv([HEAD, ["13/01/2027", "RCP digestive", 9, 4]]))
+    monkeypatch.setattr("observatory.uploads.plans.MAX_COMPARED_MEETINGS", 1)
+    for response in (confirm(manager, preview), send(manager, as_csv([HEAD, *TWO]))):
+        assert "déposez une année à la fois" in shown(response)
+    assert known() == [(12, 18), (21, 0)]

@@ -1,0 +1,74 @@
+"""Tests of the acknowledgement of a procedure by the people it applies to."""
+
+import pytest
+
+from association.people.models import Person
+from steering.acknowledgements.services import AcknowledgementLink
+from steering.models import Acknowledgement, AcknowledgementRound
+from steering.tasks import remind
+from tests import factories
+from tests.cms.backoffice.forms import shown
+from tests.knowledge import making as knowing
+from tests.steering import making
+from tests.steering.test_agreements import later
+
+
+@pytest.fixture
+def asked(director, site):
+    """A procedure without location or source, sent twice to Anne and Luc but not to their guest."""
+    procedure = knowing.published(site, family="procedure", title="Alerte", localisation=None, sources=[])
+    group = factories.working_group()
+    for name, role in (("anne", "lead"), ("luc", "member"), ("invite", "guest")):
+        factories.group_role(group, factories.person(email=f"{name}@chu.invalid"), role)
+    form_data = {
+        "text": f"v{procedure.current_version_id}",
+        "audience": "groupe",
+        "group": group.pk,
+        "due_on": making.day(5),
+    }
+    for _ in range(2):
+        director.post("/admin/acknowledgementround/new/", form_data)
+    return AcknowledgementRound.objects.get()
+
+
+def get_reading_link(name):
+    return AcknowledgementLink(Acknowledgement.objects.get(person__emails__address__startswith=name)).path
+
+
+def test_opening_link_does_not_confirm_and_only_unconfirmed_are_reminded(asked, client):
+    client.get(get_reading_link("luc"))
+    client.post(get_reading_link("anne"))
+    for days in (0, 5, 6, 12, 19):
+        with later(days):
+            remind()
+    assert [(address[:3], subject.split(" :")[0]) for address, subject in making.reminders()] == [
+        ("ann", "À lire"), ("luc", "À lire"), ("luc", "Rappel"), ("luc", "Rappel"),
+    ]  # fmt: skip
+
+
+def test_only_newcomer_is_asked_and_staff_record_oral_confirmation(asked, director):
+    detail_url = asked.get_backoffice_url()
+    assert "nouveaux venus" not in director.get(detail_url).context["acts"][0]["label"]
+    factories.group_role(asked.group, factories.person(email="zoe@chu.invalid"))
+    director.post(f"/admin/acknowledgementround/nouveaux/{asked.pk}/")
+    assert [address for address, _ in making.reminders()[2:]] == ["zoe@chu.invalid"]
+    director.post(
+        f"/admin/acknowledgementround/noter/{asked.pk}/",
+        {"acknowledgements": [Acknowledgement.objects.first().pk], "on": making.day(-1)},
+    )
+    assert "lu par 1 sur 3" in shown(director.get(detail_url))
+
+
+def test_confirmation_is_refused_for_replaced_version_or_after_leaving(asked, client):
+    knowing.next_version(knowing.get_guideline_status(asked.version.page))
+    assert "n’attend plus" in client.post(get_reading_link("anne"), follow=True).text
+    with later(6):
+        remind()
+    assert (len(making.reminders()), Acknowledgement.objects.exclude(read_on=None).count()) == (2, 0)
+    Person.objects.update(gone_on=factories.today(), gone_because=Person.Gone.values[0])
+    assert client.get(get_reading_link("luc")).status_code == client.get("/lecture/abime/").status_code == 410
+
+
+def test_link_expires_when_recipient_leaves_the_group(asked, client):
+    asked.group.roles.filter(role="member").update(end_on=factories.today())
+    assert [client.get(get_reading_link(name)).status_code for name in ("anne", "luc")] == [200, 410]

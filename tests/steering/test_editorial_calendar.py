@@ -1,0 +1,88 @@
+"""Tests of recurring publications, monitoring notes, yearly counts and publication dates."""
+
+from datetime import date
+
+from django.utils import timezone
+
+from cms.backoffice.roles import Role
+from cms.site.pages.models import NewsPage, StandardPage
+from newsletter.letters.models import IssuePage
+from observatory.indicators.services import install_default_indicators
+from observatory.models import Indicator
+from steering.models import PublicationSchedule, WatchItem
+from steering.tasks import remind
+from tests.cms.backoffice.forms import shown
+from tests.newsletter.conftest import add_news
+from tests.observatory import making as observing
+from tests.public_site import publish
+from tests.steering import making
+from tests.steering.test_agreements import later
+
+
+def test_owner_is_reminded_weekly_until_publication(site, claire, letter):
+    install_default_indicators()
+    PublicationSchedule.objects.create(kind="page", page=site.news, frequency="fortnightly", owner=claire)
+    PublicationSchedule.objects.create(kind="lettre", newsletter=letter, owner=claire)
+    PublicationSchedule.objects.create(
+        kind="chiffre",
+        indicator=Indicator.objects.get(code="equipe.effectif"),
+        frequency="monthly",
+        owner=claire,
+    )
+    for days in (13, 14, 15, 21):
+        with later(days):
+            remind()
+    assert making.reminders() == [(claire.email, f"À publier : {site.news}")] * 2
+    with later(32):
+        assert len(PublicationSchedule.objects.due()) == 3
+        add_news(site, "Du neuf")
+        publish(site.letters, IssuePage(title="Janvier", slug="janvier", letter=letter))
+        observing.value("equipe.effectif", 2025, 20)
+        assert PublicationSchedule.objects.due() == []
+
+
+def watched(number=1):
+    return WatchItem.objects.create(
+        title=f"Décret <{number}>", source="JO", url=f"https://exemple.invalid/{number}"
+    )
+
+
+def test_monitoring_note_becomes_news_draft_once(director):
+    item = watched()
+    for _ in range(2):
+        director.post(f"/admin/watchitem/reprendre/{item.pk}/")
+    news = NewsPage.objects.get(title=item.title)
+    assert not news.live
+    assert '<a href="https://exemple.invalid/1">Décret &lt;1&gt;</a>' in news.body[0].value.source
+
+
+def test_notes_are_added_to_one_draft_section_by_permitted_user(director, site, letter, staff):
+    issue = site.letters.add_child(instance=IssuePage(title="Mars", slug="mars", letter=letter, live=False))
+    for item in (first := watched(1), first, watched(2)):
+        director.post(f"/admin/watchitem/reprendre/{item.pk}/", {"issue": issue.pk})
+    (section,) = IssuePage.objects.get().get_latest_revision_as_object().body
+    assert (section.value["title"], section.value["text"].source.count("<p>")) == ("Veille", 2)
+    director.force_login(staff(Role.NEWSLETTER_MANAGER))
+    assert "En faire une actualité" not in director.get(f"/admin/watchitem/inspect/{first.pk}/").text
+    assert "votre rôle n’y écrit pas" in director.post(f"/admin/watchitem/reprendre/{first.pk}/").text
+
+
+def test_publications_are_counted_by_year(director, site):
+    for index, year in enumerate((2024, 2024, 2025)):
+        publish(site.news, NewsPage(title="Un fait", slug=f"fait-{index}", published_on=date(year, 12, 31)))
+    site.news.add_child(instance=NewsPage(title="Brouillon", live=False, published_on=date(2025, 1, 5)))
+    table = director.get("/admin/reports/ce-qui-a-paru/").context["section"]
+    assert dict(zip(table.headings, table.rows[0], strict=True)) == {
+        "Quoi": "Actualités",
+        "2025": 1,
+        "2024": 2,
+    }
+
+
+def test_page_shows_publication_and_update_dates(site, client):
+    page = publish(site.home, StandardPage(title="Missions", slug="missions"))
+    assert "mis à jour le" not in shown(client.get(page.url))
+    with later(3):
+        StandardPage.objects.get(pk=page.pk).save_revision().publish()
+        days = [f'datetime="{timezone.localdate()}"', f'datetime="{making.day(-3)}"']
+    assert all(expected_date in client.get(page.url).text for expected_date in days)
