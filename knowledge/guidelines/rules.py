@@ -301,5 +301,5 @@ def is_valid_review_date(validated_on: date, review_due: date) -> bool:
 
 
 def is_overdue(review_due: date, on: date) -> bool:
-    """Return whether a guideline or a drug sheet is overdue, which it is from the day after its review date."""
+    """Return whether a guideline or a drug sheet is overdue, as it is from the day after its review date."""
     return on > review_due

@@ -188,6 +188,7 @@ MAX_ATTACHED_PDF_BYTES = 5 * 1024 * 1024
 class MemberReportLink(PersonalLink):
     """The link to a member's summary in a published report, valid while its recipient represents it."""
 
+    target: EditionDelivery
     purpose = "observatory.own_page"
     url_name = "member_summary"
 
@@ -199,7 +200,8 @@ class MemberReportLink(PersonalLink):
         return deliveries.select_related("edition", "organisation").defer("edition__content")
 
     def get_allowed_recipients(self) -> Iterable[Person | str]:
-        return get_link_recipients(self.target.organisation)
+        # A delivery to a member always has an organisation.
+        return get_link_recipients(cast(Organisation, self.target.organisation))
 
 
 def _get_link_recipient(delivery: EditionDelivery) -> Person | str:

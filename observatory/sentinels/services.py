@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 class SentinelLink(PersonalLink):
     """A sentinel's personal link to whichever cycle accepts answers, valid while they are in office."""
 
+    target: Sentinel
     purpose = "observatory.sentinel"
     url_name = "sentinel_answer"
     max_age = timedelta(days=60)
@@ -111,7 +112,7 @@ def send_survey_emails(cycle: Cycle, on: date) -> None:
     reminding = on >= cycle.opened_on + rules.REMINDER
     for answer in cycle.answers.filter(answered_at=None):
         # If both sentinels share an e-mail address, only the correspondent is e-mailed.
-        sentinel_by_email: dict[str, Sentinel] = {}
+        sentinel_by_email: dict[str | None, Sentinel] = {}
         for sentinel in sentinels.get(answer.organisation_id, ()):
             sentinel_by_email.setdefault(sentinel.person.preferred_email, sentinel)
         recipients = [sentinel for address, sentinel in sentinel_by_email.items() if address]

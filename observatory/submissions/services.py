@@ -40,6 +40,7 @@ if TYPE_CHECKING:
 class SubmissionLink(RevocableLink):
     """The link by which an organisation submits its yearly figures."""
 
+    target: Submission
     purpose = "observatory.return"
     url_name = "submission_form"
     max_age = timedelta(days=400)  # The link must last until the next year's link has arrived.

@@ -27,7 +27,7 @@ class Extract(models.Model):
     last_on = models.DateField("au")
     boards = models.ManyToManyField(TumorBoard, related_name="+", verbose_name="RCP")
     sha256 = models.CharField("empreinte du fichier (SHA-256)", max_length=64)
-    #: `layout` is a hash of the headings, and `column_types` the confirmed type of each column. The same types
+    #: `layout` is a hash of the headings and `column_types` the confirmed type of each column. The same types
     #: are proposed for the next file with the same headings.
     layout = models.CharField(max_length=64)
     column_types = models.JSONField(default=list)

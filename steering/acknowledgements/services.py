@@ -35,6 +35,7 @@ REMINDERS = {"late0": timedelta(0), "late1": timedelta(weeks=1)}
 class AcknowledgementLink(PersonalLink):
     """The link with which someone confirms having read a text, valid while they are in its audience."""
 
+    target: Acknowledgement
     purpose = "steering.reading"
     url_name = "reading"
     max_age = timedelta(days=365)

@@ -20,6 +20,7 @@ def renew_contact_link(address: str) -> ContactLink:
 class DirectoryContactLink(PersonalLink):
     """The link by which an e-mail address confirms and corrects all the services it is the contact of."""
 
+    target: ContactLink
     purpose = "care.keeper"
     url_name = "care_contact_services"
     max_age = CONTACT_LINK_MAX_AGE

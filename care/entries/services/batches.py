@@ -37,6 +37,7 @@ VALIDATION_LINK_MAX_AGE = timedelta(days=90)
 class ValidationLink(RevocableLink):
     """The link by which the health authority answers a batch."""
 
+    target: ValidationBatch
     purpose = "care.validation"
     url_name = "care_validation"
 

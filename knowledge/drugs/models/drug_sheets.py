@@ -189,10 +189,10 @@ class DrugSheetPage(ThemedPage):
             return
         super().publish(revision, user=user, changed=changed, log_action=log_action, **kwargs)
 
-    def get_publication_errors(self):
+    def unfinished(self):
         """Return what prevents publishing the sheet, such as a missing phone number or validation."""
         errors = get_publication_errors({name: getattr(self, name) for name in PUBLICATION_CHECK_FIELDS})
-        return [*super().get_publication_errors(), *errors.values()]
+        return [*super().unfinished(), *errors.values()]
 
     def has_published_duplicate(self) -> bool:
         """Return whether another sheet is live for the same drug and audience."""

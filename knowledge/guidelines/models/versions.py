@@ -14,6 +14,8 @@ from cms.site.pages.fields import optional_foreign_key
 from knowledge.guidelines.rules import PublicStatus, State, get_public_status, is_overdue
 
 if TYPE_CHECKING:
+    from wagtail.models import Revision
+
     from knowledge.guidelines.models.guidelines import GuidelinePage
 
 
@@ -72,7 +74,9 @@ class GuidelineLifecycle(models.Model):
     )
     state = models.CharField("état", max_length=20, choices=State, default=State.DRAFTING)
     state_since = models.DateField("depuis le")
-    current_version = optional_foreign_key(GuidelineVersion, "version publiée")
+    current_version: models.ForeignKey[GuidelineVersion | None, GuidelineVersion | None] = (
+        optional_foreign_key(GuidelineVersion, "version publiée")
+    )
     #: The only revision with which the page may be live.
     public_revision = optional_foreign_key("wagtailcore.Revision")
 
@@ -83,7 +87,9 @@ class GuidelineLifecycle(models.Model):
     validated_on = models.DateField("validé le", null=True, blank=True)
     validating_body = models.CharField("validé par", max_length=200, blank=True)
     review_due = models.DateField("à réviser avant le", null=True, blank=True)
-    validated_revision = optional_foreign_key("wagtailcore.Revision")
+    validated_revision: models.ForeignKey[Revision | None, Revision | None] = optional_foreign_key(
+        "wagtailcore.Revision"
+    )
 
     withdrawn_on = models.DateField("retiré le", null=True, blank=True)
     withdrawal_reason = models.CharField("motif du retrait", max_length=300, blank=True)

@@ -36,6 +36,7 @@ STAGE_BY_STATE: dict[str, Stage] = {
 class ReviewLink(RevocableLink):
     """A reviewer's link, which still shows the draft after they answer, until the review stage closes."""
 
+    target: GuidelineReview
     purpose = "knowledge.review"
     url_name = "guideline_review"
 
