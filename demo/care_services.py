@@ -15,7 +15,7 @@ from care.models import (
     HelpPage,
     RegionalNeed,
 )
-from care.sharing.services import compare_prints, record_print
+from care.sharing.services import check_printed_leaflets, record_print
 from cms.core.dated import today
 from cms.site.pages.models import HomePage
 from demo.care_facilities import TOWNS
@@ -123,7 +123,7 @@ def make(staff):
     )
     changes.propose(entry=moved, values={"phone": "04 65 71 99 99"}, checked=True, user=staff)
     changes.propose(entry=services[-1], values={"hours": "Le jeudi seulement"}, checked=False)
-    compare_prints()
+    check_printed_leaflets()
 
 
 def _town_services(firsts):

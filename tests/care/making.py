@@ -170,7 +170,7 @@ def batch_of_312():
     """
     organisation, rare_rhythm = facility(), "5e dimanche, 8 h"
     secretary(organisation)
-    DirectorySettings.objects.create(strict=True)
+    DirectorySettings.objects.create(requires_authority_approval=True)
     board_values = values(organisation=organisation, schedule=rare_rhythm)
     del board_values["title"], board_values["sites"], board_values["organisation"], board_values["code"]
     boards = [

@@ -57,7 +57,7 @@ def test_standard_mode_publishes_practical_changes_before_validation(site, clien
 
 
 def test_strict_mode_holds_phone_change_for_validation():
-    DirectorySettings.objects.create(strict=True)
+    DirectorySettings.objects.create(requires_authority_approval=True)
     board = making.board()
     changes.propose(entry=board, values={"phone": "05 36 49 00 01", "notes": "Rappeler"}, checked=True)
     assert (fresh(board).phone, fresh(board).notes) == ("", "Rappeler")

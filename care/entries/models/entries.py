@@ -239,4 +239,4 @@ class DirectorySettings(BaseGenericSetting):
     @classmethod
     def is_strict(cls) -> bool:
         """Return whether changes to practical fields must also wait for the authority."""
-        return cls.objects.filter(strict=True).exists()
+        return cls.objects.filter(requires_authority_approval=True).exists()
