@@ -88,7 +88,9 @@ class Acknowledgement(models.Model):
     round = models.ForeignKey(
         AcknowledgementRound, models.CASCADE, related_name="acknowledgements", verbose_name="demande"
     )
-    person = optional_foreign_key(Person, "personne", models.CASCADE)
+    person: "models.ForeignKey[Person | None, Person | None]" = optional_foreign_key(
+        Person, "personne", models.CASCADE
+    )
     account = optional_foreign_key(settings.AUTH_USER_MODEL, "compte", models.CASCADE)
     read_on = models.DateField("lu le", null=True)
     noted_by = account_field("noté par")
