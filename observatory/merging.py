@@ -85,7 +85,7 @@ registry.register_relations(
     "organisations.Organisation",
     Relation("observatory.Sentinel", "organisation", merge_sentinels, **SENTINEL_LABELS),
     Relation(
-        "observatory.Return",
+        "observatory.Submission",
         "organisation",
         merge_submissions,
         singular="formulaire de données",
@@ -98,7 +98,7 @@ registry.register_relations(
         singular="valeur d’indicateur",
         plural="valeurs d’indicateurs",
     ),
-    Relation("observatory.Sending", "organisation"),
+    Relation("observatory.EditionDelivery", "organisation"),
     Relation(
         "observatory.Answer",
         "organisation",

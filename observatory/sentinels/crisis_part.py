@@ -26,7 +26,7 @@ class SentinelsPart(crisis_kit.CrisisPart):
     def describe_announcement(self, crisis, announcement):
         if not self.should_open_cycle(crisis):
             return []
-        asked = Sentinel.objects.serving().values("organisation").distinct().count()
+        asked = Sentinel.objects.in_office().values("organisation").distinct().count()
         return [
             f"Les sentinelles de {format_count(asked, 'structure')} "
             "sont interrogées aussitôt, puis tous les 15 "
@@ -40,7 +40,7 @@ class SentinelsPart(crisis_kit.CrisisPart):
                 services.open_cycle(user=user)
 
     def describe_end(self, crisis):
-        if not Sentinel.objects.serving().exists():
+        if not Sentinel.objects.in_office().exists():
             return []
         cadence = ObservatorySettings.current().get_cadence_display().lower()
         return [f"Les sentinelles reprennent leur rythme habituel : {cadence}."]

@@ -2,33 +2,36 @@
 
 from datetime import timedelta
 
-from care.models import KeeperLink
+from django.db.models import QuerySet
+
+from care.models import ContactLink
 from cms.core.dated import today
 from cms.links.tokens import PersonalLink
 
 CONTACT_LINK_MAX_AGE = timedelta(days=90)
 
 
-def renew_contact_link(address: str) -> KeeperLink:
-    """Return the KeeperLink of an e-mail address, and keep it for 90 days from now."""
-    link, _ = KeeperLink.objects.update_or_create(address=address.lower(), defaults={"sent_on": today()})
+def renew_contact_link(address: str) -> ContactLink:
+    """Return the ContactLink of an e-mail address, and keep it for 90 days from now."""
+    link, _ = ContactLink.objects.update_or_create(address=address.lower(), defaults={"sent_on": today()})
     return link
 
 
 class DirectoryContactLink(PersonalLink):
     """The link by which an e-mail address confirms and corrects all the services it is the contact of."""
 
+    target: ContactLink
     purpose = "care.keeper"
-    url_name = "care_keep"
+    url_name = "care_contact_services"
     max_age = CONTACT_LINK_MAX_AGE
 
     @classmethod
-    def get_queryset(cls):
-        return KeeperLink.objects.all()
+    def get_queryset(cls) -> QuerySet[ContactLink]:
+        return ContactLink.objects.all()
 
-    def get_recipient(self):
+    def get_recipient(self) -> str:
         return self.target.address
 
 
 def delete_expired_contact_links() -> None:
-    KeeperLink.objects.filter(sent_on__lt=today() - CONTACT_LINK_MAX_AGE).delete()
+    ContactLink.objects.filter(sent_on__lt=today() - CONTACT_LINK_MAX_AGE).delete()

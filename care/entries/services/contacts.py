@@ -2,42 +2,46 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
+from datetime import date
+from typing import cast
 
 from django.urls import reverse
 
 from association.membership.representatives.services import Recipient, get_organisation_recipients
 from care.care_services.services import links
 from care.care_services.services.links import DirectoryContactLink
-from care.models import CareService, Change, Entry, Keeper
+from care.entries.models.entries import EntryT
+from care.models import CareService, Change, DirectoryContact, Entry
 from cms.core.dated import today
 from cms.mail.services import queue_email
 
 
-def group_entries_by_contact(entries: Iterable[Entry]) -> dict[str, tuple[Recipient, list[Entry]]]:
+def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recipient, list[EntryT]]]:
     """Return the contacts of these entries, as {e-mail address: (recipient, their entries)}.
 
     An entry with no named contact falls back on the default recipients of its organisations. An entry with no
     recipient at all is left out.
     """
-    entries = [entry.specific for entry in entries]
-    organisation_ids = set().union(*(entry.holders for entry in entries))
-    secretaries, default_recipients, by_email = (
-        defaultdict(list),
-        get_organisation_recipients(organisation_ids),
-        {},
-    )
-    rows = Keeper.objects.active().filter(organisation__in=organisation_ids, person__departed_on=None)
+    entries = [cast(EntryT, entry.specific) for entry in entries]
+    organisation_ids = set().union(*(entry.managing_organisation_ids for entry in entries))
+    secretaries, default_recipients = defaultdict(list), get_organisation_recipients(organisation_ids)
+    by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
+    rows = DirectoryContact.objects.active().filter(organisation__in=organisation_ids, person__departed_on=None)
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if email := row.person.preferred_email:
             secretaries[row.organisation_id].append(Recipient(email, row.person.formal_name, row.person))
     for entry in entries:
         if isinstance(entry, CareService):
-            named = [Recipient(entry.keeper_email.lower(), "", None)] if entry.keeper_email else []
+            named = [Recipient(entry.contact_email.lower(), "", None)] if entry.contact_email else []
         else:
-            named = [contact for organisation_id in entry.holders for contact in secretaries[organisation_id]]
+            named = [
+                contact
+                for organisation_id in entry.managing_organisation_ids
+                for contact in secretaries[organisation_id]
+            ]
         contacts = named or [
             default_recipients[organisation_id]
-            for organisation_id in entry.holders
+            for organisation_id in entry.managing_organisation_ids
             if organisation_id in default_recipients
         ]
         for email, recipient in {contact.address: contact for contact in contacts}.items():
@@ -49,7 +53,7 @@ def email_entry_contacts(
     entries: Collection[Entry],
     name: str,
     context: Callable[[list[Entry]], dict] = lambda entries: {},
-    key: str | None = None,
+    key: str | int | date | None = None,
 ) -> int:
     """Send each contact one e-mail about all their entries, and return the number of recipients.
 
@@ -77,7 +81,7 @@ def email_entry_contacts(
                 context={"name": recipient.name, "entries": contact_entries, "by_link": by_link, "path": path}
                 | context(contact_entries),
                 recipient=recipient.record,
-                key=key and f"care.{name}:{key}:{to._meta.model_name}{to.pk}",
+                key=f"care.{name}:{key}:{to._meta.model_name}{to.pk}" if key else None,
             )
         count += len(by_email)
     return count
@@ -90,7 +94,7 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
         by: Who refused, in French, capitalized to start a sentence.
     """
 
-    def context(entries):
+    def context(entries: list[Entry]) -> dict[str, object]:
         keys = {entry.pk for entry in entries}
         return {
             "by": by,
@@ -100,14 +104,14 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
     email_entry_contacts({change.entry.specific for change in changes}, "refused", context)
 
 
-def send_contact_welcome(keeper: Keeper) -> None:
+def send_contact_welcome(contact: DirectoryContact) -> None:
     """E-mail a new directory contact where to manage the tumour boards of their organisation."""
-    if keeper.holds(max(keeper.start_on, today())) and (email := keeper.person.preferred_email):
+    if contact.holds(max(contact.start_on, today())) and (email := contact.person.preferred_email):
         queue_email(
-            kind="care.keeper",
+            kind="care.contact_welcome",
             to=email,
-            template="care/keeper",
-            context={"keeper": keeper, "address": email},
-            recipient=keeper.person,
-            key=f"care.keeper:{keeper.pk}:{keeper.person_id}:{keeper.organisation_id}",
+            template="care/contact_welcome",
+            context={"contact": contact, "address": email},
+            recipient=contact.person,
+            key=f"care.contact_welcome:{contact.pk}:{contact.person_id}:{contact.organisation_id}",
         )
