@@ -10,6 +10,7 @@ import io
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
+from typing import cast
 
 from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.http import content_disposition_header
@@ -92,7 +93,7 @@ def write_xlsx(headings: Sequence[str], rows: Iterable[Iterable], *, title: str 
 
 def attachment_header(filename: str) -> str:
     """Return the Content-Disposition header of a download. The file name may contain accents."""
-    return content_disposition_header(as_attachment=True, filename=filename)
+    return cast(str, content_disposition_header(as_attachment=True, filename=filename))
 
 
 def spreadsheet_response(
@@ -112,6 +113,7 @@ def spreadsheet_response(
         whole: Build a CSV file in memory instead of streaming it.
         title: The name of the Excel worksheet.
     """
+    response: HttpResponse | StreamingHttpResponse
     if file_format == "csv" and whole:
         response = HttpResponse(write_csv(headings, rows), content_type=CSV_CONTENT_TYPE)
     elif file_format == "csv":

@@ -47,11 +47,11 @@ def html_to_parts(html: str) -> list[str | dict]:
 
 
 def _convert_children(element: HtmlElement) -> list[str | dict]:
-    parts = [_collapse_whitespace(element.text)]
+    parts: list[str | dict] = [_collapse_whitespace(element.text)]
     for child in element:
         parts += [*_convert_element(child), _collapse_whitespace(child.tail)]
     parts = [part for part in parts if part]
-    if any(isinstance(part, dict) and part["tag"] not in INLINE_NODE_TYPES for part in parts):
+    if not all(map(_is_inline, parts)):
         # Whitespace between two paragraphs would otherwise become an empty third one.
         parts = [part for part in _group_inline_parts(parts) if _has_content(part)]
     return parts
@@ -59,9 +59,13 @@ def _convert_children(element: HtmlElement) -> list[str | dict]:
 
 def _group_inline_parts(parts: Iterable[str | dict]) -> Iterator[str | dict]:
     """Yield the parts, wrapping each run of inline parts in a "line" node."""
-    for inline, run in groupby(parts, lambda part: isinstance(part, str) or part["tag"] in INLINE_NODE_TYPES):
-        run = list(run)
+    for inline, group in groupby(parts, _is_inline):
+        run = list(group)
         yield from _node("line", run) if inline else run
+
+
+def _is_inline(part: str | dict) -> bool:
+    return isinstance(part, str) or part["tag"] in INLINE_NODE_TYPES
 
 
 def _has_content(part: str | dict) -> bool:
@@ -74,7 +78,7 @@ def _collapse_whitespace(text: str | None) -> str:
     return re.sub(r"[ \n\r\t]+", " ", text or "")
 
 
-def _node(tag: str, children: list, **attributes) -> list[dict]:
+def _node(tag: str, children: list, **attributes: object) -> list[str | dict]:
     return [{"tag": tag, "children": children, **attributes}]
 
 
@@ -112,7 +116,7 @@ def _convert_script(element: HtmlElement) -> list[str | dict]:
     return _node(element.tag, _convert_children(element))
 
 
-def _convert_table(element: HtmlElement) -> list[dict]:
+def _convert_table(element: HtmlElement) -> list[str | dict]:
     rows = [[_convert_children(cell) for cell in row.iterchildren("th", "td")] for row in element.iter("tr")]
     width = max(map(len, rows), default=0)
     caption = [

@@ -45,7 +45,7 @@ def build_bundle(template_name: str, data: dict, attachments: Iterable[dict]) ->
 
 def _copy_attachment(stored_file: File, folder: Path, number: int, max_bytes: int) -> dict:
     """Copy a file to the folder if it can be embedded, and return {"file": its name, "pages": its pages}."""
-    extension = PurePath(stored_file.name).suffix[1:].lower()
+    extension = PurePath(stored_file.name or "").suffix[1:].lower()
     name = f"{number}.{extension}"
     if extension not in EMBEDDABLE_EXTENSIONS or stored_file.size > max_bytes:
         return {"file": "", "pages": 0}

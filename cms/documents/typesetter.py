@@ -14,8 +14,10 @@ import sys
 import threading
 from collections.abc import Iterable
 from contextlib import suppress
+from io import BufferedReader
 from pathlib import Path
-from typing import IO
+from subprocess import DEVNULL, PIPE
+from typing import IO, cast
 
 #: The limits for one document. The largest bundle that pdf_bundle.py allows needs about 400 MB.
 MOST_BYTES, MOST_SECONDS = 700_000_000, 30
@@ -43,10 +45,11 @@ class Typesetter:
     def __init__(self, fonts: Path) -> None:
         # With -I (isolated mode), neither this folder nor the environment affects what is imported.
         self.command = [sys.executable, "-I", __file__, str(fonts)]
-        self.process, self.turn = None, threading.Lock()
+        self.process: subprocess.Popen[bytes] | None = None
+        self.turn = threading.Lock()
         atexit.register(self.stop)
 
-    def typeset(self, **arguments) -> bytes:
+    def typeset(self, **arguments: object) -> bytes:
         """Run `typst.compile` with these arguments in the subprocess, and return the document.
 
         Raises:
@@ -60,16 +63,16 @@ class Typesetter:
             self.turn.release()
         if error:
             raise TypesettingError(*error)
-        return document
+        return cast(bytes, document)
 
     def _run_job(self, arguments: dict) -> tuple[bytes | None, tuple[str, list[str]] | None]:
         """Send one job to the subprocess, and return (document, None) or (None, (message, hints))."""
-        if self.process is None or self.process.poll() is not None:
-            self.start()
+        process = self.process if self.process and self.process.poll() is None else self.start()
+        stdin, stdout = cast(IO[bytes], process.stdin), cast(IO[bytes], process.stdout)
         resident_bytes = None
         try:
-            _send((arguments, MOST_BYTES, MOST_SECONDS), self.process.stdin)
-            document, error, resident_bytes = pickle.load(self.process.stdout)  # noqa: S301 (our own process)
+            _send((arguments, MOST_BYTES, MOST_SECONDS), stdin)
+            document, error, resident_bytes = pickle.load(stdout)  # noqa: S301 (our own process)
         except (EOFError, OSError, pickle.UnpicklingError):
             raise TypesettingLimitError("Typst was stopped") from None
         finally:
@@ -78,11 +81,13 @@ class Typesetter:
                 self.stop()
         return document, error
 
-    def start(self) -> None:
+    def start(self) -> subprocess.Popen[bytes]:
         self.stop()
-        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.DEVNULL}
         # A separate session lets the current document finish when the web server is asked to stop.
-        self.process = subprocess.Popen(self.command, env={}, start_new_session=True, **pipes)  # noqa: S603
+        self.process = subprocess.Popen(  # noqa: S603
+            self.command, stdin=PIPE, stdout=PIPE, stderr=DEVNULL, env={}, start_new_session=True
+        )
+        return self.process
 
     def stop(self) -> None:
         if self.process is not None:
@@ -102,14 +107,15 @@ def _serve(fonts: str) -> None:
 
     signal.signal(signal.SIGTERM, signal.SIG_IGN)  # systemd sends it to every process of the service.
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    font_options = {"font_paths": typst.Fonts(include_system_fonts=False, font_paths=[fonts])}
-    while sys.stdin.buffer.peek(1):
+    font_paths = typst.Fonts(include_system_fonts=False, font_paths=[fonts])
+    result: tuple[bytes | None, tuple[str, list[str]] | None]
+    while cast(BufferedReader, sys.stdin.buffer).peek(1):
         arguments, memory, seconds = pickle.load(sys.stdin.buffer)  # noqa: S301
         with suppress(ValueError):  # macOS does not support this limit.
             resource.setrlimit(resource.RLIMIT_DATA, (memory, resource.getrlimit(resource.RLIMIT_DATA)[1]))
         signal.alarm(seconds)
         try:
-            result = typst.compile(**arguments, **font_options, ignore_system_fonts=True), None
+            result = typst.compile(**arguments, font_paths=font_paths, ignore_system_fonts=True), None
         except typst.TypstError as error:
             result = None, (str(error), list(error.hints))
         signal.alarm(0)

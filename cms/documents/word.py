@@ -2,10 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 from io import BytesIO
+from typing import TYPE_CHECKING
 
 from django.conf import settings
 
 from cms.mail import identity
+
+if TYPE_CHECKING:
+    from docx.text.paragraph import Paragraph
 
 DOCX_CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
@@ -42,7 +46,7 @@ class WordDocument:
             language.set(qn("w:val"), "fr-FR")
 
     @staticmethod
-    def _add_page_number(paragraph):
+    def _add_page_number(paragraph: "Paragraph") -> None:
         from docx.oxml import OxmlElement
         from docx.oxml.ns import qn
 

@@ -5,6 +5,7 @@ import re
 from decimal import Decimal
 
 from openpyxl.cell import Cell, WriteOnlyCell
+from openpyxl.worksheet._write_only import WriteOnlyWorksheet
 
 from cms.documents.cell_text import format_cell, to_site_timezone
 
@@ -12,7 +13,7 @@ from cms.documents.cell_text import format_cell, to_site_timezone
 INVALID_XML_CHARACTER = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 
-def make_cell(worksheet, value: object) -> Cell:
+def make_cell(worksheet: WriteOnlyWorksheet, value: object) -> Cell:
     """Return a date, number or text cell for a write-only worksheet."""
     if isinstance(value, datetime.datetime):
         return _make_date_cell(worksheet, to_site_timezone(value).replace(tzinfo=None), "DD/MM/YYYY HH:MM")
@@ -26,7 +27,7 @@ def make_cell(worksheet, value: object) -> Cell:
     return cell
 
 
-def _make_date_cell(worksheet, value: datetime.date, number_format: str) -> Cell:
+def _make_date_cell(worksheet: WriteOnlyWorksheet, value: datetime.date, number_format: str) -> Cell:
     cell = WriteOnlyCell(worksheet, value)
     cell.number_format = number_format
     return cell

@@ -11,8 +11,8 @@ import json
 import time
 from collections.abc import Callable, Collection, Iterable, Mapping
 from itertools import islice
-from typing import TYPE_CHECKING, BinaryIO
 
+from django.core.files import File
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import transaction
 
@@ -25,10 +25,7 @@ from cms.imports.formats import ERROR, LineReader, LineResult, get_format
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.printed_tables import is_title_or_total
 from cms.imports.reading import FileLine, detect_file_kind, read_table
-
-if TYPE_CHECKING:
-    from cms.imports.streams import StreamedFormat
-
+from cms.imports.streams import StreamedFormat
 
 ANALYSIS_CHUNK_SIZE = 500
 SAMPLE_ROW_COUNT = 3
@@ -65,7 +62,7 @@ def analyse(
 
 
 def _stage_all(
-    batch: ImportBatch, file: BinaryIO, between_batches: Callable[[], object] | None, seconds: float | None
+    batch: ImportBatch, file: File, between_batches: Callable[[], object] | None, seconds: float | None
 ) -> bool:
     """Stage the remaining lines, chunk by chunk.
 
@@ -110,13 +107,13 @@ def _start(batch: ImportBatch) -> bool:
     return True
 
 
-def _open(batch: ImportBatch, file: BinaryIO) -> tuple[Iterable[FileLine], LineReader]:
+def _open(batch: ImportBatch, file: File) -> tuple[Iterable[FileLine], LineReader]:
     """Return the lines of the file and their reader, and save the headings, row count and notes."""
     if hashlib.file_digest(file, "sha256").hexdigest() != batch.sha256:
         raise BusinessRuleError("Le fichier déposé n’est plus celui d’origine : déposez-le à nouveau.")
     file.seek(0)
     import_format = get_format(batch.format)
-    if import_format.streamed:
+    if isinstance(import_format, StreamedFormat):
         return _open_stream(batch, import_format, file)
     content = file.read()
     names = index_columns_by_heading(import_format.columns())
@@ -139,7 +136,7 @@ def _open(batch: ImportBatch, file: BinaryIO) -> tuple[Iterable[FileLine], LineR
 
 
 def _open_stream(
-    batch: ImportBatch, import_format: StreamedFormat, file: BinaryIO
+    batch: ImportBatch, import_format: StreamedFormat, file: File
 ) -> tuple[Iterable[FileLine], LineReader]:
     """Do the same as _open() for a streamed file, which is read once to validate it and again to stage it."""
     stream = import_format.open_stream(file, batch.options)

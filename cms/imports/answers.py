@@ -30,7 +30,7 @@ def answer_row_questions(*, batch: ImportBatch, answers: Mapping[tuple[int, int]
     """
     batch = lock_batch_in_preview(batch)
     columns, _ = match_headings(batch.headings, get_format(batch.format).columns())
-    filled = {}
+    filled: dict[int, dict[str, str]] = {}
     for row in batch.rows.filter(line__in={line for line, _ in answers}):
         for index, message in enumerate(row.messages):
             cell = answers.get((row.line, index))

@@ -1,8 +1,9 @@
 """Detection of rows that refer to imported records, and that undoing the import would delete."""
 
 from collections.abc import Collection, Iterator
+from typing import cast
 
-from django.db.models import ForeignObjectRel, Max, Model
+from django.db.models import ForeignObjectRel, ManyToManyRel, Max, Model
 
 
 def find_referencing_models(
@@ -24,22 +25,23 @@ def find_latest_references(
     Comparing that key with an earlier one shows whether another row was added in between.
     """
     for relation in _get_reverse_relations(model):
-        field = relation.field
-        if relation.related_model in apart_from:
+        related_model = relation.field.model
+        if related_model in apart_from:
             continue
-        if relation.many_to_many:
-            referring_model, name = relation.through, field.m2m_reverse_field_name()
+        if isinstance(relation, ManyToManyRel):
+            referring_model = cast(type[Model], relation.through)
+            name = relation.field.m2m_reverse_field_name()
         else:
-            referring_model, name = relation.related_model, field.name
+            referring_model, name = related_model, relation.field.name
         references = referring_model._base_manager.filter(**{f"{name}__in": pks})
         if referring_model is model:
             references = references.exclude(pk__in=pks)
         for pk, last in references.order_by().values_list(f"{name}_id").annotate(Max("pk")):
-            yield pk, str(relation.related_model._meta.verbose_name), str(last)
+            yield pk, str(related_model._meta.verbose_name), str(last)
 
 
 def _get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:
     """Return the relations that point to a model, including hidden ones (related_name="+")."""
     fields = model._meta.get_fields(include_hidden=True)
-    reverse = [relation for relation in fields if relation.auto_created and not relation.concrete]
-    return [relation for relation in reverse if not relation.related_model._meta.auto_created]
+    reverse = [relation for relation in fields if isinstance(relation, ForeignObjectRel)]
+    return [relation for relation in reverse if not relation.field.model._meta.auto_created]

@@ -13,7 +13,7 @@ from django.utils import timezone
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
     from cms.imports.models import ImportBatch
 
@@ -37,7 +37,7 @@ ACTIONS = {
 class ImportAuditBuilder:
     """A builder for the audit entries of one confirmation or undo, which share a user, time and UUID."""
 
-    def __init__(self, batch: ImportBatch, user: AbstractUser | None) -> None:
+    def __init__(self, batch: ImportBatch, user: User | None) -> None:
         self.batch = batch
         self.user = user
         self.now = timezone.now()
@@ -70,7 +70,7 @@ class ImportAuditBuilder:
             values=changes or None,
             timestamp=self.now,
             uuid=self.uuid,
-            user_id=self.user and self.user.pk,
+            user_id=self.user.pk if self.user else None,
             content_changed=True,
             deleted=deleted,
         )

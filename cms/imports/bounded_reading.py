@@ -18,12 +18,13 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import NoReturn, TypeVar
 
 from cms.core.cleaners import fold_text
 from cms.core.errors import BusinessRuleError
 
 MEGABYTE = 1024 * 1024
+Result = TypeVar("Result")
 
 
 @dataclass(frozen=True)
@@ -53,7 +54,7 @@ class ReaderBusyError(BusinessRuleError):
     """The error raised when too many files are being read. This file was not examined and may be valid."""
 
 
-def read_with_limits(limits: ResourceLimits, read: Callable[[], Any]) -> Any:
+def read_with_limits(limits: ResourceLimits, read: Callable[[], Result]) -> Result:
     """Call read() in a child process, and return its result or raise its exception.
 
     read() must not use the database, and its result must be picklable.
@@ -93,6 +94,7 @@ def _run_in_child(limits: ResourceLimits, read: Callable[[], object]) -> tuple[b
 def _child_main(pipe: int, limits: ResourceLimits, read: Callable[[], object]) -> NoReturn:
     """In the child process, write the pickled (result, exception) of read() to the pipe, then exit."""
     status = 1
+    outcome: tuple[object, Exception | None]
     try:
         _apply_limits(limits, pipe)
         try:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
 
 from django import forms
 
@@ -26,19 +27,25 @@ class CellField(forms.CharField):
         choices: The (cell text, label) pairs that these messages offer.
     """
 
-    def __init__(self, *, remarks=(), **options):
+    def __init__(self, *, remarks: Sequence[dict] = (), **options: Any) -> None:
         super().__init__(required=False, strip=True, max_length=MAX_CELL_LENGTH, **options)
         self.remarks = remarks
         self.choices = [choice for message in remarks for choice in message.get("choices", ())]
 
-    def widget_attrs(self, widget):
+    def widget_attrs(self, widget: forms.Widget) -> dict[str, Any]:
         return {} if isinstance(widget, forms.Select) else super().widget_attrs(widget)
+
+
+class MappingField(forms.ChoiceField):
+    """The select that maps one column of the file. `samples` shows the first cells of that column."""
+
+    samples = ""
 
 
 class ColumnMappingForm(forms.Form):
     """The form that maps each column of a file, and sets a constant value for each column that it lacks."""
 
-    def __init__(self, import_format: ImportFormat, batch: ImportBatch, *args, **kwargs) -> None:
+    def __init__(self, import_format: ImportFormat, batch: ImportBatch, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         headings, mapping = batch.options["headings"], batch.options["columns"]
         columns = {column.column_name: column for column in import_format.columns()}
@@ -51,9 +58,11 @@ class ColumnMappingForm(forms.Form):
             if import_format.is_always_read(heading)
         }
         choices = [("", "Ne pas importer"), *((name, name) for name in columns)]
-        self.headings, self.lacking = {}, {}
+        self.headings: dict[str, str] = {}
+        self.lacking: dict[str, str] = {}
+        self.needed_columns: set[str] = set()
         for heading in headings:
-            field = forms.ChoiceField(
+            field = MappingField(
                 label=heading, choices=choices, required=False, initial=suggested.get(heading, "")
             )
             sample_cells = [cells.get(get_mapped_heading(heading, mapping)) for cells in samples]
@@ -63,11 +72,12 @@ class ColumnMappingForm(forms.Form):
             if name not in suggested.values():
                 suggestion = column.proposed(labels)
                 initial = batch.options["filled"].get(name) or suggestion
-                field = CellField(
+                cell_field = CellField(
                     label=name, help_text=column.help, initial=initial, widget=_get_form_widget(column)
                 )
-                field.needed = column.required or column.asked or bool(suggestion)
-                self._add(f"cell_{len(self.fields)}", name, field, self.lacking)
+                if column.required or column.asked or suggestion:
+                    self.needed_columns.add(name)
+                self._add(f"cell_{len(self.fields)}", name, cell_field, self.lacking)
 
     def _add(self, name: str, heading: str, field: forms.Field, names: dict[str, str]) -> None:
         self.fields[name], names[name] = field, heading
@@ -80,21 +90,21 @@ class ColumnMappingForm(forms.Form):
     @property
     def needed(self) -> list[forms.BoundField]:
         """The fields for the missing columns that are required, asked for, or have a suggested value."""
-        return [self[name] for name in self.lacking if self.fields[name].needed]
+        return [self[name] for name, column in self.lacking.items() if column in self.needed_columns]
 
     @property
     def others(self) -> list[forms.BoundField]:
         """The fields for the other missing columns."""
-        return [self[name] for name in self.lacking if not self.fields[name].needed]
+        return [self[name] for name, column in self.lacking.items() if column not in self.needed_columns]
 
     def chosen(self) -> tuple[dict[str, str], dict[str, str]]:
         """Return (file heading → format column, format column → constant value for all lines).
 
-        An empty constant is kept only for a `needed` column that is not mapped.
+        An empty constant is kept only for a needed column that is not mapped.
         """
         columns = {heading: self.cleaned_data[name] for name, heading in self.headings.items()}
         filled = {column_name: self.cleaned_data[name] for name, column_name in self.lacking.items()}
-        empty = {field.label for field in self.needed} - set(columns.values())
+        empty = self.needed_columns - set(columns.values())
         return columns, {
             column_name: cell for column_name, cell in filled.items() if cell or column_name in empty
         }
@@ -118,10 +128,11 @@ class RowCorrectionForm(forms.Form):
     """
 
     def __init__(
-        self, import_format: ImportFormat, row: ImportRow, headings: list[str], *args, **kwargs
+        self, import_format: ImportFormat, row: ImportRow, headings: list[str], *args: Any, **kwargs: Any
     ) -> None:
         super().__init__(*args, **kwargs)
-        self.headings = {}
+        self.headings: dict[str, str] = {}
+        self.absent_fields: set[str] = set()
         columns = {column.column_name: column for column in import_format.columns()}
         try:
             matched, _ = match_headings(headings, list(columns.values()))
@@ -129,7 +140,7 @@ class RowCorrectionForm(forms.Form):
             matched = {}
         extra_headings = [heading for heading in row.raw if heading not in headings]
         absent = [] if import_format.streamed else [name for name in columns if name not in matched]
-        messages_by_column = {}
+        messages_by_column: dict[str, list[dict]] = {}
         for message in row.messages:
             messages_by_column.setdefault(message["column"], []).append(message)
         for name, heading in matched.items():
@@ -158,7 +169,8 @@ class RowCorrectionForm(forms.Form):
         field = CellField(
             label=heading, initial=row.raw.get(heading, ""), help_text=help_text, remarks=remarks or ()
         )
-        field.absent = absent
+        if absent:
+            self.absent_fields.add(name)
         if field.choices:
             field.widget.attrs["list"] = f"{name}-choices"
         self.fields[name], self.headings[name] = field, heading
@@ -166,12 +178,12 @@ class RowCorrectionForm(forms.Form):
     @property
     def asked(self) -> list[forms.BoundField]:
         """The fields for the cells that the file has, or that a message is about."""
-        return [field for field in self if not field.field.absent]
+        return [field for field in self if field.name not in self.absent_fields]
 
     @property
     def others(self) -> list[forms.BoundField]:
         """The fields for the remaining columns of the format."""
-        return [field for field in self if field.field.absent]
+        return [field for field in self if field.name in self.absent_fields]
 
     def cells(self) -> dict[str, str]:
         """Return the corrected cells, as heading → text."""

@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import lru_cache
+from typing import cast
 
 from cms.core.cleaners import normalize_text
 
@@ -51,7 +52,7 @@ def _normalise_text(typed: str) -> str:
 
 def expand_ditto_marks(rows: Iterable[list]) -> Iterator[list]:
     """Yield the rows, with each « idem » replaced by the cell of the previous non-empty row."""
-    above = []
+    above: list = []
     for row in rows:
         if not DITTO_MARKS.isdisjoint(row):
             row = [above[n] if cell in DITTO_MARKS and n < len(above) else cell for n, cell in enumerate(row)]
@@ -64,5 +65,5 @@ def _fix_mojibake(text: str) -> str:
     """Repair UTF-8 text that was decoded with the wrong encoding. Return any other text unchanged."""
     if not text.isascii() and (sign := MOJIBAKE.search(text)):
         with suppress(UnicodeError):
-            return text.encode(sign.lastgroup).decode("utf-8")
+            return text.encode(cast(str, sign.lastgroup)).decode("utf-8")
     return text

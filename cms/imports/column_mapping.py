@@ -126,7 +126,7 @@ def suggest_column_mapping(import_format: ImportFormat, headings: Iterable[str])
     candidates += [
         (STORED_ANSWER_SCORE, heading, names[name].column_name) for heading, name in stored if name in names
     ]
-    mapping = {}
+    mapping: dict[str, str] = {}
     for score, heading, column_name in sorted(candidates, key=lambda candidate: -candidate[0]):
         if score >= MIN_SIMILARITY and heading not in mapping and column_name not in mapping.values():
             mapping[heading] = column_name

@@ -106,7 +106,8 @@ def match_headings(headings: Iterable[str], columns: Sequence[Column]) -> tuple[
         ColumnMappingError: A required column is missing, or two headings match the same column.
     """
     by_name = index_columns_by_heading(columns)
-    matched, unused = {}, []
+    matched: dict[str, str] = {}
+    unused = []
     for heading in headings:
         column = by_name.get(normalise_label(heading))
         if column is None:

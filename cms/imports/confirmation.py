@@ -18,7 +18,7 @@ from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 from cms.imports.preview_edits import check_no_unseen_edits, record_preview_edit
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 CHUNK_SIZE = 1000
@@ -43,7 +43,7 @@ class StaleRowsError(BusinessRuleError):
 
 
 def confirm(
-    *, batch: ImportBatch, user: AbstractUser, seen: str | None = None, answered: bool = False
+    *, batch: ImportBatch, user: User, seen: str | None = None, answered: bool = False
 ) -> ImportBatch:
     """Write the included new and changed rows of a preview, atomically, and return the confirmed import.
 
@@ -81,7 +81,7 @@ def confirm(
     raise StaleRowsError(stale)
 
 
-def _confirm(batch_id: int, user: AbstractUser, seen: str | None, answered: bool) -> ImportBatch:
+def _confirm(batch_id: int, user: User, seen: str | None, answered: bool) -> ImportBatch:
     batch = lock_batch(batch_id)
     if batch.status != Status.READY:
         raise BusinessRuleError(_get_not_ready_message(batch))
@@ -92,7 +92,7 @@ def _confirm(batch_id: int, user: AbstractUser, seen: str | None, answered: bool
         raise BusinessRuleError(f"Rien n’a été importé : cochez d’abord la case « {question.answer} ».")
     import_format.apply_refused_rows(batch)
     trace = ImportAuditBuilder(batch, user)
-    counts = {State.NEW: 0, State.CHANGED: 0}
+    counts: dict[str, int] = {State.NEW: 0, State.CHANGED: 0}
     stale = []
     for rows in iter_row_chunks(get_rows_to_import(batch)):
         stale += import_format.stale(batch, rows)

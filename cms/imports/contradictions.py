@@ -24,7 +24,7 @@ class LineConflictDetector:
         self._contradiction = import_format.contradiction
         self._compare_namesakes = import_format.compare_namesakes
         self._needs_values = self._contradiction or self._compare_namesakes
-        self._by_key = defaultdict(list)
+        self._by_key: dict[str, list[tuple[int, dict]]] = defaultdict(list)
         staged = rows.exclude(state__in=ImportRow.UNREAD).filter(included=True).order_by("line")
         # The values take a lot of memory, so they are loaded only if the format compares them.
         columns = ("line", "keys", "values") if self._needs_values else ("line", "keys")
@@ -52,7 +52,7 @@ class LineConflictDetector:
                     return
         self._note(line, finding.keys, finding.values)
 
-    def _said(self, values: dict, earlier_values: dict | None, line: int) -> str:
+    def _said(self, values: dict, earlier_values: dict, line: int) -> str:
         """Return the start of the message that describes a conflict, or "" if there is none."""
         if self._contradiction:
             return self._contradiction(values, earlier_values, line)
@@ -60,4 +60,4 @@ class LineConflictDetector:
 
     def _note(self, line: int, keys: list[str], values: dict | None = None) -> None:
         for key in keys:
-            self._by_key[key].append((line, values if self._needs_values else None))
+            self._by_key[key].append((line, (values or {}) if self._needs_values else {}))

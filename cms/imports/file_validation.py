@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import zipfile
+import zlib
 from dataclasses import dataclass
 from io import BytesIO
 from math import inf
@@ -107,7 +108,7 @@ def _check_workbook(content: bytes, limits: ResourceLimits) -> bool:
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
             return _check_archive(archive, limits)
-    except (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zipfile.zlib.error):
+    except (zipfile.BadZipFile, NotImplementedError, EOFError, OSError, ValueError, zlib.error):
         raise damaged from None
 
 

@@ -9,12 +9,12 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING
 
-from django.db.models import QuerySet
+from django.db.models import Model, QuerySet
 from django.utils.module_loading import autodiscover_modules
 
 from cms.core.errors import BusinessRuleError
@@ -26,7 +26,7 @@ from cms.imports.stored_answers import get_answers_by_prefix
 from cms.imports.widgets import AmbiguousCellError
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
     from import_export.resources import Resource
 
     from cms.core.models import AuditEntry
@@ -156,19 +156,19 @@ class ImportFormat:
     label = ""
     description = ""
     icon = "download"
-    model = None
-    resource_class = None
+    model: type[Model]
+    resource_class: type[Resource]
     exportable = False
     streamed = False
     upload_form_class = UploadForm
     dated = False
-    contradiction = None
-    compare_namesakes = None
+    contradiction: Callable[[dict, dict, int], str] | None = None
+    compare_namesakes: Callable[[LineResult, dict, int], None] | None = None
     out_of_scope_label = ""
     kept = ""
     one, many, feminine = "fiche", "fiches", True
 
-    def can_import(self, user: AbstractUser) -> bool:
+    def can_import(self, user: User) -> bool:
         options = self.model._meta
         return user.is_active and user.has_perms(
             f"{options.app_label}.{action}_{options.model_name}" for action in ("add", "change")
@@ -259,8 +259,8 @@ class LineReader:
             name: column for name, column in self.columns.items() if column.column_name in self.headings
         }
         self.example = {column.column_name: column.example for column in self.present.values()}
-        self._answers = {}
-        self._seconds_late = 0
+        self._answers: dict[str, dict[str, str]] = {}
+        self._seconds_late = 0.0
 
     def read(self, lines: Sequence[FileLine]) -> list[LineResult]:
         """Clean the cells of each line and compare them with the database. Return one result per line."""
@@ -285,7 +285,8 @@ class LineReader:
             BusinessRuleError: Cleaning the lines of this file takes too much CPU time.
         """
         cells = {column: line.cells.get(heading, "") for column, heading in self.headings.items()}
-        values, started_at = {}, time.thread_time()
+        values: dict[str, object] = {}
+        started_at = time.thread_time()
         for name, column in self.present.items():
             cell = cells[column.column_name]
             if cell == CLEAR_FIELD_MARKER:
@@ -360,7 +361,7 @@ class LineReader:
         return {name: column.clean({heading: answer})} if is_answered and answer != SKIP_CELL_MARKER else {}
 
 
-_formats = {}
+_formats: dict[str, ImportFormat] = {}
 
 
 def register(import_format: ImportFormat) -> None:
@@ -383,5 +384,5 @@ def get_format(name: str) -> ImportFormat:
     return _formats[name]
 
 
-def get_allowed_formats(user: AbstractUser) -> list[ImportFormat]:
+def get_allowed_formats(user: User) -> list[ImportFormat]:
     return [import_format for import_format in all_formats() if import_format.can_import(user)]

@@ -20,9 +20,11 @@ def find_hidden_rows_and_columns(content: bytes, sheet_index: int) -> tuple[set[
         sheet_index: The position of the worksheet in the workbook, from 0.
     """
     xml = read_sheet_xml(content, sheet_index)
-    rows, columns, number = set(), set(), 0
+    rows: set[int] = set()
+    columns: set[int] = set()
+    number = 0
 
-    def note(name, attributes):
+    def note(name: str, attributes: dict[str, str]) -> None:
         nonlocal number
         name, hidden = local_name(name), attributes.get("hidden") in ("1", "true")
         if name == "row":

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import models
 from django.utils.text import capfirst
@@ -13,8 +13,11 @@ from cms.imports.formats import LineReader, LineResult
 from cms.imports.records import RecordFormat, State, to_json_value
 
 if TYPE_CHECKING:
+    from import_export.resources import Resource
+
     from cms.imports.models import ImportBatch, ImportRow
     from cms.imports.reading import FileLine
+    from cms.imports.records import Record
 
 
 class KeyedFormat(RecordFormat):
@@ -27,15 +30,14 @@ class KeyedFormat(RecordFormat):
         loose: The fields that are not updated when only case, accents or punctuation differ.
     """
 
-    keys = {}
-    record_resource_class = None
-    proposed = frozenset()
-    loose = frozenset()
+    keys: Mapping[str, str] = {}
+    record_resource_class: type[Resource] | None = None
+    proposed: frozenset[str] = frozenset()
+    loose: frozenset[str] = frozenset()
 
-    @property
-    def outside(self) -> set[str]:
-        """The identifiers that are not model fields, such as a reference to the primary key."""
-        return {key for key, field in self.keys.items() if key != field}
+    def __init__(self) -> None:
+        # Some identifiers are not model fields, such as a reference to the primary key.
+        self.outside = frozenset(key for key, field in self.keys.items() if key != field)
 
     def reader(self, headings: list[str]) -> KeyedReader:
         return KeyedReader(self, headings)
@@ -52,7 +54,7 @@ class KeyedFormat(RecordFormat):
             return self.resource_class().fields[name].column_name
         if name in self.beside:
             return super()._label(name, columns)
-        return capfirst(self.model._meta.get_field(name).verbose_name)
+        return capfirst(str(self._get_field(name).verbose_name))
 
     def title(self, values: dict, record: models.Model | None) -> str:
         """Return the title of a row in the preview."""
@@ -60,7 +62,7 @@ class KeyedFormat(RecordFormat):
 
     def find_records_by_key(self, values_list: list[dict]) -> dict[str, dict[object, models.Model]]:
         """Return identifier name → {value: record} for these lines, with one query per identifier."""
-        records_by_key = {}
+        records_by_key: dict[str, dict[object, models.Model]] = {}
         for key, field in self.keys.items():
             identifiers = {values[key] for values in values_list if values.get(key) is not None}
             records = (
@@ -76,16 +78,16 @@ class KeyedFormat(RecordFormat):
 
     def stale(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
         """Return the rows whose record was changed or deleted, or whose new identifier is now in use."""
-        targets = self._locked([row.object_id for row in rows if row.state == State.CHANGED])
+        targets = self._lock_changed_records(rows)
         taken = self.find_records_by_key([row.values for row in rows if row.state == State.NEW])
         return [row for row in rows if self._is_stale(row, targets, taken)]
 
-    def _is_stale(self, row: ImportRow, targets: dict[int, models.Model], taken: dict[str, dict]) -> bool:
+    def _is_stale(self, row: ImportRow, targets: dict[int, Record], taken: dict[str, dict]) -> bool:
         if row.state == State.NEW:
             return any(
                 row.values.get(key) in taken[key] for key in self.keys if row.values.get(key) is not None
             )
-        record = targets.get(row.object_id)
+        record = targets.get(cast(int, row.object_id))
         return record is None or any(
             to_json_value(getattr(record, self._attname(name))) != old
             for name, (old, new) in row.changes.items()

@@ -54,7 +54,7 @@ class ImportBatch(models.Model):
         verbose_name_plural = "imports"
         ordering = ["-created_at", "-id"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.file_name
 
     def delete_uploaded_file(self) -> None:
@@ -117,7 +117,7 @@ class ImportRow(models.Model):
         ]
         indexes = [models.Index(fields=["batch", "state"])]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"ligne {self.line}"
 
 
@@ -136,7 +136,7 @@ class ImportAnswer(models.Model):
         verbose_name_plural = "réponses retenues"
         ordering = ["question"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.question
 
 
@@ -157,5 +157,5 @@ class ImportEffect(models.Model):
         app_label = "backoffice"  # That app holds the migrations of this table.
         ordering = ["row__line"]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.row} → {self.object_id}"

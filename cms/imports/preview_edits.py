@@ -14,7 +14,7 @@ from cms.core.errors import BusinessRuleError
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
     from cms.imports.models import ImportBatch
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 EDITED = "backoffice.edit_import"
 
 
-def record_preview_edit(*, batch: ImportBatch, user: AbstractUser | None) -> None:
+def record_preview_edit(*, batch: ImportBatch, user: User | None) -> None:
     """Record in the audit log that a user submitted a change to the rows or columns of a preview."""
     audit.record(batch, EDITED, user=user)
 
@@ -41,11 +41,11 @@ def get_preview_editor_names(batch: ImportBatch) -> list[str]:
     )
 
 
-def count_edits_by_others(batch: ImportBatch, user: AbstractUser) -> int:
+def count_edits_by_others(batch: ImportBatch, user: User) -> int:
     return get_preview_edits(batch).exclude(user=user).count()
 
 
-def check_no_unseen_edits(*, batch: ImportBatch, user: AbstractUser, seen: str) -> None:
+def check_no_unseen_edits(*, batch: ImportBatch, user: User, seen: str) -> None:
     """Raise BusinessRuleError if other users edited the preview since it was displayed.
 
     Args:

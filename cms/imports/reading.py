@@ -37,7 +37,7 @@ class FileLine:
     """One line of the file. `number` is its row number in a spreadsheet, and `cells` is heading → text."""
 
     number: int
-    cells: dict
+    cells: dict[str, str]
     extra_cell_count: int = 0  # The number of non-empty cells after the last heading.
 
 
@@ -45,9 +45,9 @@ class FileLine:
 class Table:
     """A parsed table. `notes` are French sentences about the parts of the file that were skipped."""
 
-    headings: list
-    lines: list
-    notes: list
+    headings: list[str]
+    lines: list[FileLine]
+    notes: list[str]
     sheet_name: str = ""
 
 
@@ -106,8 +106,8 @@ def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: in
         BusinessRuleError: The file cannot be read.
     """
 
-    def read():
-        notes = []
+    def read() -> tuple[list, list[str]]:
+        notes: list[str] = []
         rows = iter_csv_rows(content, MAX_SUMMARY_LINES) if kind == "csv" else read_sheet(content, notes)[1]
         return list(_iter_non_empty_lines(rows, inf, max_text)), notes
 
@@ -129,7 +129,7 @@ def has_row(content: bytes, is_wanted: Callable[[list[str]], object]) -> bool:
 
 
 def _parse_table(kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int) -> Table:
-    notes = []
+    notes: list[str] = []
     sheet_name, rows = (
         ("", expand_ditto_marks(iter_csv_rows(content))) if kind == "csv" else read_sheet(content, notes)
     )
@@ -204,7 +204,7 @@ def _clean_headings(cells: list[str]) -> list[str]:
     if len(cells) > MAX_COLUMNS:
         raise too_many_columns_error(len(cells))
     headings = [cell or f"colonne {index}" for index, cell in enumerate(cells, start=1)]
-    seen = {}
+    seen: dict[str, str] = {}
     for heading in headings:
         if seen.setdefault(heading.casefold(), heading) is not heading or headings.count(heading) > 1:
             raise BusinessRuleError(f"La colonne « {heading} » apparaît deux fois : gardez-en une.")

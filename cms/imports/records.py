@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import models
 from django.db.models import prefetch_related_objects
-from django.utils.dateparse import parse_datetime
 from django.utils.formats import localize
 from django.utils.timezone import localtime
 
@@ -21,10 +20,18 @@ from cms.imports.formats import ImportFormat
 from cms.imports.models import ImportBatch, ImportEffect, ImportRow
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
     from cms.core.models import AuditEntry
     from cms.imports.columns import Column
+
+    class Record(models.Model):
+        """For annotations only: any model with `updated_at`, which shows a change made after the import."""
+
+        updated_at: datetime
+
+        class Meta:
+            abstract = True
 
 
 State = ImportRow.State
@@ -42,7 +49,7 @@ class PendingWrite:
     """
 
     row: ImportRow
-    record: models.Model
+    record: Record
     said: dict
     before: dict | None
     also: dict = field(default_factory=dict)
@@ -61,12 +68,13 @@ class RecordFormat(ImportFormat):
         record_noun: The French name of a record in messages, with its article.
     """
 
-    held = ()
-    outside = frozenset()
-    beside = frozenset()
-    derived = ()
-    related = ()
-    children = ()
+    model: type[Record]
+    held: tuple[str, ...] = ()
+    outside: frozenset[str] = frozenset()
+    beside: frozenset[str] = frozenset()
+    derived: tuple[str, ...] = ()
+    related: tuple[str, ...] = ()
+    children: tuple[type[models.Model], ...] = ()
     record_noun = "la fiche"
     #: Whether undoing deletes the created records before it restores the changed ones. This is needed when a
     #: created record conflicts with the previous values of a changed one.
@@ -98,14 +106,14 @@ class RecordFormat(ImportFormat):
     def hold(self, batch: ImportBatch, rows: list[ImportRow]) -> None:
         """Lock the records that the rows were compared with, until the end of the transaction."""
         for name in self.held:
-            model = self.model._meta.get_field(name).related_model
+            model = cast(type[models.Model], self._get_field(name).related_model)
             lock_records(model, {row.values[name] for row in rows})
         lock_records(self.model, {row.object_id for row in rows if row.object_id})
 
     def write(
         self, rows: list[ImportRow], trace: ImportAuditBuilder
     ) -> tuple[list[ImportEffect], list[AuditEntry]]:
-        existing = self._locked([row.object_id for row in rows if row.state == State.CHANGED])
+        existing = self._lock_changed_records(rows)
         writes = [self._understood(row, existing) for row in rows]
         new = [pending.record for pending in writes if pending.before is None]
         prefetch_related_objects(new, *self.related)
@@ -143,10 +151,10 @@ class RecordFormat(ImportFormat):
         columns = self.record_columns()
         return effects, [entry for pending in writes for entry in self.entries(pending, columns, trace)]
 
-    def _understood(self, row: ImportRow, existing: dict[int, models.Model]) -> PendingWrite:
+    def _understood(self, row: ImportRow, existing: dict[int, Record]) -> PendingWrite:
         """Apply a row to its existing record or to a new one, without saving, and note the old values."""
         changed = row.state == State.CHANGED
-        record = existing[row.object_id] if changed else self.model()
+        record = existing[cast(int, row.object_id)] if changed else self.model()
         before, values = None, self.said(row)
         if changed:
             before = {"updated_at": to_json_value(record.updated_at)}
@@ -163,7 +171,7 @@ class RecordFormat(ImportFormat):
             return {name: new for name, (_, new) in row.changes.items()}
         return {name: value for name, value in row.values.items() if name not in self.outside}
 
-    def apply(self, record: models.Model, values: dict) -> None:
+    def apply(self, record: Record, values: dict) -> None:
         """Set staged values on a record, except those of the `beside` fields."""
         for name, value in values.items():
             if name not in self.beside:
@@ -172,13 +180,13 @@ class RecordFormat(ImportFormat):
     def check(self, writes: list[PendingWrite]) -> None:
         """Raise BusinessRuleError if the rows conflict with each other. Called before they are saved."""
 
-    def prepare(self, record: models.Model) -> None:
+    def prepare(self, record: Record) -> None:
         """Compute the `derived` columns of a record before it is saved."""
 
-    def create(self, records: list[models.Model]) -> None:
+    def create(self, records: list[Record]) -> None:
         self.model._default_manager.bulk_create(records, batch_size=WRITE_BATCH_SIZE)
 
-    def update(self, records: list[models.Model], fields: Iterable[str]) -> None:
+    def update(self, records: list[Record], fields: Iterable[str]) -> None:
         """Save fields of existing records with an upsert, several times faster than bulk_update()."""
         self.model._default_manager.bulk_create(
             records,
@@ -188,7 +196,7 @@ class RecordFormat(ImportFormat):
             update_fields=[*{*fields, *self.derived, "updated_at"}],
         )
 
-    def write_related(self, written: list[tuple[models.Model, dict]], user: AbstractUser | None) -> None:
+    def write_related(self, written: list[tuple[Record, dict]], user: User | None) -> None:
         """Write the `beside` fields, given (record, {field name: value}) pairs."""
 
     def entries(
@@ -205,7 +213,7 @@ class RecordFormat(ImportFormat):
     def blockers(self, effects: list[ImportEffect]) -> list[str]:
         touched = [(effect, effect.object_id, effect.written_at) for effect in effects]
         touched += [
-            (effect, key, parse_datetime(at))
+            (effect, key, datetime.fromisoformat(at))
             for effect in effects
             for key, at, _ in _get_other_changes(effect)
         ]
@@ -238,7 +246,8 @@ class RecordFormat(ImportFormat):
         records = self._locked(
             {effect.object_id for effect in effects} | {k for e in effects for k, *_ in _get_other_changes(e)}
         )
-        created_pks, old_values, entries = [], {}, []
+        created_pks, entries = [], []
+        old_values: dict[int, dict] = {}
         for effect in effects:
             for key, before in [
                 (effect.object_id, effect.before),
@@ -261,9 +270,9 @@ class RecordFormat(ImportFormat):
         created.delete()
         return entries
 
-    def _restore_fields(self, to_restore: list[tuple[models.Model, dict]]) -> None:
+    def _restore_fields(self, to_restore: list[tuple[Record, dict]]) -> None:
         for record, before in to_restore:
-            updated_at = parse_datetime(before.pop("updated_at"))
+            updated_at = datetime.fromisoformat(before.pop("updated_at"))
             self.apply(record, before)
             self.prepare(record)
             record.updated_at = updated_at
@@ -271,15 +280,15 @@ class RecordFormat(ImportFormat):
             fields = {name for _, before in to_restore for name in before} - self.beside
             self.rewrite([record for record, _ in to_restore], sorted({*fields, *self.derived, "updated_at"}))
 
-    def rewrite(self, records: list[models.Model], fields: list[str]) -> None:
+    def rewrite(self, records: list[Record], fields: list[str]) -> None:
         """Save restored values with bulk_update(). An upsert would overwrite the restored `updated_at`."""
         self.model._default_manager.bulk_update(records, fields, batch_size=100)
 
     def restore_related(
         self,
-        to_restore: list[tuple[models.Model, dict]],
+        to_restore: list[tuple[Record, dict]],
         effects: list[ImportEffect],
-        user: AbstractUser | None,
+        user: User | None,
     ) -> None:
         """Restore the `beside` fields, given (record, {field name: old value}) pairs.
 
@@ -289,19 +298,25 @@ class RecordFormat(ImportFormat):
 
     # --- helpers -----------------------------------------------------------------
 
-    def _locked(self, pks: Iterable[int]) -> dict[int, models.Model]:
+    def _locked(self, pks: Iterable[int]) -> dict[int, Record]:
         """Return records by primary key, locked until the end of the transaction."""
         rows = self.model._default_manager.select_for_update(of=("self",)).filter(pk__in=pks).order_by("pk")
         records = {record.pk: record for record in rows}
         prefetch_related_objects(list(records.values()), *self.related)
         return records
 
+    def _lock_changed_records(self, rows: list[ImportRow]) -> dict[int, Record]:
+        return self._locked([row.object_id for row in rows if row.state == State.CHANGED and row.object_id])
+
+    def _get_field(self, name: str) -> models.Field:
+        return cast(models.Field, self.model._meta.get_field(name))
+
     def _attname(self, name: str) -> str:
-        return self.model._meta.get_field(name).attname
+        return self._get_field(name).attname
 
     def _value(self, name: str, value: object) -> object:
         """Convert a staged JSON value to the Python type of its field."""
-        column = self.model._meta.get_field(name)
+        column = self._get_field(name)
         if isinstance(value, str) and isinstance(column, models.DecimalField | models.DateField):
             return column.to_python(value)
         return value

@@ -9,16 +9,21 @@ from __future__ import annotations
 import gzip
 import io
 import zlib
+from collections.abc import Iterator
 from pathlib import PurePath
-from typing import TYPE_CHECKING, BinaryIO
+from typing import TYPE_CHECKING, BinaryIO, Protocol
 
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_list
 from cms.imports.file_validation import MAX_SMALL_FILE_BYTES
 from cms.imports.formats import ImportFormat
 from cms.imports.summaries import format_thousands
 
 if TYPE_CHECKING:
+    from _typeshed import WriteableBuffer
     from django.core.files import File
+
+    from cms.imports.reading import FileLine
 
 
 MEGABYTE = 1024 * 1024
@@ -32,21 +37,28 @@ MAX_UNZIPPED_STREAM_BYTES = 6 * 1024 * MEGABYTE
 MAX_ENTRY_BYTES = 32 * MEGABYTE
 
 
+class Stream(Protocol):
+    """A streamed file that has been validated. `rows` is the number of lines that it yields."""
+
+    headings: list[str]
+    rows: int
+    notes: list[str]
+
+    def lines(self) -> Iterator[FileLine]:
+        """Read the file again and yield its lines."""
+
+
 class StreamedFormat(ImportFormat):
     """A format whose file is read as a stream. `extensions` lists the accepted endings, in lower case."""
 
     streamed = True
-    extensions = ()
+    extensions: tuple[str, ...] = ()
 
-    def open_stream(self, file: BinaryIO, options: dict):
+    def open_stream(self, file: File, options: dict) -> Stream:
         """Read the whole file once to validate it and count its rows.
 
         Args:
             file: Opened in binary mode and positioned at its start.
-
-        Returns:
-            An object with `headings`, `rows` (a count), `notes`, and a `lines()` method that reads the file
-            again and yields each FileLine.
 
         Raises:
             BusinessRuleError: The file is not valid for this format. Nothing is staged.
@@ -69,11 +81,10 @@ def check_stream(import_format: StreamedFormat, file: File) -> str:
         BusinessRuleError: The file has the wrong extension, is too large or empty, or its compression does
             not match its name.
     """
-    name = PurePath(file.name).name.lower()
+    name = PurePath(file.name or "").name.lower()
     extension = next((suffix for suffix in import_format.extensions if name.endswith(suffix)), None)
     if extension is None:
-        *others, last = import_format.extensions
-        names = f"{', '.join(others)} et {last}" if others else last
+        names = format_list(import_format.extensions)
         raise BusinessRuleError(f"Seuls les fichiers {names} sont acceptés ici.")
     if file.size > MAX_STREAM_BYTES:
         advice = "" if extension.endswith(".gz") else " Déposez-le compressé (.gz)."
@@ -113,13 +124,13 @@ class LimitedGzipReader(io.RawIOBase):
         self._too_long = too_long
         self._total = self._since = 0
 
-    def readable(self):
+    def readable(self) -> bool:
         return True
 
     def entry_done(self) -> None:
         self._since = 0
 
-    def read(self, size=-1):
+    def read(self, size: int | None = -1) -> bytes:
         # Never read everything at once, even if asked to: a few kilobytes can decompress to gigabytes.
         size = MEGABYTE if size is None or size < 0 else min(size, MEGABYTE)
         try:
@@ -139,7 +150,8 @@ class LimitedGzipReader(io.RawIOBase):
             raise BusinessRuleError(self._too_long)
         return data
 
-    def readinto(self, buffer):
-        data = self.read(len(buffer))
-        buffer[: len(data)] = data
+    def readinto(self, buffer: WriteableBuffer) -> int:
+        view = memoryview(buffer)
+        data = self.read(len(view))
+        view[: len(data)] = data
         return len(data)

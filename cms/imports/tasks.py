@@ -11,10 +11,10 @@ from cms.core.errors import BusinessRuleError
 from cms.imports import analysis
 from cms.imports.models import ImportBatch, ImportEffect
 from cms.imports.undo import ImportUndoBlockedError, prepare_undo, undo
-from cms.ops.jobs.recovery import on_recovery, resumable
+from cms.ops.jobs.recovery import Recovery, on_recovery, resumable
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 Status = ImportBatch.Status
@@ -37,7 +37,7 @@ def analyse_import(batch_id: int, seconds: float | None = None) -> None:
 
 
 @on_recovery(analyse_import)
-def _analysis_recovered(recovery, batch_id):
+def _analysis_recovered(recovery: Recovery, batch_id: int) -> None:
     if not recovery.resumed:
         _mark_failed(batch_id, f"L’analyse n’a pas pu aller au bout. {recovery.message}")
 
@@ -48,7 +48,7 @@ def _mark_failed(batch_id: int, error: str) -> None:
         ImportBatch.objects.get(pk=batch_id).delete_uploaded_file()
 
 
-def start_undo(*, batch: ImportBatch, user: AbstractUser) -> ImportBatch:
+def start_undo(*, batch: ImportBatch, user: User) -> ImportBatch:
     """Undo an import immediately, or enqueue the task if it is large. Return the updated import.
 
     Raises the same errors as undo(). The worker repeats the checks, because records may change in between.
@@ -82,7 +82,7 @@ def undo_import(batch_id: int) -> None:
 
 
 @on_recovery(undo_import)
-def _undoing_recovered(recovery, batch_id):
+def _undoing_recovered(recovery: Recovery, batch_id: int) -> None:
     if not recovery.resumed:
         _cancel_undo(
             batch_id, f"L’annulation n’a pas pu aller au bout, et rien n’a changé. {recovery.message}"

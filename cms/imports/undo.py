@@ -17,7 +17,7 @@ from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch, ImportEffect
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 Status = ImportBatch.Status
@@ -57,7 +57,7 @@ def prepare_undo(
 
 
 @transaction.atomic
-def undo(*, batch: ImportBatch, user: AbstractUser | None, status: str = Status.CONFIRMED) -> ImportBatch:
+def undo(*, batch: ImportBatch, user: User | None, status: str = Status.CONFIRMED) -> ImportBatch:
     """Restore every record to its state before the import, and return the undone import.
 
     Raises the same errors as prepare_undo().

@@ -24,7 +24,7 @@ from cms.imports.streams import StreamedFormat, check_stream, is_small_stream
 from cms.imports.tasks import analyse_import
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
     from django.core.files import File
 
 
@@ -35,7 +35,7 @@ Status = ImportBatch.Status
 
 
 def receive_file(
-    *, import_format: ImportFormat, file: File, user: AbstractUser, options: dict | None = None
+    *, import_format: ImportFormat, file: File, user: User, options: dict | None = None
 ) -> ImportBatch:
     """Validate an uploaded file, save it in private storage, and start its analysis.
 
@@ -47,14 +47,14 @@ def receive_file(
     Raises:
         BusinessRuleError: The file is not accepted. Nothing is stored.
     """
-    if import_format.streamed:
+    if isinstance(import_format, StreamedFormat):
         return _receive_stream(import_format, file, user, options or {})
     # Reading one byte over the limit detects an oversized file without loading all of it.
     content = file.read(MAX_BYTES + 1)
-    checked = check_file(file.name, content)
+    checked = check_file(file.name or "", content)
     batch = ImportBatch(
         format=import_format.name,
-        file_name=file.name[:200],
+        file_name=(file.name or "")[:200],
         sha256=hashlib.sha256(content).hexdigest(),
         created_by=user,
     )
@@ -63,14 +63,12 @@ def receive_file(
     return _start_analysis(batch, small)
 
 
-def _receive_stream(
-    import_format: StreamedFormat, file: File, user: AbstractUser, options: dict
-) -> ImportBatch:
+def _receive_stream(import_format: StreamedFormat, file: File, user: User, options: dict) -> ImportBatch:
     """Receive a streamed file, which is stored as received and never loaded into memory."""
     kind = check_stream(import_format, file)
     batch = ImportBatch(
         format=import_format.name,
-        file_name=file.name[:200],
+        file_name=(file.name or "")[:200],
         sha256=hashlib.file_digest(file, "sha256").hexdigest(),
         options=options,
         created_by=user,
@@ -91,7 +89,7 @@ def _start_analysis(batch: ImportBatch, is_small_file: bool) -> ImportBatch:
 
 
 def save_column_mapping(
-    *, batch: ImportBatch, columns: dict[str, str], filled: dict[str, str], user: AbstractUser | None = None
+    *, batch: ImportBatch, columns: dict[str, str], filled: dict[str, str], user: User | None = None
 ) -> ImportBatch:
     """Save the column mapping of a file, store it for later files, and restart the analysis.
 

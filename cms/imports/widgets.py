@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from difflib import SequenceMatcher
+from typing import Any, Self, TypeVar, cast
 
 from django.db.models import Model, TextChoices
 from import_export.widgets import Widget
@@ -19,6 +20,8 @@ from import_export.widgets import Widget
 from cms.core.date_input import normalize_date_input
 from cms.core.french import UNKNOWN_DATE
 from cms.imports.columns import normalise_label
+
+Value = TypeVar("Value")
 
 FRENCH_DATE = re.compile(r"(\d{1,2})/(\d{1,2})/(\d{4}|\d{2})")
 ISO_DATE = re.compile(r"(\d{4})-(\d{2})-(\d{2})")
@@ -60,7 +63,7 @@ def build_unknown_value_error(text: str, labels: Iterable[str]) -> AmbiguousCell
     """
     prefix = normalise_label(text)[:SIMILARITY_PREFIX_LENGTH]
     similarity = {label: _get_similarity(prefix, normalise_label(label)) for label in labels}
-    ranked = sorted(similarity, key=similarity.get, reverse=True)
+    ranked = sorted(similarity, key=similarity.__getitem__, reverse=True)
     scores = [similarity[label] for label in ranked[:2]]
     return AmbiguousCellError(
         "Qu’est-ce, ici ?", ranked, likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
@@ -96,7 +99,7 @@ def stem_french_words(text: str) -> str:
     return re.sub(r"(?<=\w\w)(?:(?<=n)n)?e{0,2}s?\b", "", words)
 
 
-def find_by_stem(text: str, values: Mapping[str, object]) -> object | None:
+def find_by_stem(text: str, values: Mapping[str, Value]) -> Value | None:
     """Look up a text in {normalised text: value}, ignoring gender and number if it has no exact match.
 
     Raises:
@@ -113,7 +116,7 @@ def find_by_stem(text: str, values: Mapping[str, object]) -> object | None:
 class CellWidget(Widget):
     """The base class of the import widgets."""
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
         return str(value or "")
 
     def same(self, value: object, current: object) -> bool:
@@ -129,7 +132,7 @@ class TextCellWidget(CellWidget):
         self.max_length = max_length
         self.rewrite = rewrite
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str:
         text = " ".join(value.split())
         if self.rewrite and text:
             text = self.rewrite(text)
@@ -145,7 +148,7 @@ class TextCellWidget(CellWidget):
 class MultilineTextCellWidget(TextCellWidget):
     """A text that may have several lines."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str:
         return self.measured(value.replace("\r\n", "\n").strip())
 
 
@@ -159,7 +162,7 @@ class ValidatedCellWidget(CellWidget):
         super().__init__()
         self.check = check
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> object:
         try:
             return self.check(value) if value else None
         except ValueError:
@@ -200,7 +203,7 @@ class ChoiceCellWidget(CellWidget):
         self.values |= {normalise_label(value): value for value in self.labels}
         self.values |= {normalise_label(word): value for word, value in (synonyms or {}).items()}
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str | None:
         if not value:
             return None
         choice = find_by_stem(value, self.values)
@@ -217,12 +220,12 @@ class ChoiceCellWidget(CellWidget):
         }
         return matches.pop() if len(matches) == 1 else None
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: str, obj: object = None, **kwargs: object) -> str:
         return self.labels.get(value, "")
 
 
 class YesNoCellWidget(CellWidget):
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> bool | None:
         if not value:
             return None
         word = "x" if value in CHECK_MARKS else normalise_label(value)
@@ -230,14 +233,14 @@ class YesNoCellWidget(CellWidget):
             raise ValueError("Écrivez « oui » ou « non ».")
         return word in YES
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: bool | None, obj: object = None, **kwargs: object) -> str:
         return "" if value is None else "oui" if value else "non"
 
 
 class DateCellWidget(CellWidget):
     """A date from 1900 to 2100, in any usual notation. A two-digit year is between 1969 and 2068."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         if not value:
             return None
         text = normalize_date_input(HYPHENS.sub(" ", TIME_SUFFIX.sub("", value)))
@@ -265,13 +268,13 @@ class DateCellWidget(CellWidget):
         for first, last in (("1 ", "1 "), ("1 janvier ", "1 décembre ")):
             ends = [normalize_date_input(f"{prefix}{text}") for prefix in (first, last)]
             if all(map(FRENCH_DATE.fullmatch, ends)):
-                first, last = map(self.clean, ends)
-                days = [first, last.replace(day=monthrange(last.year, last.month)[1])]
+                start, end = (cast(date, self.clean(cell)) for cell in ends)
+                days = [start, end.replace(day=monthrange(end.year, end.month)[1])]
                 raise AmbiguousCellError(
                     "Il manque le jour : lequel ?", list(map(self.render, days)), reusable=False
                 )
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: date | str | None, obj: object = None, **kwargs: object) -> str:
         day = date.fromisoformat(value) if value and isinstance(value, str) else value
         return f"{day.day:02}/{day.month:02}/{day.year:04}" if day and day != UNKNOWN_DATE else ""
 
@@ -279,7 +282,7 @@ class DateCellWidget(CellWidget):
 class StartDateCellWidget(DateCellWidget):
     """A start date. A year alone means 1 January, which the screens then display as the year."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         return super().clean(f"01/01/{value}" if re.fullmatch(r"(?:19|20)\d\d", value or "") else value)
 
 
@@ -291,7 +294,7 @@ class Number(CellWidget):
         self.step = Decimal(1).scaleb(-places)
         self.minimum, self.maximum = minimum, maximum
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> Decimal | None:
         if not value:
             return None
         text = value.replace("\u00a0", "").replace("\u202f", "").replace(" ", "")
@@ -305,7 +308,7 @@ class Number(CellWidget):
             )
         return number.quantize(self.step)
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: Decimal | int | str | None, obj: object = None, **kwargs: object) -> str:
         return "" if value is None else f"{Decimal(value):f}".replace(".", ",")
 
 
@@ -315,7 +318,7 @@ class Euros(Number):
     def __init__(self, maximum: int | Decimal) -> None:
         super().__init__(2, 0, maximum)
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> Decimal | None:
         amount = re.sub(r"(?:€|euros?)$", "", value, flags=re.IGNORECASE).rstrip()
         return super().clean("0" if normalise_label(amount) == "gratuit" else amount)
 
@@ -346,9 +349,11 @@ class LookupCellWidget(CellWidget):
         self.label = label
         self.missing = missing
         self.asks = asks
-        self._found = self._labels = None
+        self._is_loaded = False
+        self._found: dict[str, int] = {}
+        self._labels: dict[int, str] = {}
 
-    def __deepcopy__(self, memo):
+    def __deepcopy__(self, memo: dict) -> Self:
         # Each analysis has its own copy of the resource, and must load the table afresh.
         return type(self)(self.model, self.by, self.label, self.missing, asks=self.asks)
 
@@ -358,17 +363,18 @@ class LookupCellWidget(CellWidget):
         return self._labels
 
     def _load(self) -> None:
-        if self._found is None:
-            self._found, self._labels = {}, {}
+        if not self._is_loaded:
+            self._is_loaded = True
             for record in self.model._default_manager.only(*self.by).order_by("pk"):
                 label = self._labels[record.pk] = self.label(record)
                 self._found.setdefault(normalise_label(label), record.pk)
                 for field in self.by:
                     self._found.setdefault(normalise_label(str(getattr(record, field))), record.pk)
 
-    def clean(self, value, row=None, **kwargs):
-        if not value:
-            return None
+    def clean(self, value: str, row: object = None, **kwargs: object) -> object:
+        return self._require_pk(value) if value else None
+
+    def _require_pk(self, value: str) -> int:
         self._load()
         if (pk := find_by_stem(value, self._found)) is None:
             labels = self._labels.values()
@@ -384,21 +390,18 @@ class LookupCellWidget(CellWidget):
         self._load()
         return self._found.get(normalise_label(text))
 
-    def render(self, value, obj=None, **kwargs):
-        if value is None:
-            return ""
-        self._load()
-        return self._labels.get(getattr(value, "pk", value), "")
+    def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
+        return "" if value is None else self.labels.get(value.pk if isinstance(value, Model) else value, "")
 
 
 class MultipleLookupCellWidget(LookupCellWidget):
     """Several records of a small table, cleaned to a sorted list of primary keys."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> list[int]:
         names, pks = split_cell_values(value), set()
         for index, name in enumerate(names):
             try:
-                pks.add(super().clean(name))
+                pks.add(self._require_pk(name))
             except AmbiguousCellError as ambiguity:  # Each choice keeps the other values of the cell.
                 cells = [
                     "; ".join([*names[:index], choice, *names[index + 1 :]])
@@ -407,5 +410,5 @@ class MultipleLookupCellWidget(LookupCellWidget):
                 raise AmbiguousCellError(str(ambiguity), cells, likely=ambiguity.likely) from None
         return sorted(pks)
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: Iterable[int] | None, obj: object = None, **kwargs: object) -> str:
         return " ; ".join(super(MultipleLookupCellWidget, self).render(pk) for pk in value or ())

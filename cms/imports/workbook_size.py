@@ -105,14 +105,14 @@ def parse(
     """
     depth, names = 0, set()
 
-    def opens(name, attributes):
+    def opens(name: str, attributes: dict[str, str]) -> None:
         nonlocal depth
         depth += 1
         names.add(name)
         names.update(attributes)
         start(name, attributes)
 
-    def closes(name):
+    def closes(name: str) -> None:
         nonlocal depth
         depth -= 1
         if end:
@@ -141,7 +141,7 @@ def local_name(name: str) -> str:
     return name.rpartition(":")[2]
 
 
-def _refuse_doctype(*declaration) -> NoReturn:
+def _refuse_doctype(*declaration: object) -> NoReturn:
     raise ValueError("a document type")
 
 
@@ -152,14 +152,14 @@ class _ExtentReader:
         self.extent = Extent()
         self._must_be_xml = must_be_xml
         self._row = self._column = 0
-        self._empty_cell = None  # The row of the current cell, until content is found in it.
+        self._empty_cell = 0  # The row of the current cell until content is found in it, then 0.
         self._length = 0  # The text length of the outermost open cell or string.
         self._open = 0
 
     def read(self, xml: bytes) -> None:
         parse(xml, self._start, self._end, self._text)
 
-    def _start(self, name, attributes):
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
         local = local_name(name)
         if self._empty_cell:
             self._count_cell()
@@ -183,22 +183,22 @@ class _ExtentReader:
             self._column = _column_number(match[1])
             self._empty_cell = max(self._row, int(match[2]))
 
-    def _count_cell(self):
+    def _count_cell(self) -> None:
         self.extent.rows = max(self.extent.rows, self._empty_cell)
         self.extent.columns = max(self.extent.columns, self._column)
         self.extent.cells += 1
-        self._empty_cell = None
+        self._empty_cell = 0
 
-    def _end(self, name):
+    def _end(self, name: str) -> None:
         if local_name(name) in TEXT_ELEMENTS:
             self._open -= 1
-            self._empty_cell = None
+            self._empty_cell = 0
             self.extent.longest = max(self.extent.longest, self._length)
 
-    def _text(self, text):
+    def _text(self, text: str) -> None:
         self._length += len(text)
 
-    def _refuse_other_than_xml(self, target):
+    def _refuse_other_than_xml(self, target: str) -> None:
         if not target.lower().endswith(".xml"):
             raise ValueError("a workbook of parts that are not XML")
 

@@ -111,11 +111,11 @@ def _iter_rows(sheet: CalamineSheet) -> Iterator[list]:
 
 def _expand_merged_cells(sheet: CalamineSheet) -> Iterator[list]:
     """Yield the rows of a worksheet, repeating the value of a vertically merged cell in each of its rows."""
-    merges_by_top_row = {}
+    merges_by_top_row: dict[int, list[tuple[int, int]]] = {}
     for (top, column), (bottom, _) in sheet.merged_cell_ranges or ():
         if bottom > top:
             merges_by_top_row.setdefault(top, []).append((column, bottom))
-    open_merges = {}
+    open_merges: dict[int, tuple[int, object]] = {}
     for number, row in enumerate(_iter_rows(sheet)):
         for column, (bottom, value) in open_merges.items():
             if number <= bottom:
@@ -171,17 +171,21 @@ def _is_meaningful(name: str, value: str | None) -> bool:
 class _FormatReader:
     """Reads the styles and the shared strings of a workbook, then one of its worksheets."""
 
-    def __init__(self):
+    def __init__(self) -> None:
         #: For each font, cell style and shared string, in order: whether it is formatted.
-        self.fonts, self.styles, self.strings = [], [], []
-        self.cells = []
-        self._path, self._cell, self._text = [], {}, ""
-        self._properties, self._has_formatted_run = set(), False
+        self.fonts: list[bool] = []
+        self.styles: list[bool] = []
+        self.strings: list[bool] = []
+        self.cells: list[str] = []
+        self._path: list[str] = []
+        self._cell: dict[str, str] = {}
+        self._properties: set[str] = set()
+        self._text, self._has_formatted_run = "", False
 
     def read(self, xml: bytes) -> None:
         parse(xml, self._start, self._end, self._add_text)
 
-    def _start(self, name, attributes):
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
         name = local_name(name)
         if name in ("font", "r", "si", "c"):
             self._properties, self._text = set(), ""
@@ -193,10 +197,10 @@ class _FormatReader:
             self._properties.add(name)
         self._path.append(name)
 
-    def _add_text(self, text):
+    def _add_text(self, text: str) -> None:
         self._text += text
 
-    def _end(self, _):
+    def _end(self, _: str) -> None:
         name, text = self._path.pop(), self._text.strip()
         if name == "font" and self._path[-1:] == ["fonts"]:
             self.fonts.append(bool(self._properties))

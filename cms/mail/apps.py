@@ -16,7 +16,7 @@ class OutboxConfig(AppConfig):
     label = "outbox"
     verbose_name = "Messages"
 
-    def ready(self):
+    def ready(self) -> None:
         from cms.mail import checks as checks  # The import registers the system checks.
         from cms.ops.backup import excluded_data, restored_data
 

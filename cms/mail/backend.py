@@ -6,6 +6,7 @@ message too.
 
 from collections.abc import Iterable, Sequence
 from email.message import Message as MimePart
+from typing import cast
 
 from django.core.mail import EmailMessage
 from django.core.mail.backends.base import BaseEmailBackend
@@ -61,8 +62,8 @@ def _queue_for_recipient(mail: EmailMessage, recipient: str) -> None:
 
 def _convert_attachment(attachment: MimePart | tuple) -> AttachmentFile:
     if isinstance(attachment, MimePart):
-        content = attachment.get_payload(decode=True)
-        content = attachment.as_bytes() if content is None else content
+        payload = cast(bytes | None, attachment.get_payload(decode=True))
+        content = attachment.as_bytes() if payload is None else payload
         return AttachmentFile(attachment.get_filename() or "fichier", attachment.get_content_type(), content)
     name, content, content_type = attachment
     return AttachmentFile(name or "fichier", content_type or "application/octet-stream", _as_bytes(content))
@@ -71,7 +72,7 @@ def _convert_attachment(attachment: MimePart | tuple) -> AttachmentFile:
 def _as_bytes(content: str | bytes | EmailMessage | MimePart) -> bytes:
     """Convert the content of an attachment, which may be a forwarded e-mail, to bytes."""
     if isinstance(content, EmailMessage):
-        content = content.message()
+        return content.message().as_bytes()
     if isinstance(content, MimePart):
         return content.as_bytes()
     return content.encode() if isinstance(content, str) else content

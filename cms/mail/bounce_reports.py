@@ -9,6 +9,7 @@ import re
 from dataclasses import dataclass
 from email.message import Message
 from itertools import takewhile
+from typing import cast
 
 from django.db.models import TextChoices
 from flufl.bounce import scan_message
@@ -104,6 +105,5 @@ def parse_bounce(message: Message) -> BounceReport | None:
 
 def _get_explanation(part: Message | None) -> str:
     """Return the human-readable text of a bounce, without the copy of the original e-mail."""
-    return (
-        ORIGINAL_MESSAGE_SEPARATOR.split(part.get_payload(decode=True).decode("latin-1"))[0] if part else ""
-    )
+    text = cast(bytes, part.get_payload(decode=True)).decode("latin-1") if part else ""
+    return ORIGINAL_MESSAGE_SEPARATOR.split(text)[0]

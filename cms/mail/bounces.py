@@ -16,6 +16,7 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from email.policy import Compat32
+from typing import cast
 from urllib.parse import unquote, urlsplit
 
 from django.conf import settings
@@ -43,7 +44,7 @@ dead_address_found = Signal()
 
 def make_return_address(queue_name: str, pk: int) -> str:
     """Return the envelope sender of an e-mail, such as "retours+message.12.0123456789ab@reseau.example"."""
-    local_part, _, domain = to_envelope_address(settings.LETTERS_RETURNS).rpartition("@")
+    local_part, _, domain = cast(str, to_envelope_address(settings.LETTERS_RETURNS)).rpartition("@")
     return f"{local_part}+{queue_name}.{pk}.{_get_signatures(queue_name, pk)[0]}@{domain}"
 
 
@@ -70,7 +71,7 @@ def get_relay_header(queue_name: str, pk: int) -> dict[str, str]:
 class ShortHeaderPolicy(Compat32):
     """The lenient policy of the email package, with headers cut to a length that is quick to parse."""
 
-    def header_fetch_parse(self, name, value):
+    def header_fetch_parse(self, name: str, value: str) -> str:
         return super().header_fetch_parse(name, value[:MAX_HEADER_LENGTH])
 
 
@@ -86,7 +87,7 @@ def read_mailbox() -> tuple[int, int]:
     bounce_count = other_count = 0
     deadline = time.monotonic() + MAX_SECONDS
     with _open_mailbox(settings.LETTERS_MAILBOX) as imap:
-        _, [uids] = imap.uid("search", None, "UNSEEN")
+        _, [uids] = imap.uid("search", "UNSEEN")
         for uid in uids.split()[:MAX_MESSAGES]:
             if time.monotonic() > deadline:
                 break
@@ -108,7 +109,7 @@ def record_report(raw: bytes) -> bool:
     """Record a bounce or a complaint about one of our e-mails. Return False for any other message."""
     reference = find_return_address(raw.decode("latin-1"))
     report = reference and parse_bounce(email.message_from_bytes(raw, policy=ShortHeaderPolicy()))
-    if not report:
+    if not reference or not report:
         return False
     queue_name, pk = reference
     QUEUES[queue_name].record_bounce(pk, report.kind, report.status)
@@ -119,11 +120,14 @@ def record_report(raw: bytes) -> bool:
 def _open_mailbox(url: str) -> Iterator[imaplib.IMAP4]:
     """Connect to imaps://name:password@host/Folder and select the folder. Parts may be percent-encoded."""
     parts = urlsplit(url)
-    options = {"host": parts.hostname, "timeout": settings.SMTP_TIMEOUT}
+    host, timeout = parts.hostname or "", settings.SMTP_TIMEOUT
+    imap: imaplib.IMAP4
     if parts.scheme == "imaps":
-        imap = imaplib.IMAP4_SSL(port=parts.port or 993, ssl_context=ssl.create_default_context(), **options)
+        imap = imaplib.IMAP4_SSL(
+            host, parts.port or 993, ssl_context=ssl.create_default_context(), timeout=timeout
+        )
     else:
-        imap = imaplib.IMAP4(port=parts.port or 143, **options)
+        imap = imaplib.IMAP4(host, parts.port or 143, timeout=timeout)
     try:
         imap.login(unquote(parts.username or ""), unquote(parts.password or ""))
         imap.select(unquote(parts.path.strip("/")) or "INBOX")

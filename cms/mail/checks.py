@@ -12,9 +12,9 @@ PLACEHOLDER_FROM_EMAIL = "reseau@localhost"
 
 
 @register(Tags.security, deploy=True)
-def check_mail_settings(app_configs, **kwargs) -> list[CheckMessage]:
+def check_mail_settings(app_configs: object, **kwargs: object) -> list[CheckMessage]:
     """Check that a deployed site has a mail server and a valid sender, and exposes no message locally."""
-    errors = []
+    errors: list[CheckMessage] = []
     if settings.OUTBOX_TRANSPORT != "smtp" or not settings.SMTP_HOST:
         errors.append(
             Error(

@@ -10,4 +10,4 @@ class ICalText(vText):
 
     def to_ical(self) -> bytes:
         text = str(self).replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,")
-        return re.sub(r"\r\n?|\n", r"\\n", text).encode(self.encoding)
+        return re.sub(r"\r\n?|\n", r"\\n", text).encode()

@@ -32,7 +32,7 @@ def register(function: Callable[[], Identity]) -> Callable[[], Identity]:
 
 
 #: The identity cached by cache_identity().
-_cached_identity = ContextVar("identity", default=None)
+_cached_identity: ContextVar[Identity | None] = ContextVar("identity", default=None)
 
 
 def current() -> Identity:

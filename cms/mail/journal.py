@@ -115,7 +115,7 @@ def read_abandoned(path: Path) -> Iterator[dict[str, set[int]] | None]:
 
 
 def _parse_entries(lines: Iterable[str]) -> dict[str, set[int]]:
-    entries = {FINAL_DOT_SENT: set(), ACCEPTED_BY_SERVER: set()}
+    entries: dict[str, set[int]] = {FINAL_DOT_SENT: set(), ACCEPTED_BY_SERVER: set()}
     for line in lines:
         with suppress(KeyError, ValueError):  # The last line may be truncated.
             entries[line[:1]].add(int(line[1:]))

@@ -7,7 +7,7 @@ Example:
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict, Unpack
 
 from django.core.exceptions import ImproperlyConfigured
 
@@ -39,10 +39,20 @@ class MessageKind:
     permission: str = ""
 
 
+class KindOptions(TypedDict, total=False):
+    """The optional fields of MessageKind."""
+
+    secret: bool
+    unproven: bool
+    warning: bool
+    instead: str
+    permission: str
+
+
 _kinds: dict[str, MessageKind] = {}
 
 
-def register(code: str, label: str, **options: bool | str) -> None:
+def register(code: str, label: str, **options: Unpack[KindOptions]) -> None:
     """Register a kind of message.
 
     Args:

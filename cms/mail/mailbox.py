@@ -1,9 +1,12 @@
 """The views of the local mailbox, where e-mails are read instead of being sent, outside production."""
 
 import re
+from typing import Any, cast
+from uuid import UUID
 
 from django.conf import settings
-from django.http import Http404, HttpResponse
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.utils.decorators import method_decorator
 from django.utils.http import content_disposition_header
@@ -19,36 +22,36 @@ LINK = re.compile(r"^https?://\S+$", re.MULTILINE)
 
 
 @method_decorator(never_cache, name="dispatch")
-class LocalMailboxMixin:
-    """A view mixin that returns 404 unless OUTBOX_LOCAL_MAILBOX is set, which production forbids."""
+class LocalMailboxView(View):
+    """A base view that returns 404 unless OUTBOX_LOCAL_MAILBOX is set, which production forbids."""
 
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if not settings.OUTBOX_LOCAL_MAILBOX:
             raise Http404
         return super().dispatch(request, *args, **kwargs)
 
 
-class MessageListView(LocalMailboxMixin, ListView):
+class MessageListView(LocalMailboxView, ListView):
     template_name = "outbox/list.html"
     context_object_name = "letters"
 
-    def get_queryset(self):
+    def get_queryset(self) -> QuerySet[Message]:
         messages = Message.objects.order_by("-pk").defer("text", "html")
         address = canonical_email(self.request.GET.get("a"))
         return (messages.filter(address__contains=address) if address else messages)[:MAX_LISTED_MESSAGES]
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         search_text = self.request.GET.get("a", "")
         return super().get_context_data(**kwargs) | {"sought": search_text, "shown": MAX_LISTED_MESSAGES}
 
 
-class MessageView(LocalMailboxMixin, DetailView):
+class MessageView(LocalMailboxView, DetailView):
     template_name = "outbox/message.html"
     context_object_name = "letter"
     slug_field = slug_url_kwarg = "uuid"
     queryset = Message.objects.prefetch_related("attachments")
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(**kwargs) | {
             "links": extract_links(self.object),
             "sandbox": preview.SANDBOX,
@@ -60,14 +63,14 @@ def extract_links(message: Message) -> list[str]:
     return [link for link in dict.fromkeys(LINK.findall(message.text)) if link != settings.SITE_URL]
 
 
-class MessageHtmlView(LocalMailboxMixin, View):
-    def get(self, request, uuid):
+class MessageHtmlView(LocalMailboxView):
+    def get(self, request: HttpRequest, uuid: UUID) -> HttpResponse:
         return preview.make_preview_response(get_object_or_404(Message, uuid=uuid))
 
 
-class AttachmentView(LocalMailboxMixin, View):
-    def get(self, request, uuid, pk):
+class AttachmentView(LocalMailboxView):
+    def get(self, request: HttpRequest, uuid: UUID, pk: int) -> HttpResponse:
         file = get_object_or_404(Attachment, message__uuid=uuid, pk=pk)
         response = HttpResponse(bytes(file.content), content_type="application/octet-stream")
-        response.headers["Content-Disposition"] = content_disposition_header(True, file.name)
+        response.headers["Content-Disposition"] = cast(str, content_disposition_header(True, file.name))
         return response

@@ -20,7 +20,7 @@ from cms.mail.transports import require_envelope_address
 EXPIRED_LINK_ERROR = "Le lien de ce message ne sert plus : il n’a pas été envoyé."
 
 
-class MessageQueue(MailQueue):
+class MessageQueue(MailQueue[Message]):
     name = "message"
     model = Message
 

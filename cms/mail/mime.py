@@ -4,6 +4,8 @@ Texts and headers are encoded separately, then joined. A newsletter can thus enc
 recipients share: building each e-mail as an object tree costs ten times more than sending it.
 """
 
+from __future__ import annotations
+
 import re
 from binascii import b2a_qp
 from collections.abc import Iterable
@@ -12,8 +14,12 @@ from email.header import Header
 from email.message import Message
 from email.policy import compat32
 from email.utils import formataddr, getaddresses
+from typing import TYPE_CHECKING
 
 from cms.mail.rules import clean_body_text, clean_header_text, to_envelope_address
+
+if TYPE_CHECKING:
+    from cms.mail.models import Attachment
 
 COMMON_HEADERS = {
     # This header tells autoresponders not to send an out-of-office reply (RFC 3834).
@@ -47,11 +53,16 @@ def encode_addresses(text: str) -> str | None:
         ]
     except RecursionError:  # The parser recurses on nested comments.
         return None
-    return ",\r\n ".join(formataddr(pair) for pair in pairs if pair[1]) or None
+    return ",\r\n ".join(formataddr((name, address)) for name, address in pairs if address) or None
 
 
 def build_message(
-    headers: dict[str, str | None], *, text: bytes, html: bytes, boundary: str, attachments: Iterable = ()
+    headers: dict[str, str | None],
+    *,
+    text: bytes,
+    html: bytes,
+    boundary: str,
+    attachments: Iterable[Attachment] = (),
 ) -> bytes:
     """Join encoded headers, encoded texts and attachments into an e-mail.
 
@@ -59,7 +70,6 @@ def build_message(
         headers: Values in ASCII. A header whose value is None is left out.
         html: Empty for an e-mail in plain text.
         boundary: Letters, digits and hyphens that identify this e-mail.
-        attachments: Objects with a name, a content_type and a content.
     """
     content = TEXT_HEADERS % b"plain" + text
     if html:
@@ -79,7 +89,7 @@ def _build_multipart(subtype: str, boundary: str, parts: Iterable[bytes]) -> byt
     return f"\r\n--{boundary}\r\n".encode().join([header, *parts]) + f"\r\n--{boundary}--\r\n".encode()
 
 
-def _build_attachment(file):
+def _build_attachment(file: Attachment) -> bytes:
     part = Message()
     is_valid_type = file.content_type.isascii() and "/" in file.content_type
     part["Content-Type"] = file.content_type if is_valid_type else "application/octet-stream"

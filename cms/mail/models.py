@@ -39,7 +39,7 @@ def get_reference(record: models.Model) -> str:
     return f"{record._meta.label_lower}:{record.pk}"
 
 
-class MessageQuerySet(models.QuerySet):
+class MessageQuerySet(models.QuerySet["Message"]):
     def matching(self, text: str) -> Self:
         """Filter the messages that contain every word of the text in their address or subject."""
         messages = self
@@ -60,7 +60,23 @@ class MessageQuerySet(models.QuerySet):
         ).order_by("-created_at", "-pk")
 
 
-class Message(models.Model):
+class QueuedEmail(models.Model):
+    """The base class of the rows of a mail queue (queues.MailQueue). Each subclass defines these fields."""
+
+    state: models.Field
+    attempts: models.Field
+    not_before: models.Field
+    lease_owner: models.Field
+    lease_until: models.Field
+    smtp_code: models.Field
+    reply: models.Field
+    settled_at: models.Field
+
+    class Meta:
+        abstract = True
+
+
+class Message(QueuedEmail):
     """An outgoing e-mail to a single recipient."""
 
     State = State
@@ -118,10 +134,10 @@ class Message(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.subject or f"Message n° {self.pk}"
 
-    def get_state_display(self) -> str:
+    def get_state_display(self) -> str:  # type: ignore[no-redef]  # django-stubs defines it too.
         is_local = self.state == State.ACCEPTED and self.reply == LOCAL_DELIVERY_REPLY
         return LOCAL_DELIVERY_REPLY if is_local else State(self.state).label
 
@@ -148,7 +164,7 @@ class Attachment(models.Model):
         ordering = ["id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -179,8 +195,8 @@ class MessageEvent(models.Model):
         ordering = ["at", "id"]
         default_permissions = ()
 
-    def get_kind_display(self) -> str:
+    def get_kind_display(self) -> str:  # type: ignore[no-redef]  # django-stubs defines it too.
         return LOCAL_DELIVERY_REPLY if LOCAL_DELIVERY_REPLY in self.detail else self.Kind(self.kind).label
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.get_kind_display()} le {self.at:%d/%m/%Y}"

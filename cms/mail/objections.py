@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping
 
 from django.db.models import Model
 
-_finders = []
+_finders: list[Callable[[Mapping[str, Model]], Iterable[str]]] = []
 
 
 def register(find: Callable[[Mapping[str, Model]], Iterable[str]]) -> Callable:

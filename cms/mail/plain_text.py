@@ -17,16 +17,16 @@ END_OF_SENTENCE = re.compile(r"^[\s\u00a0\u202f]*[.;,!?)]+\s*$")
 
 
 class _TextExtractor(HTMLParser):
-    def __init__(self):
+    def __init__(self) -> None:
         super().__init__(convert_charrefs=True)
         self.blocks = [""]
         self.hidden_depth = 0
         #: The open tag with a data-html-only attribute, whose content is being skipped.
-        self.skipped_tag = None
-        self.link = None
+        self.skipped_tag: str | None = None
+        self.link: str | None = None
         self.link_text = ""
 
-    def handle_starttag(self, tag, attributes):
+    def handle_starttag(self, tag: str, attributes: list[tuple[str, str | None]]) -> None:
         if self.skipped_tag:
             return
         if "data-html-only" in dict(attributes):
@@ -44,7 +44,7 @@ class _TextExtractor(HTMLParser):
         elif tag == "a":
             self.link, self.link_text = dict(attributes).get("href"), ""
 
-    def handle_endtag(self, tag):
+    def handle_endtag(self, tag: str) -> None:
         if self.skipped_tag:
             self.skipped_tag = None if tag == self.skipped_tag else self.skipped_tag
         elif tag in HIDDEN_TAGS:
@@ -57,7 +57,7 @@ class _TextExtractor(HTMLParser):
                 self.blocks[-1] += f" :\n{url}\n"
             self.link = None
 
-    def handle_data(self, data):
+    def handle_data(self, data: str) -> None:
         if self.hidden_depth or self.skipped_tag:
             return
         if self.blocks[-1].endswith("\n") and END_OF_SENTENCE.match(data):

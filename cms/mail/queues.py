@@ -15,18 +15,20 @@ import random
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
 from datetime import timedelta
-from typing import NamedTuple
+from typing import Generic, NamedTuple, TypeVar, cast
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F, Model, QuerySet
+from django.db.models import F, Field, QuerySet
 from django.db.models.functions import Now
 from django.utils import timezone
 
 from cms.mail import journal, transports
 from cms.mail.bounce_reports import BounceKind, classify_failure
-from cms.mail.models import State
+from cms.mail.models import QueuedEmail, State
 from cms.mail.rules import get_retry_delay, is_permanent_failure
+
+Row = TypeVar("Row", bound=QueuedEmail)
 
 #: The queues by name. Each app registers its own in tasks.py.
 QUEUES: dict[str, MailQueue] = {}
@@ -51,16 +53,15 @@ def get_sending_lease() -> int:
     return settings.OUTBOX_REPLY_TIMEOUT + 60
 
 
-class MailQueue(ABC):
+class MailQueue(ABC, Generic[Row]):
     """A table of e-mails to send, with one row for each recipient.
 
-    The model has the fields state, attempts, not_before, lease_owner, lease_until, smtp_code, reply and
-    settled_at. In every method, `owner` is the identifier of the sender that holds the rows.
+    In every method, `owner` is the identifier of the sender that holds the rows.
     """
 
     #: The name identifies the queue in return addresses and in the notifications of a relay.
     name: str
-    model: type[Model]
+    model: type[Row]
     #: How many e-mails may await the last reply of the server at once, and be uncertain after a crash.
     max_in_doubt = 1
 
@@ -73,15 +74,15 @@ class MailQueue(ABC):
         """Lock the next rows to send and return their primary keys, in order."""
 
     @abstractmethod
-    def get_envelope(self, row: Model) -> Envelope:
+    def get_envelope(self, row: Row) -> Envelope:
         """Return the envelope of an e-mail. Raise Refused if its recipient is invalid."""
 
     @abstractmethod
-    def compose(self, row: Model, recipient: str) -> bytes:
+    def compose(self, row: Row, recipient: str) -> bytes:
         """Return the MIME content of an e-mail."""
 
     @abstractmethod
-    def handle_composition_error(self, owner: str, row: Model, error_name: str, *, in_envelope: bool) -> None:
+    def handle_composition_error(self, owner: str, row: Row, error_name: str, *, in_envelope: bool) -> None:
         """Keep an e-mail that the code or the settings failed to compose, and alert staff."""
 
     @abstractmethod
@@ -89,30 +90,31 @@ class MailQueue(ABC):
         """Record a bounce or a complaint. The same one may be reported twice."""
 
     @abstractmethod
-    def report_dead_address(self, row: Model) -> None:
+    def report_dead_address(self, row: Row) -> None:
         """React to a server that answers that the recipient does not exist."""
 
     def open_connections(self) -> list:
         """Return the SMTP connections that one sender uses side by side."""
         return [transports.make_transport()]
 
-    def after_batch(self, rows: Sequence[Model]) -> None:  # noqa: B027 (optional hook)
+    def after_batch(self, rows: Sequence[Row]) -> None:
         """Run after each batch of claimed rows has been sent."""
 
-    def housekeep(self) -> None:  # noqa: B027 (optional hook)
+    def housekeep(self) -> None:
         """Run when the queue is drained, and every minute until then."""
 
     @property
     def no_lease(self) -> dict:
         """The field values of a row that no sender holds."""
-        return {"lease_owner": self.model._meta.get_field("lease_owner").get_default(), "lease_until": None}
+        owner_field = cast(Field, self.model._meta.get_field("lease_owner"))
+        return {"lease_owner": owner_field.get_default(), "lease_until": None}
 
     @transaction.atomic
-    def claim(self, owner: str, limit: int) -> list[Model]:
+    def claim(self, owner: str, limit: int) -> list[Row]:
         """Lease up to `limit` rows that are due, and return them in the order to send them."""
         keys = self.lock_next(limit)
         until = Now() + timedelta(seconds=settings.OUTBOX_CLAIM_LEASE)
-        rows = self.model.objects.filter(pk__in=keys)
+        rows = self.model._default_manager.filter(pk__in=keys)
         rows.update(state=State.CLAIMED, lease_owner=owner, lease_until=until)
         return sorted(rows, key=lambda row: keys.index(row.pk))
 
@@ -126,7 +128,7 @@ class MailQueue(ABC):
         self.accept(owner, accepted)
         allowed = {row.pk for row in self._lock(owner, keys, State.CLAIMED)}
         until = Now() + timedelta(seconds=get_sending_lease())
-        rows = self.model.objects.filter(pk__in=allowed)
+        rows = self.model._default_manager.filter(pk__in=allowed)
         rows.update(state=State.SENDING, attempts=F("attempts") + 1, lease_until=until)
         return allowed
 
@@ -158,7 +160,7 @@ class MailQueue(ABC):
         for row in self._lock(owner, [key], State.SENDING):
             self.record(row, State.UNCERTAIN, None, reason)
 
-    def record(self, row: Model, state: str, code: int | None, reply: str) -> None:
+    def record(self, row: Row, state: str, code: int | None, reply: str) -> None:
         """Save the outcome of an attempt on a locked row, and end its lease."""
         row.state, row.smtp_code, row.reply = state, code, reply[:300]
         row.settled_at = None if state == State.QUEUED else timezone.now()
@@ -170,14 +172,14 @@ class MailQueue(ABC):
 
     def release(self, owner: str) -> None:
         """Requeue the rows that a sender has claimed and not started."""
-        claimed = self.model.objects.filter(lease_owner=owner, state=State.CLAIMED)
+        claimed = self.model._default_manager.filter(lease_owner=owner, state=State.CLAIMED)
         claimed.update(state=State.QUEUED, **self.no_lease)
 
     @transaction.atomic
     def recover(self, owner: str, progress: dict[str, set[int]]) -> None:
         """Settle the rows that a stopped sender holds, according to its journal."""
         self.release(owner)
-        sending = self.model.objects.filter(lease_owner=owner, state=State.SENDING)
+        sending = self.model._default_manager.filter(lease_owner=owner, state=State.SENDING)
         for row in sending.select_for_update(of=("self",)):
             if row.pk in progress[journal.ACCEPTED_BY_SERVER]:
                 self.record(row, State.ACCEPTED, None, "")
@@ -192,7 +194,9 @@ class MailQueue(ABC):
             with journal.read_abandoned(path) as progress:
                 if progress is not None:
                     self.recover(owner, progress)
-        expired = self.model.objects.filter(state__in=(State.CLAIMED, State.SENDING), lease_until__lt=Now())
+        expired = self.model._default_manager.filter(
+            state__in=(State.CLAIMED, State.SENDING), lease_until__lt=Now()
+        )
         if not expired.exists():
             return
         with transaction.atomic():
@@ -200,9 +204,9 @@ class MailQueue(ABC):
             for row in expired.filter(state=State.SENDING).select_for_update(of=("self",), skip_locked=True):
                 self._record_crash(row)
 
-    def _record_crash(self, row: Model) -> None:
+    def _record_crash(self, row: Row) -> None:
         self.record(row, State.UNCERTAIN, None, "L’envoi a été coupé avant la réponse du serveur.")
 
-    def _lock(self, owner: str, keys: Collection[int], *states: str) -> QuerySet:
-        rows = self.model.objects.filter(pk__in=keys, lease_owner=owner, state__in=states)
+    def _lock(self, owner: str, keys: Collection[int], *states: str) -> QuerySet[Row]:
+        rows = self.model._default_manager.filter(pk__in=keys, lease_owner=owner, state__in=states)
         return rows.select_for_update(of=("self",))

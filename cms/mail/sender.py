@@ -14,12 +14,13 @@ import uuid
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from typing import Self, cast
 
 from django.conf import settings
 from django.db import Error, close_old_connections, connection, reset_queries
-from django.db.models import Model
 
 from cms.mail.journal import Journal
+from cms.mail.models import QueuedEmail
 from cms.mail.queues import QUEUES, Envelope, MailQueue
 from cms.mail.transports import (
     ConnectionInterruptedError,
@@ -43,7 +44,7 @@ HOUSEKEEPING_SECONDS = 60
 class Email:
     """A queue row that is being sent over one SMTP connection."""
 
-    row: Model
+    row: QueuedEmail
     smtp: SmtpTransport
     envelope: Envelope | None = None
     content: bytes = b""
@@ -56,30 +57,30 @@ class Sender:
         stop: Set it to stop after the e-mails in progress.
     """
 
-    def __init__(self, queue: MailQueue, stop: threading.Event | None = None):
+    def __init__(self, queue: MailQueue, stop: threading.Event | None = None) -> None:
         self.queue = queue
         self.stop = stop or threading.Event()
         self.owner = uuid.uuid4().hex
         self.connections = queue.open_connections()
         #: The replies of the server that are in the journal but not yet in the database.
-        self.accepted = []
+        self.accepted: list[tuple[int, int, str]] = []
         #: The errors that closed a connection during the current round.
-        self.connection_errors = []
+        self.connection_errors: list[Exception] = []
         #: Whether the database may still show rows as held by this sender.
         self.holds_rows = False
 
-    def __enter__(self):
+    def __enter__(self) -> Self:
         self.journal = Journal(self.queue.name, self.owner)
         return self
 
-    def __exit__(self, *_):
+    def __exit__(self, *_: object) -> None:
         self.journal.close(needed=self.holds_rows)
 
     def drain(self) -> int:
         """Send everything that is due, and return the number of rows claimed.
 
         Raises:
-            Unreachable: The mail server does not answer, or refuses the site's own address.
+            ServerUnreachableError: The mail server does not answer, or refuses the site's own address.
         """
         if self.holds_rows:
             self._settle()
@@ -123,7 +124,7 @@ class Sender:
         return total
 
     def _send_round(self, emails: list[Email]) -> None:
-        """Send one e-mail on each connection. Raise Unreachable if every connection fails."""
+        """Send one e-mail on each connection. Raise ServerUnreachableError if every connection fails."""
         emails = self._run_steps(emails, self._prepare_envelope)
         were_open = any(email.smtp.connection for email in emails)
         ready = self._send_mail_from(emails)
@@ -150,7 +151,7 @@ class Sender:
         email.envelope = self.queue.get_envelope(email.row)
 
     def _compose(self, email: Email) -> None:
-        email.content = self.queue.compose(email.row, email.envelope.recipient)
+        email.content = self.queue.compose(email.row, cast(Envelope, email.envelope).recipient)
 
     def _send_mail_from(self, emails: list[Email]) -> list[Email]:
         self.connection_errors = []
@@ -232,7 +233,7 @@ def drain(queue: MailQueue, seconds: float | None = None) -> int:
     """Send what is due now, for at most `seconds`, and return the number of rows claimed.
 
     Raises:
-        Unreachable: The mail server does not answer, or refuses the site's own address.
+        ServerUnreachableError: The mail server does not answer, or refuses the site's own address.
     """
     with Sender(queue) as sender:
         timer = threading.Timer(seconds or 0, sender.stop.set)

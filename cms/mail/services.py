@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from email.utils import make_msgid, parseaddr
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -27,7 +27,7 @@ from cms.mail.plain_text import html_to_plain_text
 from cms.mail.rendering import render_email
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 #: The headers that are generated from the fields of the message or by the MIME encoding.
@@ -55,7 +55,7 @@ class MessageActionError(Exception):
 
 
 def queue_email(
-    *, template: str, context: Mapping[str, object], key: str | None = None, **options
+    *, template: str, context: Mapping[str, object], key: str | None = None, **options: Any
 ) -> Message:
     """Render templates/emails/<template>.html and queue the result for one recipient.
 
@@ -237,7 +237,7 @@ def _shorten_key(key: str) -> str:
     return key if len(key) <= MAX_KEY_LENGTH else hashlib.sha256(key.encode()).hexdigest()
 
 
-def resend(*, message: Message, user: AbstractUser | None) -> Message:
+def resend(*, message: Message, user: User | None) -> Message:
     """Queue an uncertain or rejected message again, with the same Message-ID.
 
     Raises:
@@ -253,7 +253,7 @@ def resend(*, message: Message, user: AbstractUser | None) -> Message:
     )
 
 
-def mark_delivered(*, message: Message, user: AbstractUser | None) -> Message:
+def mark_delivered(*, message: Message, user: User | None) -> Message:
     """Record that an uncertain message was delivered. Raise MessageActionError in any other state."""
     return _apply_staff_action(
         message,
@@ -264,7 +264,7 @@ def mark_delivered(*, message: Message, user: AbstractUser | None) -> Message:
     )
 
 
-def cancel(*, message: Message, user: AbstractUser | None) -> Message:
+def cancel(*, message: Message, user: User | None) -> Message:
     """Cancel a queued or claimed message.
 
     A sender that has already claimed it sees the cancellation in its last check (MailQueue.intend).
@@ -286,7 +286,7 @@ def cancel(*, message: Message, user: AbstractUser | None) -> Message:
 @transaction.atomic
 def _apply_staff_action(
     message: Message,
-    user: AbstractUser | None,
+    user: User | None,
     *,
     allowed: Collection[State],
     event: MessageEvent.Kind,

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from functools import cache
 from select import select
+from typing import cast
 
 from django.conf import settings
 from django.utils.encoding import punycode
@@ -51,9 +52,18 @@ class SmtpTransport:
     sessions at once.
     """
 
-    def __init__(self):
-        self.connection = None
+    def __init__(self) -> None:
+        self.connection: smtplib.SMTP | None = None
         self.sent = 0
+
+    @property
+    def _session(self) -> smtplib.SMTP:
+        """The connection, which is open from MAIL FROM until a step fails."""
+        return cast(smtplib.SMTP, self.connection)
+
+    @property
+    def _socket(self) -> socket.socket:
+        return cast(socket.socket, self._session.sock)
 
     def say_from(self, sender: str) -> None:
         """Send MAIL FROM, connecting first if needed. Raise ServerUnreachableError on failure."""
@@ -62,7 +72,7 @@ class SmtpTransport:
         if self.connection is None:
             self._connect()
         try:
-            self.connection.putcmd("mail", f"FROM:<{sender}>")
+            self._session.putcmd("mail", f"FROM:<{sender}>")
         except (smtplib.SMTPException, OSError) as error:
             raise self._drop_as_unreachable(error) from error
 
@@ -78,7 +88,7 @@ class SmtpTransport:
             MessageRefusedError: Another sender address was refused.
         """
         try:
-            self._expect(self.connection.getreply(), 250)
+            self._expect(self._session.getreply(), 250)
         except MessageRefusedError as refusal:
             if refusal.code != SMTP_SERVICE_CLOSING and not ours:
                 self.abandon()
@@ -91,17 +101,17 @@ class SmtpTransport:
     def say_to(self, address: str) -> None:
         """Send RCPT TO. Raise ConnectionInterruptedError on failure."""
         with self._before_final_dot():
-            self.connection.putcmd("rcpt", f"TO:<{address}>")
+            self._session.putcmd("rcpt", f"TO:<{address}>")
 
     def hear_to(self) -> None:
         """Read the reply to RCPT TO. Raise MessageRefusedError or ConnectionInterruptedError on failure."""
         with self._before_final_dot():
-            self._expect(self.connection.getreply(), 250, 251)
+            self._expect(self._session.getreply(), 250, 251)
 
     def say_data(self) -> None:
         """Send DATA. Raise ConnectionInterruptedError on failure."""
         with self._before_final_dot():
-            self.connection.putcmd("data")
+            self._session.putcmd("data")
 
     def send(self, data: bytes) -> None:
         """Read the reply to DATA, then send the content without its final dot.
@@ -113,8 +123,8 @@ class SmtpTransport:
             ConnectionInterruptedError: The connection broke.
         """
         with self._before_final_dot():
-            self._expect(self.connection.getreply(), 354)
-            self.connection.send(_stuff_dots(data))
+            self._expect(self._session.getreply(), 354)
+            self._session.send(_stuff_dots(data))
 
     def end(self) -> None:
         """Send the final dot, after which the server may have accepted the message.
@@ -125,11 +135,11 @@ class SmtpTransport:
         with self._before_final_dot():
             # The server should be silent now. A readable socket means that it has closed the connection, or
             # is about to, without accepting the message.
-            if select([self.connection.sock], [], [], 0)[0]:
+            if select([self._socket], [], [], 0)[0]:
                 raise smtplib.SMTPServerDisconnected("closed before the end of the message")
         with self._after_final_dot():
-            self.connection.sock.settimeout(settings.OUTBOX_REPLY_TIMEOUT)
-            self.connection.send(b".\r\n")
+            self._socket.settimeout(settings.OUTBOX_REPLY_TIMEOUT)
+            self._session.send(b".\r\n")
 
     def hear_end(self) -> tuple[int, str]:
         """Read the reply to the final dot, and return its SMTP code and text.
@@ -139,8 +149,8 @@ class SmtpTransport:
             ConnectionInterruptedError: The connection broke.
         """
         with self._after_final_dot():
-            reply = self.connection.getreply()
-            self.connection.sock.settimeout(settings.SMTP_TIMEOUT)
+            reply = self._session.getreply()
+            self._socket.settimeout(settings.SMTP_TIMEOUT)
             self.sent += 1
             self._expect(reply, 250)
         return reply[0], _get_reply_text(reply)
@@ -194,22 +204,24 @@ class SmtpTransport:
     def _connect(self) -> None:
         uses_tls = settings.SMTP_USE_SSL or settings.SMTP_USE_TLS
         context = ssl.create_default_context() if uses_tls else None
-        options = {"timeout": settings.SMTP_TIMEOUT, "local_hostname": _get_hostname()}
+        hostname, timeout = _get_hostname(), settings.SMTP_TIMEOUT
         try:
             if settings.SMTP_USE_SSL:
                 self.connection = smtplib.SMTP_SSL(
-                    settings.SMTP_HOST, settings.SMTP_PORT, context=context, **options
+                    settings.SMTP_HOST, settings.SMTP_PORT, hostname, timeout=timeout, context=context
                 )
             else:
-                self.connection = smtplib.SMTP(settings.SMTP_HOST, settings.SMTP_PORT, **options)
+                self.connection = smtplib.SMTP(
+                    settings.SMTP_HOST, settings.SMTP_PORT, hostname, timeout=timeout
+                )
             # The final dot is a small packet of its own, and must not wait for an acknowledgement.
-            self.connection.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            self.connection.ehlo_or_helo_if_needed()
+            self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            self._session.ehlo_or_helo_if_needed()
             if settings.SMTP_USE_TLS:
-                self.connection.starttls(context=context)
-                self.connection.ehlo()
+                self._session.starttls(context=context)
+                self._session.ehlo()
             if settings.SMTP_USER:
-                self.connection.login(settings.SMTP_USER, settings.SMTP_PASSWORD)
+                self._session.login(settings.SMTP_USER, settings.SMTP_PASSWORD)
         except (smtplib.SMTPException, OSError) as error:
             raise self._drop_as_unreachable(error) from error
 
@@ -225,7 +237,7 @@ class SmtpTransport:
             self.drop()
             return
         try:
-            self.connection.rset()
+            self._session.rset()
         except (smtplib.SMTPException, OSError):
             self.drop()
 
@@ -235,7 +247,7 @@ class LocalTransport:
 
     connection = None
 
-    def _do_nothing(self, *args, **kwargs):
+    def _do_nothing(self, *args: object, **kwargs: object) -> None:
         pass
 
     say_from = hear_from = say_to = hear_to = say_data = send = end = abandon = drop = close = _do_nothing
@@ -255,7 +267,8 @@ def make_transport(local: type[LocalTransport] = LocalTransport) -> SmtpTranspor
     Args:
         local: The class to instantiate for "local".
     """
-    return {"smtp": SmtpTransport, "local": local}[settings.OUTBOX_TRANSPORT]()
+    classes: dict[str, type[SmtpTransport | LocalTransport]] = {"smtp": SmtpTransport, "local": local}
+    return classes[settings.OUTBOX_TRANSPORT]()
 
 
 def require_envelope_address(address: str) -> str:

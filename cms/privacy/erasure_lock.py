@@ -24,7 +24,7 @@ def wait_for_erasures() -> None:
     _execute_on_postgresql("SELECT pg_advisory_xact_lock_shared(%s)", [ADVISORY_LOCK_ID])
 
 
-def _execute_on_postgresql(*statement):
+def _execute_on_postgresql(sql: str, params: list[int] | None = None) -> None:
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
-            cursor.execute(*statement)
+            cursor.execute(sql, params)

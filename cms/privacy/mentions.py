@@ -100,8 +100,8 @@ class Mentions:
         Names match regardless of accents. E-mail addresses do not: with a different accent it is a different
         mailbox, which a stranger could register.
         """
-        ends = []  # For each character, the offset at which it ends in the folded text.
-        for match in self.pattern.finditer(fold_characters(text)):
+        ends: list[int] = []  # For each character, the offset at which it ends in the folded text.
+        for match in self.pattern.finditer(fold_characters(text)) if self.pattern else ():
             ends = ends or list(accumulate(map(len, map(_fold_character, text))))
             start, end = bisect(ends, match.start()), bisect(ends, match.end() - 1) + 1
             if "@" not in match[0] or canonical_email(text[start:end]) in self.addresses:
@@ -134,8 +134,6 @@ class Mentions:
         return value if redacted == parsed else json.dumps(redacted, ensure_ascii=False)
 
     def _redact_text(self, text: str) -> str:
-        if self.pattern is None:
-            return text
         pieces, position = [], 0
         for start, end in self.find_spans(text):
             pieces += [text[position:start], REDACTED, *re.findall(MARKUP, text[start:end])]

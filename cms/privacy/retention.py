@@ -16,6 +16,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import Any
 
 from dateutil.relativedelta import relativedelta
 from django.core.exceptions import ImproperlyConfigured
@@ -40,11 +41,11 @@ class RetentionRule:
     code: str
     label: str
     basis: str
-    due: Callable
+    due: Callable[[datetime], QuerySet]
     months: int = 0
     days: int = 0
     least: int = 1
-    purge: Callable | None = None
+    purge: Callable[[QuerySet], int] | None = None
 
     @property
     def default(self) -> int:
@@ -75,7 +76,7 @@ def delete_rows(rows: QuerySet) -> int:
 _rules: dict[str, RetentionRule] = {}
 
 
-def declare_retention(code: str, label: str, **options) -> None:
+def declare_retention(code: str, label: str, **options: Any) -> None:
     """Register a retention rule. See RetentionRule for the arguments.
 
     Raises:

@@ -21,7 +21,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
@@ -94,15 +94,15 @@ class TablePolicy:
     account: tuple[str, ...] = ()
     address: tuple[str, ...] = ()
     texts: tuple[str, ...] = ()
-    rows: Callable | None = None
+    rows: Callable[[Subject], QuerySet] | None = None
     describe: dict = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
     cleared: dict = field(default_factory=dict)
-    erase: Callable | None = None
+    erase: Callable[[QuerySet, Subject], object] | None = None
     first: bool = False
     last: bool = False
-    tie: Callable | None = None
+    tie: Callable[[datetime], Q] | None = None
     handled: bool = False
     on_request: tuple[str, ...] = ()
     confidential: bool = False
@@ -170,7 +170,7 @@ _policies: dict[str, TablePolicy] = {}
 _exempt_models: dict[str, str] = {}
 
 
-def declare_table(model: str, what: str, **options) -> None:
+def declare_table(model: str, what: str, **options: Any) -> None:
     """Register the personal data policy of a table. See TablePolicy for the arguments.
 
     Raises:

@@ -1,6 +1,12 @@
 """A seekable file object that streams from an S3-compatible store."""
 
+from __future__ import annotations
+
 import io
+from typing import TYPE_CHECKING, Any, BinaryIO
+
+if TYPE_CHECKING:
+    from _typeshed import WriteableBuffer
 
 
 class ObjectReader(io.RawIOBase):
@@ -13,14 +19,15 @@ class ObjectReader(io.RawIOBase):
         failures: The exceptions of the store. They are raised as OSError, like disk errors.
     """
 
-    def __init__(self, stored, failures: tuple[type[Exception], ...] = ()) -> None:
+    def __init__(self, stored: Any, failures: tuple[type[Exception], ...] = ()) -> None:
         self.stored, self.size, self.failures = stored, stored.content_length, failures
-        self.position, self.body = 0, None
+        self.position = 0
+        self.body: BinaryIO | None = None
 
-    def readable(self):
+    def readable(self) -> bool:
         return True
 
-    def seekable(self):
+    def seekable(self) -> bool:
         return True
 
     def seek(self, offset: int, whence: int = io.SEEK_SET) -> int:
@@ -30,20 +37,21 @@ class ObjectReader(io.RawIOBase):
         self.position = position
         return position
 
-    def readinto(self, buffer: bytearray | memoryview) -> int:
+    def readinto(self, buffer: WriteableBuffer) -> int:
         if self.position >= self.size:
             return 0
+        view = memoryview(buffer)
         try:
             if self.body is None:
                 self.body = self.stored.get(Range=f"bytes={self.position}-")["Body"]
-            chunk = self.body.read(len(buffer))
+            chunk = self.body.read(len(view))
         except self.failures as error:
             raise OSError(type(error).__name__) from None
-        buffer[: len(chunk)] = chunk
+        view[: len(chunk)] = chunk
         self.position += len(chunk)
         return len(chunk)
 
-    def close(self):
+    def close(self) -> None:
         self._close_body()
         super().close()
 

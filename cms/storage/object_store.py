@@ -5,6 +5,7 @@ import logging
 
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
+from django.core.files import File
 from storages.backends.s3 import S3Storage
 
 from cms.storage.object_reader import ObjectReader
@@ -22,7 +23,7 @@ class ObjectStore(UniqueFileNames, S3Storage):
     #: Without these timeouts, an unresponsive store would block every web server thread for minutes.
     client_config = Config(connect_timeout=3, read_timeout=10, retries={"total_max_attempts": 2})
 
-    def _open(self, name, mode="rb"):
+    def _open(self, name: str, mode: str = "rb") -> File:
         try:
             file = super()._open(name, mode)
         except S3_ERRORS as error:  # Callers expect OSError, as from a disk.
@@ -31,7 +32,7 @@ class ObjectStore(UniqueFileNames, S3Storage):
             file.file = io.BufferedReader(ObjectReader(file.obj, S3_ERRORS), READ_BUFFER_BYTES)
         return file
 
-    def delete(self, name):
+    def delete(self, name: str) -> None:
         """Delete a file. A failure is only logged, since the clean-up of orphan files removes it later."""
         try:
             super().delete(name)

@@ -44,7 +44,7 @@ class LocalMailbox(transports.LocalTransport):
         )
 
 
-class NewsletterQueue(MailQueue):
+class NewsletterQueue(MailQueue[Delivery]):
     name = NEWSLETTER_QUEUE_NAME
     model = Delivery
 

@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.mail.bounce_reports import BounceKind
+from cms.mail.models import QueuedEmail
 from newsletter.audiences.models import Segment
 from newsletter.letters.models import IssuePage
 from newsletter.sending.rules import CampaignState, DeliveryState
@@ -104,7 +105,7 @@ class Campaign(models.Model):
         return reverse("campaign:inspect", args=[self.pk])
 
 
-class Delivery(models.Model):
+class Delivery(QueuedEmail):
     """The e-mail of one campaign to one recipient, sent at most once.
 
     The recipient and the reason for selecting them are frozen together. Excluded recipients also have a row,

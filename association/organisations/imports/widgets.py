@@ -49,9 +49,9 @@ class LegalEntityWidget(LookupCellWidget):
         return type(self)()
 
     def _load(self):
-        if self._found is not None:
+        if self._is_loaded:
             return
-        self._found, self._labels = {}, {}
+        self._is_loaded = True
         entities = Organisation.objects.filter(kind=Organisation.Kind.LEGAL_ENTITY)
         for pk, finess, siret, name in entities.values_list("pk", "finess", "siret", "display_name"):
             self._labels[pk] = f"O{pk:05d} – {name}"

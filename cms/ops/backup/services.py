@@ -116,7 +116,9 @@ def back_up(*, to: Path | str) -> BackupSummary:
             writer.add(name, folder / name)
         for storage, location in folders.items():
             manifest.storages[storage] = "archive" if location else "elsewhere"
-            for path in storages.list_files(location) if location else ():
+            if not location:
+                continue
+            for path in storages.list_files(location):
                 if (storage, path.parts[0]) not in excluded_folders:
                     writer.add(f"{FILES_FOLDER}/{storage}/{path.as_posix()}", location / path)
         writer.close()
@@ -200,9 +202,9 @@ def _check_compatibility(manifest: Manifest) -> None:
 
 def _get_target_folders(manifest: Manifest) -> dict[str, Path]:
     """Return {storage alias: local folder} for the storages whose files are in the archive."""
-    local_folders = storages.get_storage_folders()
+    local_folders = {alias: folder for alias, folder in storages.get_storage_folders().items() if folder}
     archived = [storage for storage, where in manifest.storages.items() if where == "archive"]
-    if missing := [storage for storage in archived if not local_folders.get(storage)]:
+    if missing := [storage for storage in archived if storage not in local_folders]:
         raise BackupError(
             f"Les fichiers « {', '.join(missing)} » de l’archive n’ont pas de dossier sur cette machine."
         )
@@ -226,10 +228,10 @@ def _extract_to_staging(
     """Extract and verify the archive in staging folders, and yield the one that contains the database."""
     for leftover in settings.DATA_DIR.glob(f"{STAGING_PREFIX}*"):  # Left by a restore that was killed.
         shutil.rmtree(leftover)
-    with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=STAGING_PREFIX) as staging:
-        staging = Path(staging)
+    with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=STAGING_PREFIX) as staging_name:
+        staging = Path(staging_name)
 
-        def get_target(name):
+        def get_target(name: str) -> Path:
             if name in database.MEMBERS:
                 return staging / name
             storage, path = split_member_name(name)

@@ -22,14 +22,14 @@ from cms.ops.full_export.models import EXPORT_RETENTION, EXPORTS_FOLDER, FullExp
 from cms.ops.jobs.recovery import Recovery, on_recovery, resumable
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 EXPORT_PERMISSION = "full_export.add_fullexport"
 
 
 @transaction.atomic
-def request_export(*, user: AbstractUser) -> FullExport:
+def request_export(*, user: User) -> FullExport:
     """Queue a full export for a user, replacing their previous one.
 
     Raises:
@@ -75,7 +75,7 @@ def build_archive(export_id: int) -> None:
         return
     export_query = FullExport.objects.filter(pk=export_id)
 
-    def progress(done, total):
+    def progress(done: int, total: int) -> None:
         export_query.update(done=done, total=total)
 
     with tempfile.TemporaryFile(dir=settings.DATA_DIR) as file:

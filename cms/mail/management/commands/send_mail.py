@@ -1,7 +1,7 @@
 import signal
 import threading
 
-from django.core.management.base import BaseCommand
+from django.core.management.base import BaseCommand, CommandParser
 
 from cms.mail.queues import QUEUES
 from cms.mail.sender import drain, sending_in_background
@@ -13,10 +13,10 @@ class Command(BaseCommand):
     help = "Sends the mail as the worker does, but runs no job. Start it beside the worker to send faster."
     requires_system_checks = ()  # System checks would import every view of the site.
 
-    def add_arguments(self, parser):
+    def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("--once", action="store_true", help="send what is due, then exit")
 
-    def handle(self, *, once, **options):
+    def handle(self, *, once: bool, **options: object) -> None:
         if once:
             self.stdout.write(f"{sum(map(drain, QUEUES.values()))} e-mail(s) traité(s).")
             return

@@ -7,6 +7,6 @@ from cms.ops.jobs.worker import run_until_stopped
 class Command(BaseCommand):
     help = "Runs the periodic jobs and the background tasks, and sends the mail. Several may run at once."
 
-    def handle(self, **options):
+    def handle(self, **options: object) -> None:
         with sending_in_background():
             run_until_stopped()
