@@ -27,7 +27,7 @@ def get_cases():
     """Return {name: (function that reads a text, crafted text)}."""
     from association.people.rules.duplicates import compare_name_keys
     from cms.core.cleaners import clean_email, fold_text
-    from cms.imports.widgets import Euros, stem_french_words
+    from cms.imports.widgets import EuroCellWidget, stem_french_words
     from cms.mail.bounce_reports import parse_bounce
     from cms.mail.bounces import ShortHeaderPolicy
     from cms.ops.logs import redact_personal_data
@@ -65,10 +65,13 @@ def get_cases():
         "spaces": (typographic, "a" + repeat(" ") + "x"),
         "unclosed_marks": (get_placeholder_errors, repeat("[à vérifier")),
         "unclosed_figure": (lambda text: fill_placeholders(text, {}), "[[" + repeat(" ")),
-        "tags_in_a_name": (Mentions(Subject(names=(("Éva", "Durand"),))).blanked, "Éva" + "<a />" * 26 + "x"),
+        "tags_in_a_name": (
+            Mentions(Subject(names=(("Éva", "Durand"),))).redact_value,
+            "Éva" + "<a />" * 26 + "x",
+        ),
         "piled_accents": (fold_text, "a" + repeat("\u0301\u0316") + "b"),
         "long_names": (lambda name: compare_name_keys(name, name.replace("x", "y")), long_name),
-        "amount": (Euros(1000).clean, "1" + repeat(" ") + "x"),
+        "amount": (EuroCellWidget(1000).clean, "1" + repeat(" ") + "x"),
         "heading": (stem_french_words, "n" + repeat("e") + "x"),
         "email": (clean_email, repeat("a")),
         "email_links": (clean_email, repeat("mailto:")),

@@ -7,8 +7,8 @@ kinds.register("care.refused", "Modifications d’annuaire refusées")
 kinds.register("care.published", "Fiches d’annuaire publiées")
 kinds.register("care.reminder", "Fiches d’annuaire à confirmer")
 kinds.register("care.confirm", "Demande de relire une fiche d’annuaire")
-kinds.register("care.link", "Lien pour tenir une fiche d’annuaire", unproven=True)
-kinds.register("care.join", "Demande d’un professionnel de ville à confirmer", unproven=True)
+kinds.register("care.link", "Lien pour tenir une fiche d’annuaire", has_unverified_recipient=True)
+kinds.register("care.join", "Demande d’un professionnel de ville à confirmer", has_unverified_recipient=True)
 kinds.register("care.needs", "Besoins envoyés à l’autorité ou à l’INCa")
 kinds.register("care.need_answered", "Réponse à la demande d’un membre")
 kinds.register("care.review", "Bilan annuel des RCP")
@@ -16,6 +16,8 @@ kinds.register("care.week_53", "Dates des RCP après une année de 53 semaines")
 kinds.register("care.handed_over", "Relais demandé à une RCP")
 kinds.register("care.taken_back", "Relais d’une RCP devenu inutile")
 kinds.register(
-    "care.batch", "Demande de validation à l’autorité", instead="Renvoyez le lien depuis la fiche du lot."
+    "care.batch",
+    "Demande de validation à l’autorité",
+    resend_advice="Renvoyez le lien depuis la fiche du lot.",
 )
-kinds.register("care.error_answered", "Suite donnée à une erreur signalée", unproven=True)
+kinds.register("care.error_answered", "Suite donnée à une erreur signalée", has_unverified_recipient=True)

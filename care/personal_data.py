@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 
 PURPOSE = "Tenir les annuaires de l’offre de soins de la région"
 ENTRY_POLICY = {
-    "why": PURPOSE,
-    "kept": "Aussi longtemps que la fiche d’annuaire",
+    "purpose": PURPOSE,
+    "retention": "Aussi longtemps que la fiche d’annuaire",
     "erasure": Erasure.ANONYMISE,
 }
 ENTRY_TEXT_FIELDS = ("title", "place", "access", "cost", "suspension_reason", "notes")
@@ -35,7 +35,7 @@ def erase_from_entries(rows: QuerySet[Entry], subject: Subject) -> None:
         rows.filter(pk__in=mentions.rows(rows, name).values("pk")).update(**{name: ""})
     for entry in mentions.rows(rows, "title").select_related("organisation"):
         rows.filter(pk=entry.pk).update(slug=make_entry_slug("fiche", entry.organisation))
-    mentions.blank(rows, *ENTRY_TEXT_FIELDS)
+    mentions.redact_rows(rows, *ENTRY_TEXT_FIELDS)
 
 
 declare_table(
@@ -44,7 +44,7 @@ declare_table(
     **ENTRY_POLICY,
     texts=(*ENTRY_TEXT_FIELDS, *EMAIL_FIELDS),
     erase=erase_from_entries,
-    describe={"Fiche": "title"},
+    export_columns={"Fiche": "title"},
 )
 declare_table(
     "care.TumorBoard",
@@ -52,9 +52,9 @@ declare_table(
     **ENTRY_POLICY,
     person=("coordinator",),
     texts=("papers", "secretariat", "charter_version"),
-    cleared={"coordinator": None},
-    tie=active_until("closed_on"),
-    describe={"RCP": "title", "Établissement": "organisation"},
+    anonymous_values={"coordinator": None},
+    active_filter=active_until("closed_on"),
+    export_columns={"RCP": "title", "Établissement": "organisation"},
 )
 
 
@@ -80,7 +80,7 @@ def erase_from_services(rows: QuerySet[CareService], subject: Subject) -> None:
     for service in managed.filter(organisation=None):
         withdraw(service=service)
     managed.update(keeper_email="", rpps="")
-    mentions.blank(rows, *SERVICE_TEXT_FIELDS)
+    mentions.redact_rows(rows, *SERVICE_TEXT_FIELDS)
 
 
 declare_table(
@@ -89,7 +89,7 @@ declare_table(
     **ENTRY_POLICY,
     texts=(*SERVICE_TEXT_FIELDS, "keeper_email", "rpps"),
     erase=erase_from_services,
-    describe={
+    export_columns={
         "Offre": "title",
         "Tenue par": "keeper_email",
         "RPPS": "rpps",
@@ -100,30 +100,30 @@ declare_table(
 declare_table(
     "care.KeeperLink",
     "Lien par lequel la personne tient des fiches d’annuaire",
-    why=PURPOSE,
-    kept="Trois mois après son dernier envoi",
+    purpose=PURPOSE,
+    retention="Trois mois après son dernier envoi",
     erasure=Erasure.DELETE,
     address=("address",),
-    describe={"Adresse": "address", "Envoyé le": "sent_on"},
+    export_columns={"Adresse": "address", "Envoyé le": "sent_on"},
 )
 declare_table(
     "care.RegionalNeed",
     "Demandes faites par la personne, ou qui la citent",
-    why="Dire à l’autorité de tutelle ce qui manque à la région",
-    kept="Sans limite : archives de l’association",
+    purpose="Dire à l’autorité de tutelle ce qui manque à la région",
+    retention="Sans limite : archives de l’association",
     erasure=Erasure.ANONYMISE,
     account=("asked_by",),
     texts=("title", "description", "outcome"),
-    describe={"Besoin": "title", "Précisions": "description"},
+    export_columns={"Besoin": "title", "Précisions": "description"},
 )
 declare_table(
     "care.Keeper",
     "3C et établissements dont la personne tient les RCP",
-    why=PURPOSE,
-    kept="Aussi longtemps que la fiche de la personne",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
-    tie=active_until("end_on"),
+    active_filter=active_until("end_on"),
 )
 
 
@@ -135,7 +135,7 @@ def erase_from_changes(rows: QuerySet[Change], subject: Subject) -> None:
         field=Change.OPENING
     ).delete()
     Change.objects.filter(pk__in=mentioning_ids).update(value=None)
-    mentions.blank(rows, "before", "after", "reason")
+    mentions.redact_rows(rows, "before", "after", "reason")
 
 
 declare_table(
@@ -145,16 +145,16 @@ declare_table(
     account=("proposed_by",),
     texts=("before", "after", "reason"),
     erase=erase_from_changes,
-    describe={"Fiche": "entry__title", "Objet": "label", "Demandée le": "proposed_on"},
-    history=True,
+    export_columns={"Fiche": "entry__title", "Objet": "label", "Demandée le": "proposed_on"},
+    is_history=True,
 )
 declare_table(
     "care.EntryConfirmation",
     "Fiches d’annuaire confirmées par la personne",
     **ENTRY_POLICY,
     account=("noted_by",),
-    cleared={"noted_by": None},
-    describe={"Fiche": "entry__title", "Le": "on"},
+    anonymous_values={"noted_by": None},
+    export_columns={"Fiche": "entry__title", "Le": "on"},
 )
 declare_table(
     "care.YearlyReview",
@@ -162,33 +162,38 @@ declare_table(
     **ENTRY_POLICY,
     account=("answered_by",),
     texts=("guidelines", "difficulties"),
-    describe={"RCP": "board__title", "Année": "year", "Difficultés": "difficulties"},
+    export_columns={"RCP": "board__title", "Année": "year", "Difficultés": "difficulties"},
 )
 declare_table(
     "care.ValidationBatch",
     "Lots de validation envoyés à la personne, signés ou notés par elle",
-    why=PURPOSE,
-    kept="Sans limite : archives de l’association",
+    purpose=PURPOSE,
+    retention="Sans limite : archives de l’association",
     erasure=Erasure.KEEP,
     reason="La validation par l’autorité de tutelle dit qui l’a donnée : c’est la preuve du droit "
     "de publier.",
     account=("made_by", "recorded_by"),
     address=("sent_to",),
     texts=("signatory",),
-    describe={"Demande du": "made_on", "Réponse du": "decided_on", "Signée par": "signatory"},
+    export_columns={"Demande du": "made_on", "Réponse du": "decided_on", "Signée par": "signatory"},
 )
 declare_table(
     "care.ErrorReport",
     "Erreurs d’annuaire signalées ou traitées par la personne, ou qui la citent",
-    why=PURPOSE,
-    kept="Un an après la réponse ; l’adresse e-mail, jusqu’à la réponse",
+    purpose=PURPOSE,
+    retention="Un an après la réponse ; l’adresse e-mail, jusqu’à la réponse",
     erasure=Erasure.ANONYMISE,
     account=("answered_by",),
-    handled=True,
+    is_staff_work=True,
     address=("email",),
     texts=("message", "answer"),
-    cleared={"email": ""},
-    describe={"Reçu le": "received_on", "Sujet": "topic", "Message": "message", "Suite donnée": "answer"},
+    anonymous_values={"email": ""},
+    export_columns={
+        "Reçu le": "received_on",
+        "Sujet": "topic",
+        "Message": "message",
+        "Suite donnée": "answer",
+    },
 )
 declare_no_personal_data(
     "care",

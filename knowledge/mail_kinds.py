@@ -9,5 +9,5 @@ kinds.register("knowledge.sheet_not_published", "Fiche médicament planifiée ma
 kinds.register(
     "knowledge.review_request",
     "Demande de relecture d’un référentiel",
-    instead="Écrivez de nouveau au relecteur, depuis le suivi du référentiel.",
+    resend_advice="Écrivez de nouveau au relecteur, depuis le suivi du référentiel.",
 )

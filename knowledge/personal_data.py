@@ -14,11 +14,11 @@ from knowledge.models import GuidelineFeedback
 
 GUIDELINE_LIFETIME = "Aussi longtemps que le référentiel"
 GUIDELINE_POLICY = {
-    "why": "Élaborer les référentiels et dire qui en répond",
-    "kept": GUIDELINE_LIFETIME,
+    "purpose": "Élaborer les référentiels et dire qui en répond",
+    "retention": GUIDELINE_LIFETIME,
     "erasure": Erasure.ANONYMISE,
 }
-ANONYMISED_POLICY = GUIDELINE_POLICY | {"kept": f"{GUIDELINE_LIFETIME}, sans le nom après l’effacement"}
+ANONYMISED_POLICY = GUIDELINE_POLICY | {"retention": f"{GUIDELINE_LIFETIME}, sans le nom après l’effacement"}
 
 
 def erase_authors(rows, subject):
@@ -36,7 +36,7 @@ def erase_feedback(rows, subject):
     """Erase the sender's identity. The feedback itself is kept for the revision of the guideline."""
     mentions = Mentions(subject)
     mentions.rows(rows, "name", "email").update(name="", email="")
-    mentions.blank(rows, "message", "outcome")
+    mentions.redact_rows(rows, "message", "outcome")
 
 
 declare_table(
@@ -45,8 +45,8 @@ declare_table(
     **ANONYMISED_POLICY,
     person=("person",),
     # Authors stay linked to the network for as long as the guideline exists.
-    tie=lambda cutoff: Q(),
-    describe={"Référentiel": "page__title", "Rôle": "role", "Titre montré": "function"},
+    active_filter=lambda cutoff: Q(),
+    export_columns={"Référentiel": "page__title", "Rôle": "role", "Titre montré": "function"},
     erase=erase_authors,
 )
 declare_table(
@@ -56,7 +56,7 @@ declare_table(
     person=("person",),
     address=("address",),
     texts=("comment",),
-    describe={
+    export_columns={
         "Référentiel": "page__title",
         "Relecture": "stage",
         "Demandée le": "asked_on",
@@ -66,16 +66,16 @@ declare_table(
         "Remarques": "comment",
     },
     # The links in the e-mails that the reviewer received then stop working.
-    cleared={"address": ""},
+    anonymous_values={"address": ""},
 )
 declare_table(
     "knowledge.GuidelineVersion",
     "Versions publiées d’un référentiel qui citent la personne",
-    why="Savoir ce que disait un référentiel à une date donnée",
-    kept=GUIDELINE_LIFETIME,
+    purpose="Savoir ce que disait un référentiel à une date donnée",
+    retention=GUIDELINE_LIFETIME,
     erasure=Erasure.ANONYMISE,
     texts=("content",),
-    describe={"Référentiel": "page__title", "Version": "number", "Contenu": "content"},
+    export_columns={"Référentiel": "page__title", "Version": "number", "Contenu": "content"},
 )
 declare_table(
     "knowledge.GuidelineRevision",
@@ -83,18 +83,18 @@ declare_table(
     **GUIDELINE_POLICY,
     account=("opened_by",),
     texts=("reason", "transmitted_to"),
-    describe={"Référentiel": "page__title", "Ouverte le": "opened_on", "Motif": "reason"},
+    export_columns={"Référentiel": "page__title", "Ouverte le": "opened_on", "Motif": "reason"},
 )
 declare_table(
     "knowledge.GuidelineFeedback",
     "Avis donnés sur un référentiel, ou qui citent la personne",
-    why="Connaître l’avis des lecteurs et préparer la révision du texte",
-    kept="Vingt-quatre mois, la durée d’une révision",
+    purpose="Connaître l’avis des lecteurs et préparer la révision du texte",
+    retention="Vingt-quatre mois, la durée d’une révision",
     erasure=Erasure.ANONYMISE,
     account=("handled_by",),
-    handled=True,
+    is_staff_work=True,
     texts=("name", "email", "message", "outcome"),
-    describe={
+    export_columns={
         "Référentiel": "page__title",
         "Reçu le": "received_at",
         "Nom": "name",
@@ -111,5 +111,5 @@ declare_retention(
     "Avis sur les référentiels",
     months=24,
     basis="Durée qui sépare deux révisions d’un référentiel",
-    due=lambda cutoff: GuidelineFeedback.objects.filter(received_at__lt=cutoff),
+    find_expired=lambda cutoff: GuidelineFeedback.objects.filter(received_at__lt=cutoff),
 )

@@ -7,19 +7,19 @@ kinds.register("observatory.late", "Comptes de RCP en retard")
 kinds.register("observatory.alerts", "Alerte sur l’activité des RCP")
 kinds.register("observatory.forward", "Transmission à l’ARS ou à l’INCa")
 kinds.register("observatory.welcome", "Nomination d’une sentinelle")
-kinds.register("observatory.ask", "Demande à une sentinelle", instead="Notez sa réponse par téléphone.")
+kinds.register("observatory.ask", "Demande à une sentinelle", resend_advice="Notez sa réponse par téléphone.")
 kinds.register("observatory.severe", "Difficulté grave signalée", permission="observatory.view_difficulty")
 kinds.register("observatory.calls", "Sentinelles à appeler")
 kinds.register("observatory.synthesis", "Synthèse des sentinelles à publier")
 kinds.register("observatory.published", "Synthèse des sentinelles publiée")
 kinds.register("observatory.left", "Départ d’une sentinelle")
 kinds.register("observatory.lesson", "Suite d’un retour d’expérience")
-kinds.register("observatory.return", "Données à rendre", instead="Renvoyez le lien depuis la collecte.")
+kinds.register("observatory.return", "Données à rendre", resend_advice="Renvoyez le lien depuis la collecte.")
 kinds.register("observatory.chapter", "Chapitre du rapport d’activité à écrire")
 kinds.register(
     "observatory.edition",
     "Rapport d’activité ou tableau de bord",
-    instead="Le membre retrouve sa page dans Mon espace.",
+    resend_advice="Le membre retrouve sa page dans Mon espace.",
 )
-kinds.register("observatory.requested", "Rapport demandé sur le site", unproven=True)
+kinds.register("observatory.requested", "Rapport demandé sur le site", has_unverified_recipient=True)
 kinds.register("observatory.moved", "Chiffres changés depuis une édition")

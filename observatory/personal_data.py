@@ -7,8 +7,8 @@ from observatory.models import Difficulty, RefusedFile, Sending
 from observatory.returns.services import SubmissionLink
 
 ARCHIVED = {
-    "why": "Suivre l’activité des RCP et les difficultés des soins dans la région",
-    "kept": "Sans limite : archives de l’association",
+    "purpose": "Suivre l’activité des RCP et les difficultés des soins dans la région",
+    "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.ANONYMISE,
 }
 
@@ -16,7 +16,12 @@ ARCHIVED = {
 def declare_account_table(model, what, column, describe, **others):
     """Declare an archived table whose `column` refers to a user account and is cleared on erasure."""
     declare_table(
-        model, what, **ARCHIVED | others, account=(column,), cleared={column: None}, describe=describe
+        model,
+        what,
+        **ARCHIVED | others,
+        account=(column,),
+        anonymous_values={column: None},
+        export_columns=describe,
     )
 
 
@@ -44,7 +49,7 @@ declare_account_table(
     "Fichiers de la personne qui ont été refusés",
     "sent_by",
     {"Le": "at", "Motif": "rule"},
-    kept="Un an",
+    retention="Un an",
 )
 declare_account_table(
     "observatory.Alert", "Alertes expliquées par la personne, ou qui la citent", "explained_by",
@@ -61,15 +66,15 @@ declare_table(
     **ARCHIVED,
     person=("sentinel__person",),
     account=("noted_by",),
-    describe={"Structure": "organisation", "Répondu le": "answered_at"},
+    export_columns={"Structure": "organisation", "Répondu le": "answered_at"},
 )
 declare_table(
     "observatory.Difficulty",
     "Difficultés signalées par la personne, ou qui la citent",
-    **ARCHIVED | {"kept": "Deux ans pour le texte"},
+    **ARCHIVED | {"retention": "Deux ans pour le texte"},
     person=("answer__sentinel__person",),
     texts=("text",),
-    describe={"Thème": "theme", "Gravité": "severity", "Précisions": "text"},
+    export_columns={"Thème": "theme", "Gravité": "severity", "Précisions": "text"},
 )
 
 
@@ -83,15 +88,20 @@ def erase_sentinels(rows, subject):
 declare_table(
     "observatory.Sentinel",
     "Structures dont la personne est la sentinelle, ou le relais proposé",
-    why=ARCHIVED["why"],
-    kept="Aussi longtemps que la fiche de la personne",
+    purpose=ARCHIVED["purpose"],
+    retention="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
     address=("successor_email",),
     texts=("successor_name",),
     erase=erase_sentinels,
-    tie=active_until("end_on"),
-    describe={"Structure": "organisation", "Rôle": "role", "Depuis le": "start_on", "Jusqu’au": "end_on"},
+    active_filter=active_until("end_on"),
+    export_columns={
+        "Structure": "organisation",
+        "Rôle": "role",
+        "Depuis le": "start_on",
+        "Jusqu’au": "end_on",
+    },
 )
 declare_table(
     "observatory.Forwarding",
@@ -100,8 +110,8 @@ declare_table(
     account=("by",),
     address=("address",),
     texts=("text",),
-    cleared={"address": ""},
-    describe={"Le": "on", "À": "authority", "Message": "text"},
+    anonymous_values={"address": ""},
+    export_columns={"Le": "on", "À": "authority", "Message": "text"},
 )
 declare_table(
     "observatory.Lesson",
@@ -109,9 +119,9 @@ declare_table(
     **ARCHIVED,
     person=("responsible",),
     texts=("title", "finding", "action", "outcome"),
-    cleared={"responsible": None},
-    tie=active_until("done_on"),
-    describe={"Constat": "title", "Suite": "action", "Pour le": "due_on"},
+    anonymous_values={"responsible": None},
+    active_filter=active_until("done_on"),
+    export_columns={"Constat": "title", "Suite": "action", "Pour le": "due_on"},
 )
 declare_account_table(
     "observatory.IndicatorValue", "Valeurs d’indicateurs notées par la personne, ou qui la citent",
@@ -124,7 +134,7 @@ declare_table(
     "Définitions d’indicateurs qui citent la personne",
     **ARCHIVED,
     texts=("details", "source", "adopted_by"),
-    describe={"Indicateur": "indicator__label", "Précisions": "details", "Adoptée par": "adopted_by"},
+    export_columns={"Indicateur": "indicator__label", "Précisions": "details", "Adoptée par": "adopted_by"},
 )
 
 
@@ -137,7 +147,7 @@ def erase_from_submissions(rows, subject):
     for submission in addressed:
         SubmissionLink.revoke(submission)
     addressed.update(address="")
-    mentions.blank(rows, "cells", "comment", "objection")
+    mentions.redact_rows(rows, "cells", "comment", "objection")
 
 
 declare_table(
@@ -145,34 +155,34 @@ declare_table(
     "Données rendues par une structure : envoyées à la personne, relues par elle, ou qui la citent",
     **ARCHIVED,
     account=("decided_by",),
-    handled=True,
+    is_staff_work=True,
     address=("address",),
     texts=("cells", "comment", "objection"),
     erase=erase_from_submissions,
-    describe={"Structure": "organisation", "Année": "collection__year", "Texte": "comment"},
+    export_columns={"Structure": "organisation", "Année": "collection__year", "Texte": "comment"},
 )
 declare_table(
     "observatory.PracticeAudit",
     "Audits dont la méthode cite la personne",
     **ARCHIVED,
     texts=("title", "method"),
-    describe={"Audit": "title", "Méthode": "method"},
+    export_columns={"Audit": "title", "Méthode": "method"},
 )
 declare_table(
     "observatory.Chapter",
     "Chapitres du rapport d’activité confiés à la personne, écrits par elle, ou qui la citent",
     **ARCHIVED,
     account=("owner", "written_by"),
-    handled=True,
+    is_staff_work=True,
     texts=("text",),
-    describe={"Année": "report__year", "Chapitre": "topic", "Texte": "text"},
+    export_columns={"Année": "report__year", "Chapitre": "topic", "Texte": "text"},
 )
 declare_table(
     "observatory.Highlight",
     "Faits marquants d’un rapport qui citent la personne",
     **ARCHIVED,
     texts=("title",),
-    describe={"Année": "year", "Fait": "title"},
+    export_columns={"Année": "year", "Fait": "title"},
 )
 declare_table(
     "observatory.Edition",
@@ -181,23 +191,25 @@ declare_table(
     reason="Le rapport d’activité est un document que le réseau doit garder tel qu’il l’a rendu.",
     account=("frozen_by",),
     texts=("content", "reason"),
-    describe={"Nature": "kind", "Année": "year", "Arrêtée le": "frozen_on"},
+    export_columns={"Nature": "kind", "Année": "year", "Arrêtée le": "frozen_on"},
 )
 declare_table(
     "observatory.Sending",
     "Rapports envoyés à la personne, ou demandés par elle",
-    **ARCHIVED | {"kept": "Un an pour une demande ; sinon, comme preuve de l’envoi"},
+    **ARCHIVED | {"retention": "Un an pour une demande ; sinon, comme preuve de l’envoi"},
     address=("address",),
     texts=("name",),
-    cleared={"address": "", "name": ""},
-    describe={"Année": "edition__year", "Adresse": "address", "Nom": "name", "Le": "asked_on"},
+    anonymous_values={"address": "", "name": ""},
+    export_columns={"Année": "edition__year", "Adresse": "address", "Nom": "name", "Le": "asked_on"},
 )
 declare_retention(
     "observatory.requests",
     "Qui a demandé un rapport (le jour de la demande reste)",
     months=12,
     basis="Le temps de prouver la remise (RGPD, art. 5.1.e)",
-    due=lambda cutoff: Sending.objects.filter(to=Sending.To.REQUEST, asked_on__lt=cutoff).exclude(address=""),
+    find_expired=lambda cutoff: Sending.objects.filter(to=Sending.To.REQUEST, asked_on__lt=cutoff).exclude(
+        address=""
+    ),
     purge=lambda rows: rows.update(address="", name=""),
 )
 declare_no_personal_data(
@@ -214,13 +226,13 @@ declare_retention(
     "Traces des fichiers de comptes refusés",
     months=12,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    due=lambda cutoff: RefusedFile.objects.filter(at__lt=cutoff),
+    find_expired=lambda cutoff: RefusedFile.objects.filter(at__lt=cutoff),
 )
 declare_retention(
     "observatory.difficulties",
     "Textes des sentinelles (le thème et la gravité restent)",
     months=24,
     basis="Le temps d’un retour d’expérience (RGPD, art. 5.1.e)",
-    due=lambda cutoff: Difficulty.objects.filter(answer__answered_at__lt=cutoff).exclude(text=""),
+    find_expired=lambda cutoff: Difficulty.objects.filter(answer__answered_at__lt=cutoff).exclude(text=""),
     purge=lambda rows: rows.update(text=""),
 )

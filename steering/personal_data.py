@@ -7,12 +7,12 @@ from steering.models import Paper
 connect_file_cleanup(Paper)
 
 ARCHIVED = {
-    "why": "Suivre les conventions et les projets du réseau",
-    "kept": "Sans limite : archives de l’association",
+    "purpose": "Suivre les conventions et les projets du réseau",
+    "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.ANONYMISE,
 }
 DELETED_WITH_PERSON = {
-    "kept": "Aussi longtemps que la fiche ou le compte de la personne",
+    "retention": "Aussi longtemps que la fiche ou le compte de la personne",
     "erasure": Erasure.DELETE,
 }
 
@@ -23,7 +23,7 @@ declare_table(
     person=("person",),
     account=("owner",),
     texts=("title", "other_parties", "purpose", "procedure", "decided_by"),
-    describe={"Intitulé": "title", "À partir du": "start_on", "Jusqu’au": "last_on"},
+    export_columns={"Intitulé": "title", "À partir du": "start_on", "Jusqu’au": "last_on"},
 )
 declare_table(
     "steering.Project",
@@ -31,8 +31,8 @@ declare_table(
     **ARCHIVED,
     person=("lead",),
     texts=("title", "summary", "method", "evaluator", "results"),
-    cleared={"lead": None},
-    describe={"Intitulé": "title", "Objet": "summary"},
+    anonymous_values={"lead": None},
+    export_columns={"Intitulé": "title", "Objet": "summary"},
 )
 declare_table(
     "steering.Step",
@@ -40,48 +40,48 @@ declare_table(
     **ARCHIVED,
     person=("responsible",),
     texts=("title", "outcome"),
-    cleared={"responsible": None},
-    tie=active_until("done_on"),
-    describe={"Projet": "project__title", "Quoi": "title", "Pour le": "due_on", "Suite": "outcome"},
+    anonymous_values={"responsible": None},
+    active_filter=active_until("done_on"),
+    export_columns={"Projet": "project__title", "Quoi": "title", "Pour le": "due_on", "Suite": "outcome"},
 )
 declare_table(
     "steering.Partner",
     "Rôles de partenaires qui citent la personne",
     **ARCHIVED,
     texts=("brings",),
-    describe={"Projet": "project__title", "Rôle": "brings"},
+    export_columns={"Projet": "project__title", "Rôle": "brings"},
 )
 declare_table(
     "steering.Paper",
     "Pièces dont le titre cite la personne",
     **ARCHIVED,
     texts=("title",),
-    describe={"Titre": "title", "Jointe le": "added_on"},
+    export_columns={"Titre": "title", "Jointe le": "added_on"},
 )
 declare_table(
     "steering.Disclosure",
     "Transmissions de données qui citent la personne",
-    **ARCHIVED | {"why": "Savoir quelles données ont quitté le réseau"},
+    **ARCHIVED | {"purpose": "Savoir quelles données ont quitté le réseau"},
     texts=("recipient", "what", "purpose", "basis"),
-    describe={"Le": "on", "À qui": "recipient", "Quelles données": "what"},
+    export_columns={"Le": "on", "À qui": "recipient", "Quelles données": "what"},
 )
 declare_table(
     "steering.Participant",
     "Suivis partagés auxquels la personne prend part",
-    why="Savoir quels médecins de ville prennent part à un suivi partagé",
+    purpose="Savoir quels médecins de ville prennent part à un suivi partagé",
     **DELETED_WITH_PERSON,
     person=("person",),
-    tie=active_until("last_on"),
-    describe={"Suivi": "project__title", "Depuis le": "start_on", "Jusqu’au": "last_on"},
+    active_filter=active_until("last_on"),
+    export_columns={"Suivi": "project__title", "Depuis le": "start_on", "Jusqu’au": "last_on"},
 )
 declare_table(
     "steering.Reading",
     "Textes que la personne a dû lire",
-    why="Prouver que les procédures sont connues de qui doit les suivre",
+    purpose="Prouver que les procédures sont connues de qui doit les suivre",
     **DELETED_WITH_PERSON,
     person=("person",),
     account=("account",),
-    describe={"Demandé le": "round__opened_on", "Lu le": "read_on"},
+    export_columns={"Demandé le": "round__opened_on", "Lu le": "read_on"},
 )
 declare_no_personal_data(
     "steering",

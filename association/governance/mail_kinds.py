@@ -20,9 +20,13 @@ WARNING_KINDS = ("meeting_changed", "deputy_away", "proxy_refused", "new_link")
 RESEND_HINT = "Relancez la personne depuis la fiche de la séance."
 
 for name, label in KINDS.items():
-    kinds.register(f"governance.{name}", label, instead=RESEND_HINT, warning=name in WARNING_KINDS)
-kinds.register("governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", warning=True)
-kinds.register("governance.seat_changed", "Changement des mandats d’un siège", warning=True)
-kinds.register("governance.candidate_withdrawn", "Candidature retirée", warning=True)
+    kinds.register(
+        f"governance.{name}", label, resend_advice=RESEND_HINT, is_security_warning=name in WARNING_KINDS
+    )
+kinds.register(
+    "governance.acted_for_you", "Pouvoir ou présence notés par quelqu’un d’autre", is_security_warning=True
+)
+kinds.register("governance.seat_changed", "Changement des mandats d’un siège", is_security_warning=True)
+kinds.register("governance.candidate_withdrawn", "Candidature retirée", is_security_warning=True)
 kinds.register("governance.convocation_copy", "Exemplaire d’une convocation, pour qui la prépare")
 kinds.register("governance.seats_digest", "Sièges à suivre, chaque semaine")

@@ -22,15 +22,15 @@ if TYPE_CHECKING:
 
 
 ARCHIVE = {
-    "why": PURPOSE,
-    "kept": "Sans limite : archives de l’association, sans le nom après l’effacement",
+    "purpose": PURPOSE,
+    "retention": "Sans limite : archives de l’association, sans le nom après l’effacement",
     "erasure": Erasure.ANONYMISE,
 }
 
 
 def end_mandates(rows: QuerySet[Mandate], subject: Subject) -> None:
     """End an erased person's current mandates today and delete the future ones, which frees their seats."""
-    Mentions(subject).blank(rows, "decision")
+    Mentions(subject).redact_rows(rows, "decision")
     rows.filter(start_on__gte=today()).delete()
     running = rows.filter(ends_after_q(today()))
     running.update(end_on=today(), end_reason=Mandate.EndReason.OTHER)
@@ -51,7 +51,7 @@ def get_subject_answers(subject: Subject) -> QuerySet[Answer]:
     )
     named = Q(participant__person=person)
     if (
-        subject.signed_in
+        subject.is_self_service
     ):  # Until the meeting is closed, a participant row may still name a replaced representative.
         named &= Q(participant__meeting__closed_at__isnull=False)
     return Answer.objects.filter(named | Q(deputy=person) | from_own_account)
@@ -67,8 +67,8 @@ declare_table(
     "Mandats dans les instances : siège, dates, décision",
     **ARCHIVE,
     person=("person",),
-    tie=active_until("end_on"),
-    describe={
+    active_filter=active_until("end_on"),
+    export_columns={
         "Siège": "seat",
         "Qualité": "kind",
         "Au titre de": "organisation",
@@ -86,8 +86,8 @@ declare_table(
     "Convocations aux séances des instances",
     **ARCHIVE,
     person=("person",),
-    tie=active_until("meeting__ends_at"),
-    describe={
+    active_filter=active_until("meeting__ends_at"),
+    export_columns={
         "Séance": "meeting",
         "Pour": get_represented_name,
         "Invitation": lambda row: "Sans voix" if row.guest else "",
@@ -99,12 +99,12 @@ declare_table(
 declare_table(
     "governance.Answer",
     "Réponses à une convocation, par la personne ou qui la désignent comme suppléante",
-    why=PURPOSE,
-    kept="Cinq ans après la séance : le temps pendant lequel une délibération se conteste",
+    purpose=PURPOSE,
+    retention="Cinq ans après la séance : le temps pendant lequel une délibération se conteste",
     erasure=Erasure.ANONYMISE,
     person=("participant__person", "deputy"),
     rows=get_subject_answers,
-    describe={
+    export_columns={
         "Séance": "participant__meeting",
         "Pour": lambda row: get_represented_name(row.participant),
         "Réponse": "kind",
@@ -120,7 +120,7 @@ declare_table(
     person=("giver__person", "holder__person"),
     texts=("instruction",),
     hidden=("instruction",),
-    describe={
+    export_columns={
         "Séance": "giver__meeting",
         # Until the meeting is closed, a participant row may still name a replaced representative.
         "Pouvoir": lambda row: str(row) if row.giver.meeting.closed_at else "",
@@ -136,7 +136,7 @@ declare_table(
     "Présences aux séances, avec les heures",
     **ARCHIVE,
     person=("person",),
-    describe={
+    export_columns={
         "Séance": "participant__meeting",
         "Pour": lambda row: get_represented_name(row.participant),
         "Arrivée": "arrived_at",
@@ -148,7 +148,7 @@ declare_retention(
     "governance.answers",
     "Réponses aux convocations",
     months=60,
-    least=60,
+    minimum=60,
     basis="Code civil, art. 2224 : cinq ans pour contester une délibération",
-    due=lambda cutoff: Answer.objects.filter(participant__meeting__ends_at__lt=cutoff),
+    find_expired=lambda cutoff: Answer.objects.filter(participant__meeting__ends_at__lt=cutoff),
 )

@@ -22,7 +22,10 @@ class GroupRoleResource(resources.Resource):
         "Groupe",
         "group_id",
         widget=LookupCellWidget(
-            WorkingGroup, by=("name", "slug"), missing="Aucun groupe ne s’appelle « {} ».", asks=True
+            WorkingGroup,
+            by=("name", "slug"),
+            missing="Aucun groupe ne s’appelle « {} ».",
+            ask_if_unknown=True,
         ),
         required=True,
         help="Le nom du groupe, comme dans la liste. Vide : la ligne est laissée de côté.",
@@ -33,7 +36,7 @@ class GroupRoleResource(resources.Resource):
     role = Column(
         "Rôle",
         "role",
-        widget=ChoiceCellWidget(GroupRole.Role, asks=True),
+        widget=ChoiceCellWidget(GroupRole.Role, ask_if_unknown=True),
         required=True,
         help=", ".join(GroupRole.Role.labels) + ".",
         example="Membre",
@@ -63,10 +66,11 @@ class RolesFormat(TermFormat):
     )
     model, terms = GroupRole, roles
     resource_class = GroupRoleResource
-    one, many, feminine = "rôle", "rôles", False
+    singular_noun, plural_noun = "rôle", "rôles"
+    is_noun_feminine = False
     record_noun = "le rôle"
     icon = "group"
-    related = ("group__periods", "person")
+    prefetched_relations = ("group__periods", "person")
     found_by = ("group", "person", "role", "start_on")
     changing = ("end_on", "organisation", "decision")
     needed = {
@@ -75,24 +79,24 @@ class RolesFormat(TermFormat):
         "start_on": "Indiquez depuis quand.",
     }
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return RoleReader(self, headings)
 
-    def understand(self, cells, finding, known):
-        person = known.person(cells, finding)
+    def get_field_values(self, cells, line_result, known):
+        person = known.person(cells, line_result)
         values = {name: cells.get(name) for name in ("group", "role", "start_on")} | {
             "person": person and person.pk
         }
         values |= {name: cells[name] for name in ("end_on", "decision") if name in cells}
         if any(name in cells for name in IDENTIFIER_FIELDS):
             has_organisation = any(cells.get(name) for name in IDENTIFIER_FIELDS)
-            organisation = known.organisation(cells, finding) if has_organisation else None
+            organisation = known.organisation(cells, line_result) if has_organisation else None
             values["organisation"] = organisation and organisation.pk
         return values
 
-    def said(self, row):
+    def get_new_values(self, row):
         source = {"source": f"Import du {today():%d/%m/%Y}"} if row.state == State.NEW else {}
-        return super().said(row) | source
+        return super().get_new_values(row) | source
 
 
 class RoleReader(TermReader):
@@ -110,8 +114,8 @@ class RoleReader(TermReader):
     def is_optional_column(self, column):
         return column is self.columns["group"] or super().is_optional_column(column)
 
-    def clean(self, line, finding):
-        values = super().clean(line, finding)
+    def clean(self, line, line_result):
+        values = super().clean(line, line_result)
         group_start, role_start = self.first_days.get(values.get("group")), values.get("start_on")
         if group_start and role_start and role_start < group_start:
             group, day = (self.columns[name].display(values[name]) for name in ("group", "start_on"))
@@ -120,17 +124,17 @@ class RoleReader(TermReader):
                 "corrigez d’abord l’histoire du groupe.",
                 [self.columns["start_on"].display(group_start)],
             )
-            values |= self.meant("start_on", f"{group}, {day}", question, finding)
+            values |= self.resolve_ambiguous_cell("start_on", f"{group}, {day}", question, line_result)
         return values
 
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         grouped = []
-        for finding, cells in zip(findings, cells_list, strict=True):
-            if "group" in cells or finding.has_error_in((self.columns["group"].column_name,)):
-                grouped.append((finding, cells))
+        for line_result, cells in zip(line_results, cells_list, strict=True):
+            if "group" in cells or line_result.has_error_in((self.columns["group"].column_name,)):
+                grouped.append((line_result, cells))
             else:
-                finding.messages, finding.state = [], State.UNCHANGED
-                finding.title = cells.get("person", "")[:250]
-                finding.say(INFO, "Aucun groupe : la ligne est laissée de côté.")
+                line_result.messages, line_result.state = [], State.UNCHANGED
+                line_result.title = cells.get("person", "")[:250]
+                line_result.add_message(INFO, "Aucun groupe : la ligne est laissée de côté.")
         if grouped:
             super().compare(*zip(*grouped, strict=True))

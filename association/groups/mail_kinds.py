@@ -11,6 +11,8 @@ MEETINGS = {
 }
 
 for name, label in MEETINGS.items():
-    kinds.register(f"groups.{name}", label, instead="Relancez la personne depuis la fiche de la réunion.")
+    kinds.register(
+        f"groups.{name}", label, resend_advice="Relancez la personne depuis la fiche de la réunion."
+    )
 kinds.register("groups.lead_request", "Demande d’un animateur à la coordination")
 kinds.register("groups.added", "Entrée dans un groupe, notée par son animateur")

@@ -21,10 +21,14 @@ if TYPE_CHECKING:
 
 
 PURPOSE = "Animer les groupes de travail et rendre compte de leur activité"
-GROUP_DATA_POLICY = {"why": PURPOSE, "kept": "Aussi longtemps que le groupe", "erasure": Erasure.ANONYMISE}
+GROUP_DATA_POLICY = {
+    "purpose": PURPOSE,
+    "retention": "Aussi longtemps que le groupe",
+    "erasure": Erasure.ANONYMISE,
+}
 MINUTES_POLICY = {
-    "why": PURPOSE,
-    "kept": "Sans limite : archives de l’association",
+    "purpose": PURPOSE,
+    "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.KEEP,
     "reason": "Les comptes rendus et les décisions d’un groupe sont les archives de l’association ; un "
     "compte rendu qui cite la personne à tort est corrigé à la main.",
@@ -36,7 +40,8 @@ def get_subject_meetings(subject: Subject) -> QuerySet[GroupMeeting]:
     texts = ("title", "place", "agenda", "summary", "cancelled_because")
     mentioning = Mentions(subject).rows(GroupMeeting.objects.all(), *texts)
     condition = Q(created_by=subject.user_id or 0) | Q(pk__in=mentioning.values("pk"))
-    if subject.person_id and subject.quoted:  # Being an invitee does not make the texts one's own data.
+    # Being an invitee does not make the texts one's own data.
+    if subject.person_id and subject.include_mentions:
         invited_to = Invitee.objects.filter(person=subject.person_id).values("meeting")
         in_charge = Action.objects.filter(owner=subject.person_id).values("meeting")
         condition |= (Q(pk__in=invited_to) | Q(pk__in=in_charge)) & ~Q(minutes="")
@@ -53,21 +58,21 @@ def end_roles(rows: QuerySet[GroupRole], subject: Subject) -> None:
 declare_table(
     "groups.GroupRole",
     "Rôles dans les groupes de travail, avec leurs dates",
-    why=PURPOSE,
-    kept="Aussi longtemps que les chiffres du groupe, sans le nom après l’effacement",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que les chiffres du groupe, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    tie=active_until("end_on"),
+    active_filter=active_until("end_on"),
     erase=end_roles,
 )
 declare_table(
     "groups.Invitee",
     "Réunions de groupes : invitation, réponse, présence",
-    why=PURPOSE,
-    kept="Aussi longtemps que la réunion, sans le nom après l’effacement",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que la réunion, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    describe={
+    export_columns={
         "Réunion": "meeting",
         "Le": "meeting__starts_at",
         "Rôle": "role",
@@ -90,9 +95,9 @@ declare_table(
     "Réunions de groupe préparées par la personne, ou dont le compte rendu la cite",
     **MINUTES_POLICY,
     account=("created_by",),
-    handled=True,
+    is_staff_work=True,
     rows=get_subject_meetings,
-    describe={"Réunion": str, "Le": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
+    export_columns={"Réunion": str, "Le": "starts_at", "Ordre du jour": "agenda", "Compte rendu": "summary"},
     related=("group",),
 )
 declare_table(
@@ -100,7 +105,7 @@ declare_table(
     "Décisions d’un groupe qui citent la personne",
     **MINUTES_POLICY,
     texts=("text",),
-    describe={"Réunion": "meeting", "Décision": "text"},
+    export_columns={"Réunion": "meeting", "Décision": "text"},
     related=("meeting__group",),
 )
 declare_table(
@@ -109,7 +114,7 @@ declare_table(
     **GROUP_DATA_POLICY,
     account=("uploaded_by",),
     texts=("title",),
-    describe={"Groupe": "group", "Titre": "title", "Déposé le": "uploaded_at"},
+    export_columns={"Groupe": "group", "Titre": "title", "Déposé le": "uploaded_at"},
 )
 declare_table(
     "groups.WorkingGroup",

@@ -8,30 +8,32 @@ kinds.register("membership.dues_reminder", "Rappel de cotisation", permission="m
 kinds.register(
     "membership.confirmation",
     "Confirmation annuelle",
-    instead="Relancez l’organisation depuis la confirmation annuelle.",
+    resend_advice="Relancez l’organisation depuis la confirmation annuelle.",
 )
 kinds.register(
     "membership.application_link",
     "Candidature : lien de confirmation et de suivi",
-    instead="L’organisation doit déposer une autre demande.",
+    resend_advice="L’organisation doit déposer une autre demande.",
 )
 kinds.register("membership.application_correction", "Candidature : correction demandée")
 kinds.register("membership.application_refused", "Candidature : refus")
 kinds.register(
     "membership.signing_link",
     "Lien de signature des textes fondateurs",
-    instead="Un nouveau lien s’envoie depuis l’adhésion.",
+    resend_advice="Un nouveau lien s’envoie depuis l’adhésion.",
 )
 kinds.register(
     "membership.resignature",
     "Nouvelle version d’un texte à signer",
-    instead="Une relance de la campagne envoie un nouveau message.",
+    resend_advice="Une relance de la campagne envoie un nouveau message.",
 )
 kinds.register("membership.representative_invitation", "Invitation d’un représentant à ouvrir son espace")
 kinds.register(
     "membership.hearing", "Convocation à une audition", permission="membership.view_exclusionprocedure"
 )
 kinds.register(
-    "membership.representatives_changed", "Changement des représentants d’un adhérent", warning=True
+    "membership.representatives_changed",
+    "Changement des représentants d’un adhérent",
+    is_security_warning=True,
 )
-kinds.register("membership.suspended", "Suspension d’une adhésion", warning=True)
+kinds.register("membership.suspended", "Suspension d’une adhésion", is_security_warning=True)

@@ -18,16 +18,16 @@ if TYPE_CHECKING:
 
 #: The policy for records of what an organisation did through a person acting on its behalf.
 ASSOCIATION_RECORD_POLICY = {
-    "why": PURPOSE,
-    "kept": "Sans limite : registres de l’association",
+    "purpose": PURPOSE,
+    "retention": "Sans limite : registres de l’association",
     "erasure": Erasure.KEEP,
     "reason": "C’est un fait de la vie de l’association, qui engage l’organisation et non la personne : il "
     "reste dans ses registres.",
 }
 #: The policy for accounting records. They name organisations, but their free text may mention a person.
 ACCOUNTING_POLICY = {
-    "why": "Tenir les comptes des cotisations",
-    "kept": "Dix ans : pièces comptables",
+    "purpose": "Tenir les comptes des cotisations",
+    "retention": "Dix ans : pièces comptables",
     "erasure": Erasure.KEEP,
     "reason": "C’est une écriture de la comptabilité de l’association, au nom d’une organisation : la "
     "loi veut qu’elle soit gardée dix ans (code de commerce, art. L123-22).",
@@ -46,7 +46,7 @@ declare_table(
     "Représentation d’une organisation : qualité, dates, décision",
     **ASSOCIATION_RECORD_POLICY,
     person=("person",),
-    tie=active_until("end_on"),
+    active_filter=active_until("end_on"),
     erase=end_representations,
 )
 declare_table(
@@ -54,7 +54,7 @@ declare_table(
     "Signatures de textes fondateurs, au nom d’une organisation",
     **ASSOCIATION_RECORD_POLICY,
     texts=("signatory",),
-    describe={
+    export_columns={
         "Organisation": "membership__organisation",
         "Texte": "text",
         "Signé le": "signed_on",
@@ -68,7 +68,7 @@ declare_table(
     "Décisions d’adhésion dont le motif cite la personne",
     **ASSOCIATION_RECORD_POLICY,
     texts=("decision", "reason"),
-    describe={
+    export_columns={
         "Organisation": "membership__organisation",
         "Événement": str,
         "Décision": "decision",
@@ -78,37 +78,37 @@ declare_table(
 declare_table(
     "membership.ChangeProposal",
     "Modifications proposées pour une organisation",
-    why=DIRECTORY_PURPOSE,
-    kept="Six mois si elles sont refusées ou retirées",
+    purpose=DIRECTORY_PURPOSE,
+    retention="Six mois si elles sont refusées ou retirées",
     erasure=Erasure.ANONYMISE,
     account=("proposed_by",),
     texts=("values", "comment", "answer"),
-    cleared={"comment": ""},
-    history=True,
+    anonymous_values={"comment": ""},
+    is_history=True,
 )
 declare_table(
     "membership.Confirmation",
     "Confirmations annuelles demandées à la personne, ou qui la citent",
-    why=DIRECTORY_PURPOSE,
-    kept="Aussi longtemps que l’organisation est connue du réseau",
+    purpose=DIRECTORY_PURPOSE,
+    retention="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
     person=("asked",),
     texts=("remarks", "settlement"),
-    describe={
+    export_columns={
         "Organisation": "organisation",
         "Demandée le": "asked_on",
         "Changements de personnes": "remarks",
         "Suite donnée": "settlement",
     },
-    on_request=("Changements de personnes", "Suite donnée"),
-    cleared={"asked": None},
+    reviewed_columns=("Changements de personnes", "Suite donnée"),
+    anonymous_values={"asked": None},
 )
 declare_table(
     "membership.DuesRate",
     "Décisions sur les cotisations",
     **ACCOUNTING_POLICY,
     texts=("decision",),
-    describe={"Sujet": str, "Décision": "decision"},
+    export_columns={"Sujet": str, "Décision": "decision"},
     related=("college",),
 )
 declare_table(
@@ -116,7 +116,7 @@ declare_table(
     "Motifs d’exonération d’une cotisation",
     **ACCOUNTING_POLICY,
     texts=("exempt_reason",),
-    describe={"Sujet": str, "Motif de l’exonération": "exempt_reason"},
+    export_columns={"Sujet": str, "Motif de l’exonération": "exempt_reason"},
     related=("membership__organisation",),
 )
 declare_table(
@@ -124,7 +124,7 @@ declare_table(
     "Paiements d’une organisation dont la référence cite la personne",
     **ACCOUNTING_POLICY,
     texts=("reference", "reason"),
-    describe={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "reason"},
+    export_columns={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "reason"},
     related=("due__membership__organisation",),
 )
 declare_table(
@@ -132,7 +132,7 @@ declare_table(
     "Reçus au nom d’une organisation",
     **ACCOUNTING_POLICY,
     texts=("payer",),
-    describe={"Sujet": str, "Payeur": "payer"},
+    export_columns={"Sujet": str, "Payeur": "payer"},
 )
 declare_no_personal_data(
     "membership",
@@ -146,7 +146,7 @@ declare_retention(
     "Propositions refusées ou retirées",
     months=6,
     basis="Six mois : durée utile pour répondre à une réclamation",
-    due=lambda cutoff: ChangeProposal.objects.filter(
+    find_expired=lambda cutoff: ChangeProposal.objects.filter(
         Q(state=ChangeProposal.State.DECLINED, decided_at__lt=cutoff)
         | Q(state=ChangeProposal.State.WITHDRAWN, proposed_at__lt=cutoff)
     ),

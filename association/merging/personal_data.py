@@ -93,7 +93,7 @@ def erase_from_merges(rows: QuerySet[Merge], subject: Subject) -> None:
     which, so that links sent to other people still work.
     """
     clear_journals(rows.filter(own_merges_q(subject)))
-    Mentions(subject).blank(rows.filter(**PERSON_TYPE_FILTER).exclude(journal=None), "journal")
+    Mentions(subject).redact_rows(rows.filter(**PERSON_TYPE_FILTER).exclude(journal=None), "journal")
     for merge in rows.exclude(**PERSON_TYPE_FILTER).exclude(journal=None).select_for_update(of=("self",)):
         replaced = [entry | {"before": {}} for entry in merge.journal["entries"] if "into" in entry]
         merge.journal = {"entries": replaced, "erased": True}
@@ -108,28 +108,28 @@ def get_subject_suspicions(subject: Subject) -> QuerySet[Suspicion]:
 declare_table(
     "merging.Merge",
     "Fusions de fiches en double : les valeurs d’avant, pour pouvoir les défaire",
-    why="Réparer une fusion faite à tort",
-    kept="Douze mois pour le détail",
+    purpose="Réparer une fusion faite à tort",
+    retention="Douze mois pour le détail",
     erasure=Erasure.ANONYMISE,
     rows=get_subject_merges,
-    describe={"Fiches fusionnées le": "merged_at", "Séparées le": "undone_at"},
+    export_columns={"Fiches fusionnées le": "merged_at", "Séparées le": "undone_at"},
     erase=erase_from_merges,
 )
 declare_table(
     "merging.Suspicion",
     "Fiches qui se ressemblent : leurs numéros et les raisons, sans aucune valeur",
-    why="Ne pas écrire deux fois à la même personne",
-    kept="Tant que les deux fiches existent",
+    purpose="Ne pas écrire deux fois à la même personne",
+    retention="Tant que les deux fiches existent",
     erasure=Erasure.DELETE,
     rows=get_subject_suspicions,
-    describe={"Doublon possible repéré le": "found_at", "État": "state"},
+    export_columns={"Doublon possible repéré le": "found_at", "État": "state"},
 )
 declare_retention(
     "merging.journals",
     "Détail des fusions de fiches",
     months=12,
     basis="RGPD, article 5.1.e : le temps de pouvoir réparer une erreur",
-    due=lambda cutoff: Merge.objects.filter(merged_at__lt=cutoff, journal__isnull=False).exclude(
+    find_expired=lambda cutoff: Merge.objects.filter(merged_at__lt=cutoff, journal__isnull=False).exclude(
         journal__has_key="accounts"
     ),
     purge=purge_journals,

@@ -17,26 +17,26 @@ PURPOSE = "Tenir le registre des adhérents et savoir à qui parler dans chaque 
 
 
 def erase_from_organisations(rows: QuerySet, subject: Subject) -> None:
-    Mentions(subject).blank(rows, "notes", "source")
+    Mentions(subject).redact_rows(rows, "notes", "source")
     rows.filter(email__in=subject.emails).update(email="")
 
 
 declare_table(
     "organisations.OrganisationContact",
     "Contacts d’une organisation à votre nom ou à votre adresse",
-    why=PURPOSE,
-    kept="Aussi longtemps que l’organisation les donne",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que l’organisation les donne",
     erasure=Erasure.DELETE,
     texts=("label", "email"),
 )
 declare_table(
     "organisations.Organisation",
     "Adresse ou notes d’une organisation qui citent la personne",
-    why=PURPOSE,
-    kept="Aussi longtemps que l’organisation est connue du réseau",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que l’organisation est connue du réseau",
     erasure=Erasure.ANONYMISE,
     texts=("email", "notes", "source"),
-    describe={"Organisation": str, "Adresse": "email", "Notes": "notes", "Source": "source"},
+    export_columns={"Organisation": str, "Adresse": "email", "Notes": "notes", "Source": "source"},
     erase=erase_from_organisations,
 )
 declare_no_personal_data(

@@ -4,20 +4,27 @@ from cms.mail import kinds
 
 VIEW_DECLARATIONS_PERMISSION = "people.view_interestdeclaration"
 
-kinds.register("people.prove_address", "Confirmation d’une adresse de la fiche", secret=True, unproven=True)
+kinds.register(
+    "people.prove_address",
+    "Confirmation d’une adresse de la fiche",
+    is_secret=True,
+    has_unverified_recipient=True,
+)
 kinds.register(
     "people.declaration_request",
     "Demande de déclaration d’intérêts",
     permission=VIEW_DECLARATIONS_PERMISSION,
-    instead="Demandez de nouveau la déclaration, depuis « Déclarations d’intérêts ».",
+    resend_advice="Demandez de nouveau la déclaration, depuis « Déclarations d’intérêts ».",
 )
 kinds.register("people.profile_reminder", "Profil à confirmer")
 kinds.register("people.profile_online", "Fiche publique en ligne")
-kinds.register("people.address_changed", "Changement de l’adresse où le réseau écrit", warning=True)
+kinds.register(
+    "people.address_changed", "Changement de l’adresse où le réseau écrit", is_security_warning=True
+)
 kinds.register(
     "people.declared_for_you",
     "Déclaration d’intérêts enregistrée",
-    warning=True,
+    is_security_warning=True,
     permission=VIEW_DECLARATIONS_PERMISSION,
 )
 kinds.register(
@@ -25,4 +32,4 @@ kinds.register(
     "Déclaration d’intérêts à renouveler",
     permission=VIEW_DECLARATIONS_PERMISSION,
 )
-kinds.register("people.consent_noted", "Accord noté par le réseau", warning=True)
+kinds.register("people.consent_noted", "Accord noté par le réseau", is_security_warning=True)

@@ -76,7 +76,7 @@ def _get_link_cutoff(person: Person, other: Person) -> datetime | None:
     """Return when `other` was recovered if `person` has valid links sent before then, else None."""
     if other.handed_back_at is None:
         return None
-    links = _get_messages_to(person).filter(secret=True, created_at__lt=other.handed_back_at)
+    links = _get_messages_to(person).filter(is_secret=True, created_at__lt=other.handed_back_at)
     links = links.filter(created_at__gte=person.handed_back_at) if person.handed_back_at else links
     return other.handed_back_at if links.exists() else None
 
@@ -172,7 +172,7 @@ def handle_merge_undone(
     # so messages are also looked up by address.
     trusted_emails = [row.address for person in (kept, absorbed) for row in person.emails.trusted()]
     sent = _get_messages_to(kept) | Message.objects.filter(address__in={*preferred_emails, *trusted_emails})
-    links = sent.filter(secret=True, created_at__gte=merged_at)
+    links = sent.filter(is_secret=True, created_at__gte=merged_at)
     link_recipients = set(links.values_list("address", flat=True))
     for person in (kept, absorbed):
         if person.user_id:

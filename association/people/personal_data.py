@@ -17,16 +17,16 @@ if TYPE_CHECKING:
 
 
 PARTICIPATION_POLICY = {
-    "why": "Savoir qui participe au réseau, et écrire aux bonnes personnes",
-    "kept": "Le temps de la participation au réseau, puis trois ans",
+    "purpose": "Savoir qui participe au réseau, et écrire aux bonnes personnes",
+    "retention": "Le temps de la participation au réseau, puis trois ans",
 }
 DECLARATION_POLICY = {
-    "why": "Garantir l’indépendance des avis du réseau (prévention des conflits d’intérêts)",
-    "kept": "Dix ans après la fin de validité",
+    "purpose": "Garantir l’indépendance des avis du réseau (prévention des conflits d’intérêts)",
+    "retention": "Dix ans après la fin de validité",
     "erasure": Erasure.KEEP,
     "reason": "Les déclarations d’intérêts sont gardées dix ans, sans votre nom : elles montrent que les "
     "avis du réseau ont été rendus en toute indépendance.",
-    "confidential": True,
+    "is_confidential": True,
 }
 EXPORTED_PERSON_FIELDS = ("title", "last_name", "first_name", "gender", "rpps", "professions", "specialties",
                   "palliative_care", "phone", "notes", "source", "profile_confirmed_on", "gone_on",
@@ -63,7 +63,7 @@ def anonymise_person(person: Person) -> None:
 def get_subject_declarations(subject: Subject) -> QuerySet[InterestDeclaration]:
     """Return the subject's declarations. A self-service export gets only those that Mon espace shows."""
     rows = InterestDeclaration.objects.filter(person=subject.person_id or 0)
-    return rows.readable_by_declarant(subject.emails, subject.user_id) if subject.signed_in else rows
+    return rows.readable_by_declarant(subject.emails, subject.user_id) if subject.is_self_service else rows
 
 
 def get_unreferenced_erased_people(cutoff: datetime) -> QuerySet[Person]:
@@ -83,10 +83,10 @@ declare_table(
     reason="La fiche est supprimée ; si des lignes conservées s’y rattachent, elle est vidée de tout ce qui "
     "l’identifie.",
     person=("pk",),
-    describe={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS},
+    export_columns={Person._meta.get_field(name).verbose_name: name for name in EXPORTED_PERSON_FIELDS},
     hidden=("ended_rows",),
     erase=erase_people,
-    last=True,
+    erase_last=True,
 )
 declare_table(
     "people.PersonEmail",
@@ -101,21 +101,21 @@ declare_table(
     **PARTICIPATION_POLICY,
     erasure=Erasure.DELETE,
     person=("person",),
-    tie=active_until("end_on"),
+    active_filter=active_until("end_on"),
 )
 declare_table(
     "people.Consent",
     "Réponses à vos demandes de consentement",
-    why="Prouver ce qui a été accepté, et quand",
-    kept=PARTICIPATION_POLICY["kept"],
+    purpose="Prouver ce qui a été accepté, et quand",
+    retention=PARTICIPATION_POLICY["retention"],
     erasure=Erasure.DELETE,
     person=("person",),
 )
 declare_table(
     "people.PublicProfile",
     "Fiche publiée sur le site, ligne par ligne",
-    why="Figurer dans l’annuaire public, si vous l’avez choisi",
-    kept="Jusqu’à ce que vous la retiriez",
+    purpose="Figurer dans l’annuaire public, si vous l’avez choisi",
+    retention="Jusqu’à ce que vous la retiriez",
     erasure=Erasure.DELETE,
     person=("person",),
 )
@@ -124,14 +124,15 @@ declare_table(
     "Déclarations d’intérêts",
     **DECLARATION_POLICY
     | {
-        "kept": (
-            f"{DECLARATION_POLICY['kept']}. Ce qui fut déclaré sous une autre adresse se demande au réseau"
+        "retention": (
+            f"{DECLARATION_POLICY['retention']}. "
+            "Ce qui fut déclaré sous une autre adresse se demande au réseau"
         )
     },
     person=("person",),
     hidden=("known_at", "nothing_to_declare"),
     erase=lambda rows, subject: rows.update(known_at=""),
-    tie=active_until("declared_on"),
+    active_filter=active_until("declared_on"),
 )
 declare_table(
     "people.InterestLink",
@@ -147,14 +148,14 @@ declare_table(
     person=("declaration__person",),
     account=("reader",),
     # The author of a declaration is told who read it, which is the purpose of this table.
-    describe={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "at"},
-    erase=lambda rows, subject: Mentions(subject).blank(rows, "reason"),
+    export_columns={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "at"},
+    erase=lambda rows, subject: Mentions(subject).redact_rows(rows, "reason"),
 )
 declare_table(
     "people.RppsEntry",
     "Ligne du répertoire public RPPS portant votre numéro",
-    why="Préremplir une fiche sans faute de frappe",
-    kept="Six mois après la date du fichier",
+    purpose="Préremplir une fiche sans faute de frappe",
+    retention="Six mois après la date du fichier",
     erasure=Erasure.DELETE,
     reason="Le répertoire est public : un prochain chargement peut ramener la ligne, sans lien avec aucune "
     "fiche.",
@@ -175,21 +176,21 @@ declare_retention(
     "people.interest_declarations",
     "Déclarations d’intérêts",
     months=120,
-    least=60,
+    minimum=60,
     basis="Dix ans après la fin de validité : prescription et contrôle de l’indépendance",
-    due=lambda cutoff: InterestDeclaration.objects.filter(valid_until__lt=cutoff.date()),
+    find_expired=lambda cutoff: InterestDeclaration.objects.filter(valid_until__lt=cutoff.date()),
 )
 declare_retention(
     "people.rpps_entries",
     "Lignes du répertoire RPPS",
     months=6,
     basis="Un répertoire ancien induit en erreur ; il sert à préremplir, pas à écrire",
-    due=lambda cutoff: RppsEntry.objects.filter(file_date__lt=cutoff.date()),
+    find_expired=lambda cutoff: RppsEntry.objects.filter(file_date__lt=cutoff.date()),
 )
 declare_retention(
     "people.records_emptied",
     "Fiches vidées auxquelles plus rien ne se rattache",
     months=1,
     basis="RGPD, art. 5.1.e : plus rien ne justifie de garder la ligne",
-    due=get_unreferenced_erased_people,
+    find_expired=get_unreferenced_erased_people,
 )

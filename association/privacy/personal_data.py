@@ -10,18 +10,18 @@ CLOSED_STATES = (ErasureRequest.State.CANCELLED, ErasureRequest.State.REFUSED, E
 declare_table(
     "privacy.ErasureRequest",
     "Demandes d’effacement, avec leur réponse",
-    why="Répondre dans le délai d’un mois, et pouvoir le prouver",
-    kept="Trois ans après la réponse, sans votre nom si l’effacement est fait",
+    purpose="Répondre dans le délai d’un mois, et pouvoir le prouver",
+    retention="Trois ans après la réponse, sans votre nom si l’effacement est fait",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     account=("user",),
-    cleared={"person": None, "user": None, "answer": ""},
+    anonymous_values={"person": None, "user": None, "answer": ""},
 )
 declare_table(
     "privacy.InactivityWarning",
     "Date à laquelle un compte inutilisé a été prévenu",
-    why="Ne pas supprimer un compte sans prévenir",
-    kept="Aussi longtemps que le compte",
+    purpose="Ne pas supprimer un compte sans prévenir",
+    retention="Aussi longtemps que le compte",
     erasure=Erasure.DELETE,
     account=("user",),
 )
@@ -34,18 +34,18 @@ declare_retention(
     "people.former_contacts",
     "Anciens contacts : plus d’affiliation, de mandat ni de compte",
     months=36,
-    least=12,
+    minimum=12,
     basis="Trois ans après le dernier lien (référentiel CNIL de gestion des contacts)",
-    due=former_contacts.get_former_contacts,
+    find_expired=former_contacts.get_former_contacts,
     purge=former_contacts.erase_former_contacts,
 )
 declare_retention(
     "people.inactive_accounts",
     "Comptes sans visite, prévenus un an avant",
     months=36,
-    least=12,
+    minimum=12,
     basis="Deux ans sans visite, puis un an pour revenir ; jamais sans avertissement",
-    due=inactivity.get_expired_accounts,
+    find_expired=inactivity.get_expired_accounts,
     purge=inactivity.delete_accounts,
 )
 declare_retention(
@@ -53,14 +53,14 @@ declare_retention(
     "Comptes jamais confirmés",
     days=7,
     basis="Une adresse que personne n’a confirmée est peut-être celle d’un autre",
-    due=inactivity.get_unconfirmed_accounts,
+    find_expired=inactivity.get_unconfirmed_accounts,
     purge=inactivity.delete_accounts,
 )
 declare_retention(
     "privacy.erasure_requests",
     "Demandes d’effacement traitées",
     months=36,
-    least=12,
+    minimum=12,
     basis="Preuve de la réponse : prescription de l’action de la CNIL",
-    due=lambda cutoff: ErasureRequest.objects.filter(state__in=CLOSED_STATES, decided_at__lt=cutoff),
+    find_expired=lambda cutoff: ErasureRequest.objects.filter(state__in=CLOSED_STATES, decided_at__lt=cutoff),
 )

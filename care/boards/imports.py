@@ -82,14 +82,14 @@ class BoardResource(resources.Resource):
     )
     sites = Column(
         "Localisations",
-        widget=MultipleLookupCellWidget(TumourSite, ("code", "label"), asks=True),
+        widget=MultipleLookupCellWidget(TumourSite, ("code", "label"), ask_if_unknown=True),
         help="Une ou plusieurs, séparées par un point-virgule.",
         example="Digestif",
         aliases=("localisation", "spécialité", "organe"),
     )
     kind = Column(
         "Type",
-        widget=ChoiceCellWidget(TumorBoard.Kind, asks=True),
+        widget=ChoiceCellWidget(TumorBoard.Kind, ask_if_unknown=True),
         help="Standard, sauf mention.",
         example="Standard",
     )
@@ -102,7 +102,7 @@ class BoardResource(resources.Resource):
     )
     hour = Column("Heure", widget=TextCellWidget(40), aliases=("horaire",))
     modality = Column(
-        "Modalité", widget=ChoiceCellWidget(TumorBoard.Modality, asks=True), example="Sur place"
+        "Modalité", widget=ChoiceCellWidget(TumorBoard.Modality, ask_if_unknown=True), example="Sur place"
     )
     place = Column("Lieu", widget=TextCellWidget(200), aliases=("salle",))
     cutoff_hours = Column(
@@ -152,10 +152,10 @@ class BoardsFormat(EntriesFormat):
     )
     icon = "group"
     model, resource_class = TumorBoard, BoardResource
-    one = many = "RCP"
-    finding = (*EntriesFormat.finding, "hour")
+    singular_noun = plural_noun = "RCP"
+    lookup_columns = (*EntriesFormat.line_result, "hour")
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return BoardReader(self.entries(), BoardResource(), headings)
 
     def entries(self):
@@ -180,29 +180,29 @@ class BoardReader(EntryReader):
     def codes(self) -> dict[int, BoardCode]:
         return BoardCode.objects.select_related("successor").in_bulk()
 
-    def compare_one(self, finding, cells, owner, board):
-        self._clean_schedule_cell(finding, cells)
+    def compare_one(self, line_result, cells, owner, board):
+        self._clean_schedule_cell(line_result, cells)
         empty = get_entry_values(TumorBoard())
         values = {
             name: empty[name] if value is None else to_json_value(value)
             for name, value in cells.items()
-            if name not in BoardsFormat.finding
+            if name not in BoardsFormat.lookup_columns
         }
         requested = changes.get_requested_values(board) if board else empty
         merged = requested | values
         for name, message in REQUIRED_FIELD_ERRORS.items():
             if not merged[name]:
-                finding.refuse(message, self.heading(name))
+                line_result.add_error(message, self.heading(name))
         code = self.codes.get(merged["code"])
         if code and code.objection and merged["code"] != requested["code"]:
-            finding.refuse(code.objection, self.heading("code"), code.code)
-        self.settle(finding, values, requested, owner, board)
-        self.add_validation_messages(finding, TumorBoard.lacks(merged, code), board)
+            line_result.add_error(code.objection, self.heading("code"), code.code)
+        self.settle(line_result, values, requested, owner, board)
+        self.add_validation_messages(line_result, TumorBoard.lacks(merged, code), board)
 
-    def _clean_schedule_cell(self, finding, cells):
+    def _clean_schedule_cell(self, line_result, cells):
         """Clean the schedule cell in place, adding the time if the file has a separate column for it."""
         if cells.get("rhythm"):
             try:
                 cells["rhythm"] = clean_rhythm(f"{cells['rhythm']}, {cells.get('hour') or ''}")
             except ValueError as error:
-                finding.refuse(str(error), self.heading("rhythm"), cells["rhythm"])
+                line_result.add_error(str(error), self.heading("rhythm"), cells["rhythm"])

@@ -70,10 +70,10 @@ def _clean_with_field(field: models.Field, text: str) -> object:
 
 def _build_widget(field: models.Field) -> CellWidget:
     if field.many_to_many:
-        return MultipleLookupCellWidget(field.related_model, ("code", "label"), asks=True)
+        return MultipleLookupCellWidget(field.related_model, ("code", "label"), ask_if_unknown=True)
     if field.choices:
         members = [(f"CHOICE_{rank}", choice) for rank, choice in enumerate(field.choices)]
-        return ChoiceCellWidget(models.TextChoices("Choices", members), asks=True)
+        return ChoiceCellWidget(models.TextChoices("Choices", members), ask_if_unknown=True)
     if isinstance(field, models.EmailField):
         return ValidatedCellWidget(clean_email)
     if hasattr(field, "cleaner"):
@@ -111,7 +111,7 @@ COLUMNS = {
     ),
     "kind": Column(
         "Nature",
-        widget=ChoiceCellWidget(KindChoices, asks=True),
+        widget=ChoiceCellWidget(KindChoices, ask_if_unknown=True),
         example="Soins de support",
         aliases=("type", "annuaire"),
     ),
@@ -137,9 +137,9 @@ class ServicesFormat(EntriesFormat):
     )
     icon = "help"
     model, resource_class = CareService, ServiceResource
-    one, many = "offre", "offres"
+    singular_noun, plural_noun = "offre", "offres"
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return ServiceReader(self.entries(), ServiceResource(), headings)
 
     def entries(self) -> QuerySet[CareService]:
@@ -160,12 +160,12 @@ class ServiceReader(EntryReader):
     def heading(self, name: str) -> str:
         return super().heading(SERVICE_CITY_COLUMN if name == "city" else name)
 
-    def compare_one(self, finding, cells, owner, service):
+    def compare_one(self, line_result, cells, owner, service):
         empty = get_entry_values(CareService())
         requested = changes.get_requested_values(service) if service else empty
         kind = KINDS.get(requested["kind"] or cells.get("kind"))
         if kind is None or (cells.get("kind") or kind.code) != kind.code:
-            finding.refuse(
+            line_result.add_error(
                 "La nature d’une offre ne change pas." if kind else "Indiquez sa nature.",
                 self.heading("kind"),
             )
@@ -175,10 +175,14 @@ class ServiceReader(EntryReader):
             name = "city" if column == SERVICE_CITY_COLUMN else column
             if name in KIND_SPECIFIC_FIELDS and name not in kind.fields:
                 if value:
-                    finding.warn(f"« {self.heading(name)} » ne concerne pas cette nature d’offre : ignoré.")
-            elif column not in (*ServicesFormat.finding, "kind"):
+                    line_result.add_warning(
+                        f"« {self.heading(name)} » ne concerne pas cette nature d’offre : ignoré."
+                    )
+            elif column not in (*ServicesFormat.line_result, "kind"):
                 values[name] = empty[name] if value is None else to_json_value(value)
         if not (requested | values)["title"]:
-            finding.refuse("Indiquez le nom de l’offre.", self.heading("title"))
-        self.settle(finding, values, requested, owner, service)
-        self.add_validation_messages(finding, CareService.obstacles(requested | finding.values), service)
+            line_result.add_error("Indiquez le nom de l’offre.", self.heading("title"))
+        self.settle(line_result, values, requested, owner, service)
+        self.add_validation_messages(
+            line_result, CareService.obstacles(requested | line_result.values), service
+        )

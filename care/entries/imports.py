@@ -48,11 +48,11 @@ class EntriesFormat(ImportFormat):
     """The base import format of a directory.
 
     Attributes:
-        finding: The columns that are not fields of the entry, including its reference, `entry`.
+        line_result: The columns that are not fields of the entry, including its reference, `entry`.
     """
 
-    finding = ("entry", *ORGANISATION_LOOKUP_COLUMNS)
-    exportable = True
+    lookup_columns = ("entry", *ORGANISATION_LOOKUP_COLUMNS)
+    is_exportable = True
 
     def entries(self) -> EntryQuerySet:
         """Return every entry that a row may refer to, with its changes and many-to-many fields prefetched."""
@@ -79,7 +79,7 @@ class EntriesFormat(ImportFormat):
         numbers = {"finess": organisation.finess, "siret": organisation.siret, "rna": organisation.rna}
         return changes.get_requested_values(entry) | {"entry": entry.pk} | identity | numbers
 
-    def exported(self):
+    def export_rows(self):
         columns = self.resource_class().fields
         entries = self.entries().running().order_by("organisation__search_text", "title", "pk")
         rows = [
@@ -88,7 +88,7 @@ class EntriesFormat(ImportFormat):
         ]
         return [column.column_name for column in columns.values()], rows
 
-    def described(self, rows):
+    def describe_rows(self, rows):
         columns = self.resource_class().fields
         row_changes = [
             row.changes or {name: [None, value] for name, value in row.values.items()} for row in rows
@@ -98,7 +98,7 @@ class EntriesFormat(ImportFormat):
         ]
         displayed_changes = [
             format_changes_for_display(
-                {name: pair for name, pair in pairs.items() if name not in self.finding}, columns
+                {name: pair for name, pair in pairs.items() if name not in self.lookup_columns}, columns
             )
             for pairs in row_changes
         ]
@@ -107,12 +107,12 @@ class EntriesFormat(ImportFormat):
             for pairs in displayed_changes
         ]
 
-    def stale(self, batch, rows):
+    def find_stale_rows(self, batch, rows):
         lock_records(Entry, {row.object_id for row in rows if row.object_id})
         return find_stale_rows(batch, rows)
 
-    def write(self, rows, trace):
-        effects, logged, by_staff = [], [], {"checked": True, "user": trace.user}
+    def write(self, rows, audit_builder):
+        effects, logged, by_staff = [], [], {"checked": True, "user": audit_builder.user}
         for row in rows:
             before = None
             if row.state == State.CHANGED:
@@ -124,10 +124,10 @@ class EntriesFormat(ImportFormat):
             effects.append(
                 ImportEffect(row_id=row.pk, object_id=entry.pk, before=before, written_at=entry.updated_at)
             )
-            logged.append(trace.entry(entry, CHANGE if before else CREATE, line=row.line))
+            logged.append(audit_builder.build_entry(entry, CHANGE if before else CREATE, line=row.line))
         return effects, logged
 
-    def blockers(self, effects):
+    def get_undo_blockers(self, effects):
         entry_ids = [effect.object_id for effect in effects]
         lock_records(Entry, entry_ids)
         recorded, messages = self.entries().in_bulk(entry_ids), []
@@ -141,15 +141,17 @@ class EntriesFormat(ImportFormat):
                 messages.append(f"{line} « {entry} » a été modifiée depuis.")
         return messages
 
-    def restore(self, effects, trace):
+    def restore(self, effects, audit_builder):
         recorded, logged = self.entries().in_bulk([effect.object_id for effect in effects]), []
         for effect in effects:
             entry = recorded[effect.object_id]
-            logged.append(trace.entry(entry, RESTORE, line=effect.row.line, deleted=effect.before is None))
+            logged.append(
+                audit_builder.build_entry(entry, RESTORE, line=effect.row.line, deleted=effect.before is None)
+            )
             if effect.before is None:
                 entry.delete()
             else:
-                changes.propose(entry=entry, values=effect.before, checked=True, user=trace.user)
+                changes.propose(entry=entry, values=effect.before, checked=True, user=audit_builder.user)
         return logged
 
 
@@ -164,73 +166,77 @@ class EntryReader(LineReader):
         super().__init__(*args)
         self.entries = entries
 
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         organisations = OrganisationMatcher(cells_list, self.columns)
         entries, by_title = self.entries.in_bulk(), defaultdict(dict)
         for entry in entries.values():
             if not entry.is_closed:
                 by_title[entry.organisation_id][normalize_for_search(entry.title)] = entry
-        for finding, cells in zip(findings, cells_list, strict=True):
+        for line_result, cells in zip(line_results, cells_list, strict=True):
             entry, title = entries.get(cells.get("entry")), cells.get("title") or ""
-            finding.title = title
+            line_result.title = title
             if cells.get("entry") and entry is None:
-                finding.refuse("Aucune fiche n’a cette référence.", self.heading("entry"))
+                line_result.add_error("Aucune fiche n’a cette référence.", self.heading("entry"))
             names_organisation = any(cells.get(name) for name in ORGANISATION_LOOKUP_COLUMNS)
             owner = (
-                entry.organisation if entry and not names_organisation else organisations.find(cells, finding)
+                entry.organisation
+                if entry and not names_organisation
+                else organisations.find(cells, line_result)
             )
             if owner is None:
                 continue
             if owner.is_closed:
-                finding.refuse(f"Cet établissement est fermé depuis le {owner.closed_on:%d/%m/%Y}.")
+                line_result.add_error(f"Cet établissement est fermé depuis le {owner.closed_on:%d/%m/%Y}.")
             if entry and entry.organisation_id != owner.pk:
-                finding.refuse(
+                line_result.add_error(
                     f"Cette fiche est celle de {entry.organisation} : changez-la d’établissement à l’écran."
                 )
             self.compare_one(
-                finding, cells, owner, entry or by_title[owner.pk].get(normalize_for_search(title))
+                line_result, cells, owner, entry or by_title[owner.pk].get(normalize_for_search(title))
             )
 
-    def settle(self, finding, values, wished, owner, entry):
+    def settle(self, line_result, values, wished, owner, entry):
         """Mark a row with these values as new, changed or unchanged.
 
         The row is refused if it changes a field for which a contact's proposal is waiting to be checked.
         """
         title = (wished | values)["title"]
-        finding.title = f"{title} – {owner}"[:250]
-        finding.keys = [f"record:{entry.pk}" if entry else f"entry:{owner.pk}:{normalize_for_search(title)}"]
-        finding.values, finding.object_id = values | {"organisation": owner.pk}, entry and entry.pk
+        line_result.title = f"{title} – {owner}"[:250]
+        line_result.keys = [
+            f"record:{entry.pk}" if entry else f"entry:{owner.pk}:{normalize_for_search(title)}"
+        ]
+        line_result.values, line_result.object_id = values | {"organisation": owner.pk}, entry and entry.pk
         if entry is None:
-            finding.state = State.NEW
+            line_result.state = State.NEW
             return
-        finding.changes = {
+        line_result.changes = {
             name: [wished[name], value] for name, value in values.items() if value != wished[name]
         }
-        finding.state = State.CHANGED if finding.changes else State.UNCHANGED
+        line_result.state = State.CHANGED if line_result.changes else State.UNCHANGED
         proposed_fields = {
             change.field for change in entry.changes.all() if change.state == Change.State.PROPOSED
         }
-        for name in proposed_fields & finding.changes.keys():
-            finding.refuse(
+        for name in proposed_fields & line_result.changes.keys():
+            line_result.add_error(
                 "Qui tient la fiche demande à changer cela : vérifiez d’abord sa demande.",
                 self.heading(name),
             )
 
-    def add_validation_messages(self, finding, lacking, entry):
+    def add_validation_messages(self, line_result, lacking, entry):
         """Add to a row the messages about its completeness and its validation by the authority.
 
         Args:
             lacking: The result of Entry.obstacles() for the values after the import.
         """
-        if finding.refused or finding.state == State.UNCHANGED:
+        if line_result.is_rejected or line_result.state == State.UNCHANGED:
             return
         if entry and entry.validated_on:
-            for name in lacking.keys() & finding.changes.keys():
-                finding.refuse(lacking[name], self.heading(name))
-            if supply := [self.heading(name) for name in finding.changes if name in entry.SUPPLY]:
-                finding.say(INFO, f"Attendra la validation de l’autorité : {', '.join(supply)}.")
+            for name in lacking.keys() & line_result.changes.keys():
+                line_result.add_error(lacking[name], self.heading(name))
+            if supply := [self.heading(name) for name in line_result.changes if name in entry.SUPPLY]:
+                line_result.add_message(INFO, f"Attendra la validation de l’autorité : {', '.join(supply)}.")
         elif lacking:
-            finding.warn(f"À compléter avant d’aller à l’autorité. {' '.join(lacking.values())}")
+            line_result.add_warning(f"À compléter avant d’aller à l’autorité. {' '.join(lacking.values())}")
 
     def heading(self, name):
         return self.columns[name].column_name

@@ -5,6 +5,6 @@ from cms.mail import kinds
 kinds.register(
     "backoffice.security_alert",
     "Alerte de sécurité",
-    warning=True,
+    is_security_warning=True,
     permission="backoffice.view_securityevent",
 )

@@ -46,20 +46,22 @@ def find_audit_entries(subject: Subject) -> QuerySet[AuditEntry]:
     # The history of a record is not the person's own if they only wrote the record or it only holds their
     # e-mail address. Nor is it if they are shown only some of its columns, because the history holds the
     # others too.
-    owner = subject if subject.quoted else Subject(person_id=subject.person_id, quoted=False)
+    owner = (
+        subject if subject.include_mentions else Subject(person_id=subject.person_id, include_mentions=False)
+    )
     for handling, content_type in get_personal_data_tables():
-        sees_whole_row = subject.quoted or "pk" in handling.person or not handling.describe
+        sees_whole_row = subject.include_mentions or "pk" in handling.person or not handling.export_columns
         if content_type.pk in logged_type_ids and handling.erasure != Erasure.KEEP and sees_whole_row:
-            keys = [str(pk) for pk in handling.rows_of(owner).values_list("pk", flat=True)]
+            keys = [str(pk) for pk in handling.get_rows(owner).values_list("pk", flat=True)]
             keys += map(str, get_merged_person_pks(handling.model_class, subject))
             about_own_rows |= Q(content_type=content_type, object_id__in=keys)
-    if subject.person_id and subject.quoted and not subject.signed_in:
+    if subject.person_id and subject.include_mentions and not subject.is_self_service:
         # The label of an entry about an office that they hold contains their name, even if the name is
         # unverified.
         about_own_rows |= Q(data__person=subject.person_id)
     mentioning = Mentions(subject).rows(AuditEntry.objects.all(), "values", "label")
     not_erased = AuditEntry.objects.exclude(label=ANONYMOUS_LABEL, values__isnull=True)
-    if subject.signed_in:  # An import may have been undone because it wrote someone else's data.
+    if subject.is_self_service:  # An import may have been undone because it wrote someone else's data.
         undone_batch_ids = list(ImportBatch.objects.filter(status=Status.UNDONE).values_list("pk", flat=True))
         not_erased = not_erased.exclude(
             pk__in=AuditEntry.objects.filter(data__import__in=undone_batch_ids).values("pk")
@@ -72,7 +74,7 @@ def get_merged_person_pks(model: type[Model], subject: Subject) -> list[int]:
 
     The list is empty for any other model, and when the person is viewing their own data.
     """
-    if model._meta.model_name != "person" or not subject.person_id or subject.signed_in:
+    if model._meta.model_name != "person" or not subject.person_id or subject.is_self_service:
         return []
     return merged_records.get_merged_pks(model(pk=subject.person_id))
 
@@ -99,7 +101,9 @@ def find_import_rows(subject: Subject) -> QuerySet[ImportRow]:
     A mention is an identifier, an e-mail address, or both the first name and the last name.
     """
     columns = ("raw", "values", "changes", "messages", "title", "keys")
-    condition = Q(pk__in=Mentions(subject).rows(ImportRow.objects.all(), *columns, apart=True).values("pk"))
+    condition = Q(
+        pk__in=Mentions(subject).rows(ImportRow.objects.all(), *columns, match_split_names=True).values("pk")
+    )
     handling_by_model = {
         handling.model_class: handling for handling in get_table_policies() if handling.person
     }
@@ -129,7 +133,7 @@ def find_import_batches(subject: Subject) -> QuerySet[ImportBatch]:
     mentions, analysed = Mentions(subject), ImportBatch.objects.exclude(status__in=IN_PROGRESS_STATUSES)
     mentioning = mentions.rows(analysed, "file_name", "notes", "error", "headings", "options")
     condition = Q(pk__in=find_import_rows(subject).values("batch")) | Q(pk__in=mentioning.values("pk"))
-    if not subject.signed_in:
+    if not subject.is_self_service:
         files_to_scan = analysed.exclude(file="").exclude(condition)
         condition |= Q(pk__in=[batch.pk for batch in files_to_scan if file_may_mention(batch, mentions)])
     return analysed.filter(condition)
@@ -137,11 +141,11 @@ def find_import_batches(subject: Subject) -> QuerySet[ImportBatch]:
 
 def file_may_mention(batch: ImportBatch, mentions: Mentions) -> bool:
     """Return whether the uploaded file mentions the person. An unreadable file is assumed to."""
-    if get_format(batch.format).streamed:  # This is a national register of up to 200 MB.
+    if get_format(batch.format).is_streamed:  # This is a national register of up to 200 MB.
         return False
     try:
         with batch.file.open("rb") as file:
-            return has_row(file.read(), lambda cells: mentions.occurs_in(cells, apart=True))
+            return has_row(file.read(), lambda cells: mentions.occurs_in(cells, match_split_names=True))
     except (BusinessRuleError, OSError):
         return True
 
@@ -156,7 +160,7 @@ def erase_import_files(rows: Collection[ImportBatch], subject: Subject | None = 
             batch.file.delete(save=False)
         batch.file_name = f"{ERASED_FILE_LABEL} (import n° {batch.pk})"
         batch.notes, batch.headings, batch.options, batch.error = [], [], {}, ""
-        if batch.status in (Status.PAIRING, Status.READY):
+        if batch.status in (Status.MAPPING, Status.READY):
             batch.status, batch.error = Status.ABANDONED, ERASED_BEFORE_IMPORT_MESSAGE
         batch.save()
     return len(rows)
@@ -186,11 +190,11 @@ def find_task_results(subject: Subject) -> QuerySet[DBTaskResult]:
 declare_table(
     "backoffice.AuditEntry",
     "Journal des actes : anciennes et nouvelles valeurs, nom de la fiche",
-    why="Retrouver qui a changé quoi, et corriger une erreur",
-    kept="Les valeurs, douze mois ; qui, quand et quel champ, aussi longtemps que la fiche",
+    purpose="Retrouver qui a changé quoi, et corriger une erreur",
+    retention="Les valeurs, douze mois ; qui, quand et quel champ, aussi longtemps que la fiche",
     erasure=Erasure.ANONYMISE,
     rows=find_audit_entries,
-    describe={
+    export_columns={
         "Le": "timestamp",
         "Fiche": "label",
         "Acte": "action",
@@ -198,40 +202,40 @@ declare_table(
         "Valeurs": lambda entry: entry.values or {},
     },
     erase=lambda rows, subject: rows.erase_values(),
-    history=True,
+    is_history=True,
 )
 declare_table(
     "backoffice.ImportRow",
     "Lignes de fichiers importés qui citent la personne",
-    why="Relire un import avant de le confirmer, et pouvoir l’annuler",
-    kept=IMPORT_RETENTION_LABEL,
+    purpose="Relire un import avant de le confirmer, et pouvoir l’annuler",
+    retention=IMPORT_RETENTION_LABEL,
     erasure=Erasure.ANONYMISE,
     rows=find_import_rows,
     # The content is disclosed only on request: a row may be someone else's under a mistyped reference, and
     # its file may have columns about other people.
-    describe={"Déposée le": "batch__created_at", **IMPORT_ROW_FIELDS},
-    on_request=tuple(IMPORT_ROW_FIELDS),
+    export_columns={"Déposée le": "batch__created_at", **IMPORT_ROW_FIELDS},
+    reviewed_columns=tuple(IMPORT_ROW_FIELDS),
     erase=erase_import_rows,
 )
 declare_table(
     "backoffice.ImportEffect",
     "Ce qu’une ligne importée a remplacé",
-    why="Pouvoir annuler un import",
-    kept=IMPORT_RETENTION_LABEL,
+    purpose="Pouvoir annuler un import",
+    retention=IMPORT_RETENTION_LABEL,
     erasure=Erasure.DELETE,
     rows=lambda subject: ImportEffect.objects.filter(row__in=find_import_rows(subject).values("pk")),
-    describe={"Écrit le": "written_at", "Avant": "before", "Ajouté": "made"},
-    on_request=("Avant", "Ajouté"),
+    export_columns={"Écrit le": "written_at", "Avant": "before", "Ajouté": "undo_data"},
+    reviewed_columns=("Avant", "Ajouté"),
 )
 declare_table(
     "backoffice.ImportBatch",
     "Fichiers importés dont une ligne cite la personne",
-    why="Savoir d’où vient une donnée",
-    kept=IMPORT_RETENTION_LABEL,
+    purpose="Savoir d’où vient une donnée",
+    retention=IMPORT_RETENTION_LABEL,
     erasure=Erasure.ANONYMISE,
     reason="Le fichier est supprimé ; le bilan chiffré de l’import reste.",
     rows=find_import_batches,
-    describe={
+    export_columns={
         "Fichier": "file_name",
         "Déposé le": "created_at",
         "Remarques": "notes",
@@ -239,36 +243,36 @@ declare_table(
         "Choix": "options",
         "Erreur": "error",
     },
-    on_request=("Fichier", "Remarques", "Colonnes", "Choix", "Erreur"),
+    reviewed_columns=("Fichier", "Remarques", "Colonnes", "Choix", "Erreur"),
     erase=erase_import_files,
 )
 declare_table(
     "backoffice.DeletedRecord",
     "Éléments de la corbeille qui citent la personne",
-    why="Revenir sur une suppression",
-    kept="Trente jours",
+    purpose="Revenir sur une suppression",
+    retention="Trente jours",
     erasure=Erasure.DELETE,
     texts=("title", "rows"),
-    describe={"Supprimé le": "deleted_at", "Élément": "title"},
-    history=True,
+    export_columns={"Supprimé le": "deleted_at", "Élément": "title"},
+    is_history=True,
 )
 declare_no_personal_data("backoffice", KeptFile="goes with its deleted record, whose rows say its name")
 declare_table(
     "backoffice.ImportAnswer",
     "Réponses retenues pour les prochains fichiers, si elles citent la personne",
-    why="Ne pas poser deux fois la même question",
-    kept="Aussi longtemps que des fichiers sont importés",
+    purpose="Ne pas poser deux fois la même question",
+    retention="Aussi longtemps que des fichiers sont importés",
     erasure=Erasure.DELETE,
     texts=("question", "answer"),
 )
 declare_table(
     "django_tasks_database.DBTaskResult",
     "Comptes rendus de tâches de fond, s’ils citent la personne",
-    why="Comprendre pourquoi une tâche a échoué",
-    kept="Un mois",
+    purpose="Comprendre pourquoi une tâche a échoué",
+    retention="Un mois",
     erasure=Erasure.DELETE,
     rows=find_task_results,
-    describe={
+    export_columns={
         "Finie le": "finished_at",
         "Arguments": "args_kwargs",
         "Résultat": "return_value",
@@ -279,9 +283,9 @@ declare_retention(
     "backoffice.audit_values",
     "Valeurs du journal des actes",
     months=12,
-    least=6,
+    minimum=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    due=find_expired_audit_entries,
+    find_expired=find_expired_audit_entries,
     purge=lambda rows: rows.erase_values(),
 )
 declare_retention(
@@ -289,7 +293,7 @@ declare_retention(
     "Fichiers importés et leurs lignes",
     months=12,
     basis="Durée nécessaire pour vérifier un import et l’annuler",
-    due=find_expired_batches,
+    find_expired=find_expired_batches,
     purge=purge_batches,
 )
 declare_retention(
@@ -297,5 +301,7 @@ declare_retention(
     "Comptes rendus des tâches de fond",
     months=1,
     basis="Durée utile à la recherche d’une panne",
-    due=lambda cutoff: DBTaskResult.objects.filter(status__in=FINISHED_TASK_STATUSES, finished_at__lt=cutoff),
+    find_expired=lambda cutoff: DBTaskResult.objects.filter(
+        status__in=FINISHED_TASK_STATUSES, finished_at__lt=cutoff
+    ),
 )

@@ -30,7 +30,7 @@ class Report(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
         if export_format not in ("csv", "xlsx"):
             return super().get(request, *args, **kwargs)
         name, headings, rows = self.table()
-        return exports.spreadsheet_response(export_format, name, headings, rows, whole=True)
+        return exports.spreadsheet_response(export_format, name, headings, rows, in_memory=True)
 
     def table(self) -> tuple[str, Sequence[str], Iterable[Sequence]]:
         """Return the file name, column headings and rows of the export."""

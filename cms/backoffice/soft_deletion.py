@@ -43,7 +43,7 @@ def declare_removable(model: type[Removable], label: str) -> None:
         label,
         days=30,
         basis="Le temps de revenir sur un geste",
-        due=lambda cutoff: model.with_removed.filter(removed_at__lt=cutoff),
+        find_expired=lambda cutoff: model.with_removed.filter(removed_at__lt=cutoff),
     )
     if hasattr(model, "file"):
         connect_file_cleanup(model)

@@ -28,7 +28,7 @@ DISCOVERED_MODULES = {
     "espace_menu": "the menu and the cards of Mon espace (association.people.espace)",
     "membership_traces": "what shows that a membership was no mistake (association.membership)",
     "merging": "what follows when two records become one (association.merging)",
-    "objections": "who refused the mailings of the network (cms.mail.objections)",
+    "objections": "who refused the mailings of the network (cms.mail.opt_outs)",
     "permissions": "what each role may do (cms.backoffice.roles)",
     "person_gone": (
         "what ends when somebody dies or leaves the profession (association.people.departure_handlers)"

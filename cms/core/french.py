@@ -71,7 +71,22 @@ def format_count(number: int, words: str) -> str:
     """
     invariable_endings = ("s", "x", "z")
     plural_words = [word if word.endswith(invariable_endings) else f"{word}s" for word in words.split()]
-    return f"{number} {' '.join(plural_words) if number > 1 else words}"
+    return f"{number} {_agree(number, words, ' '.join(plural_words))}"
+
+
+def format_large_count(number: int, singular: str, plural: str) -> str:
+    """Format a number with thousands separators, and words whose plural is given: "1 200 messages ont"."""
+    return f"{format_thousands(number)} {_agree(number, singular, plural)}"
+
+
+def _agree(number: int, singular: str, plural: str) -> str:
+    """Return the form that agrees with a number. In French, 0 and 1 take the singular."""
+    return plural if number > 1 else singular
+
+
+def format_thousands(number: int) -> str:
+    """Format an integer with the French thousands separator, a narrow no-break space: 1 234."""
+    return f"{number:,}".replace(",", "\u202f")
 
 
 CENT = Decimal("0.01")

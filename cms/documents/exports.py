@@ -102,7 +102,7 @@ def spreadsheet_response(
     headings: Sequence[str],
     rows: Iterable[Iterable],
     *,
-    whole: bool = False,
+    in_memory: bool = False,
     title: str = "Feuille 1",
 ) -> HttpResponse | StreamingHttpResponse:
     """Return a response that downloads rows as a spreadsheet.
@@ -110,11 +110,11 @@ def spreadsheet_response(
     Args:
         file_format: "csv" or "xlsx".
         name: The file name without its extension.
-        whole: Build a CSV file in memory instead of streaming it.
+        in_memory: Build a CSV file in memory instead of streaming it.
         title: The name of the Excel worksheet.
     """
     response: HttpResponse | StreamingHttpResponse
-    if file_format == "csv" and whole:
+    if file_format == "csv" and in_memory:
         response = HttpResponse(write_csv(headings, rows), content_type=CSV_CONTENT_TYPE)
     elif file_format == "csv":
         response = StreamingHttpResponse(iter_csv_lines(headings, rows), content_type=CSV_CONTENT_TYPE)

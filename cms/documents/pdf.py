@@ -96,10 +96,10 @@ def _get_common_data() -> dict:
         "demo": settings.DEMO,
         "network": {
             "name": network.name,
-            "postal": network.postal,
-            "phone": network.contact,
-            "email": network.address,
-            "legal": network.legal,
+            "postal": network.postal_address,
+            "phone": network.phone,
+            "email": network.email,
+            "legal": network.legal_details,
         },
     }
 

@@ -20,7 +20,7 @@ from subprocess import DEVNULL, PIPE
 from typing import IO, cast
 
 #: The limits for one document. The largest bundle that pdf_bundle.py allows needs about 400 MB.
-MOST_BYTES, MOST_SECONDS = 700_000_000, 30
+MAX_MEMORY_BYTES, MAX_SECONDS = 700_000_000, 30
 #: How long a request waits for the subprocess to be free. It blocks a web server thread meanwhile.
 LOCK_TIMEOUT_SECONDS = 10
 #: Typst caches its results. Above this memory use, the subprocess is restarted to release them.
@@ -46,7 +46,7 @@ class Typesetter:
         # With -I (isolated mode), neither this folder nor the environment affects what is imported.
         self.command = [sys.executable, "-I", __file__, str(fonts)]
         self.process: subprocess.Popen[bytes] | None = None
-        self.turn = threading.Lock()
+        self.lock = threading.Lock()
         atexit.register(self.stop)
 
     def typeset(self, **arguments: object) -> bytes:
@@ -55,12 +55,12 @@ class Typesetter:
         Raises:
             TypesettingError: Typst failed, or a limit was exceeded.
         """
-        if not self.turn.acquire(timeout=LOCK_TIMEOUT_SECONDS):
+        if not self.lock.acquire(timeout=LOCK_TIMEOUT_SECONDS):
             raise TypesettingLimitError("Typst is busy")
         try:
             document, error = self._run_job(arguments)
         finally:
-            self.turn.release()
+            self.lock.release()
         if error:
             raise TypesettingError(*error)
         return cast(bytes, document)
@@ -71,7 +71,7 @@ class Typesetter:
         stdin, stdout = cast(IO[bytes], process.stdin), cast(IO[bytes], process.stdout)
         resident_bytes = None
         try:
-            _send((arguments, MOST_BYTES, MOST_SECONDS), stdin)
+            _send((arguments, MAX_MEMORY_BYTES, MAX_SECONDS), stdin)
             document, error, resident_bytes = pickle.load(stdout)  # noqa: S301 (our own process)
         except (EOFError, OSError, pickle.UnpicklingError):
             raise TypesettingLimitError("Typst was stopped") from None

@@ -55,10 +55,10 @@ class WordDocument:
         field.set(qn("w:instr"), "PAGE")
         paragraph._p.append(field)
 
-    def heading(self, text: str, level: int = 1) -> None:
+    def add_heading(self, text: str, level: int = 1) -> None:
         self.document.add_heading(text, level)
 
-    def text(self, text: str, *, bold: str = "", style: str | None = None) -> None:
+    def add_text(self, text: str, *, bold: str = "", style: str | None = None) -> None:
         """Add one paragraph for each line of text. `bold` is a bold prefix for the first one."""
         for line in [line.strip() for line in text.split("\n") if line.strip()] or [""]:
             paragraph = self.document.add_paragraph(style=style)
@@ -67,7 +67,7 @@ class WordDocument:
                 bold = ""
             paragraph.add_run(line)
 
-    def facts(self, rows: Iterable[Sequence[str]]) -> None:
+    def add_labelled_values(self, rows: Iterable[Sequence[str]]) -> None:
         """Add one line for each (label, value) pair, with the values aligned."""
         from docx.shared import Mm
 
@@ -76,10 +76,10 @@ class WordDocument:
             paragraph.paragraph_format.tab_stops.add_tab_stop(Mm(50))
             paragraph.paragraph_format.space_after = 0
 
-    def bullet(self, text: str, *, bold: str = "") -> None:
-        self.text(text, bold=bold, style="List Bullet")
+    def add_bullet(self, text: str, *, bold: str = "") -> None:
+        self.add_text(text, bold=bold, style="List Bullet")
 
-    def table(self, headings: Sequence[str], rows: Iterable[Sequence]) -> None:
+    def add_table(self, headings: Sequence[str], rows: Iterable[Sequence]) -> None:
         """Add a table whose header row is repeated on each page."""
         from docx.oxml import OxmlElement
 
@@ -92,7 +92,7 @@ class WordDocument:
                 cell.text = str(value)
         self.document.add_paragraph()
 
-    def signatures(self, signers: Sequence[Sequence[str]]) -> None:
+    def add_signatures(self, signers: Sequence[Sequence[str]]) -> None:
         """Add a row of signature boxes, one for each (role, name) pair."""
         from docx.shared import Mm
 
@@ -103,7 +103,7 @@ class WordDocument:
             cell.add_paragraph(name)
             cell.add_paragraph("Date et signature")
 
-    def content(self) -> bytes:
+    def to_bytes(self) -> bytes:
         """Return the content of the .docx file."""
         file = BytesIO()
         self.document.save(file)

@@ -19,9 +19,9 @@ from django.db import transaction
 from cms.core.errors import BusinessRuleError
 from cms.imports.column_mapping import apply_column_mapping, check_unmapped_columns, get_stored_mapping
 from cms.imports.columns import Column, ColumnMappingError, index_columns_by_heading
-from cms.imports.contradictions import LineConflictDetector
 from cms.imports.file_validation import MAX_ROWS
 from cms.imports.formats import ERROR, LineReader, LineResult, get_format
+from cms.imports.line_conflicts import LineConflictDetector
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.printed_tables import is_title_or_total
 from cms.imports.reading import FileLine, detect_file_kind, read_table
@@ -33,16 +33,16 @@ Status = ImportBatch.Status
 
 
 def analyse(
-    batch_id: int, between_batches: Callable[[], object] | None = None, seconds: float | None = None
+    batch_id: int, after_each_chunk: Callable[[], object] | None = None, seconds: float | None = None
 ) -> None:
     """Analyse an uploaded file, or resume an interrupted analysis.
 
-    A finished analysis sets the status to READY, to PAIRING if columns must be mapped, or to FAILED. Two
+    A finished analysis sets the status to READY, to MAPPING if columns must be mapped, or to FAILED. Two
     workers can safely run on one import: each chunk is claimed with a conditional UPDATE, and the worker that
     loses stops.
 
     Args:
-        between_batches: Called after each committed chunk.
+        after_each_chunk: Called after each committed chunk.
         seconds: The CPU time after which the analysis stops at the end of a chunk, to be resumed later.
     """
     batch = ImportBatch.objects.get(pk=batch_id)
@@ -50,9 +50,9 @@ def analyse(
         return
     try:
         with batch.file.open("rb") as file:
-            is_complete = _stage_all(batch, file, between_batches, seconds)
+            is_complete = _stage_all(batch, file, after_each_chunk, seconds)
     except BusinessRuleError as error:
-        status = Status.PAIRING if isinstance(error, ColumnMappingError) else Status.FAILED
+        status = Status.MAPPING if isinstance(error, ColumnMappingError) else Status.FAILED
         analysed = ImportBatch.objects.filter(pk=batch.pk, status=Status.ANALYSING)
         if analysed.update(status=status, error=str(error)) and status == Status.FAILED:
             batch.delete_uploaded_file()
@@ -62,7 +62,7 @@ def analyse(
 
 
 def _stage_all(
-    batch: ImportBatch, file: File, between_batches: Callable[[], object] | None, seconds: float | None
+    batch: ImportBatch, file: File, after_each_chunk: Callable[[], object] | None, seconds: float | None
 ) -> bool:
     """Stage the remaining lines, chunk by chunk.
 
@@ -71,29 +71,29 @@ def _stage_all(
     """
     lines, reader = _open(batch, file)
     started_at = time.thread_time()
-    earlier = LineConflictDetector(get_format(batch.format), batch.rows.all())
+    conflict_detector = LineConflictDetector(get_format(batch.format), batch.rows.all())
     remaining = islice(lines, batch.rows_done, None)
     while chunk := list(islice(remaining, ANALYSIS_CHUNK_SIZE)):
         if seconds and batch.rows_done and time.thread_time() - started_at > seconds:
             return False
-        rows = build_staged_rows(batch, reader, chunk, earlier)
+        rows = build_staged_rows(batch, reader, chunk, conflict_detector)
         if not batch.rows_done and (missing := _get_missing_columns(batch, reader, rows)):
             _save_sample_rows(batch, chunk)
-            raise ColumnMappingError.lacking(missing)
+            raise ColumnMappingError.for_missing_columns(missing)
         if not _commit(batch, rows):
             return False
-        if between_batches:
-            between_batches()
+        if after_each_chunk:
+            after_each_chunk()
     return True
 
 
 def _get_missing_columns(batch: ImportBatch, reader: LineReader, rows: list[ImportRow]) -> list[Column]:
-    """Return the `asked` columns that the file lacks, and for which some of these rows have an error."""
+    """Return the `ask_if_missing` columns that the file lacks, and that some of these rows need."""
     refused = {message["column"] for row in rows for message in row.messages if message["level"] == ERROR}
     return [
         column
         for column in get_format(batch.format).columns()
-        if column.asked and column.column_name in refused - reader.headings.keys()
+        if column.ask_if_missing and column.column_name in refused - reader.headings.keys()
     ]
 
 
@@ -124,13 +124,13 @@ def _open(batch: ImportBatch, file: File) -> tuple[Iterable[FileLine], LineReade
         batch.options = {"headings": headings, "columns": mapping, "filled": {}, "sheet": table.sheet_name}
     table = apply_column_mapping(table, batch.options["columns"], batch.options["filled"])
     try:
-        reader = import_format.reader(table.headings)
+        reader = import_format.get_reader(table.headings)
         check_unmapped_columns(import_format, reader, batch.options)
     except ColumnMappingError as error:  # The missing column may be one that was skipped, so add the notes.
         _save_file_summary(batch, table.headings, len(table.lines), table.notes)
         _save_sample_rows(batch, table.lines)
         raise ColumnMappingError(" ".join([str(error), *table.notes])) from None
-    notes = [*table.notes, *import_format.notes(reader.headings, reader.unused)]
+    notes = [*table.notes, *import_format.get_file_notes(reader.headings, reader.unused)]
     _save_file_summary(batch, table.headings, len(table.lines), notes)
     return table.lines, reader
 
@@ -141,9 +141,9 @@ def _open_stream(
     """Do the same as _open() for a streamed file, which is read once to validate it and again to stage it."""
     stream = import_format.open_stream(file, batch.options)
     if stream.rows > MAX_ROWS:
-        raise BusinessRuleError(import_format.too_many(stream.rows, MAX_ROWS))
+        raise BusinessRuleError(import_format.describe_too_many_rows(stream.rows, MAX_ROWS))
     _save_file_summary(batch, stream.headings, stream.rows, stream.notes)
-    return stream.lines(), import_format.reader(stream.headings)
+    return stream.lines(), import_format.get_reader(stream.headings)
 
 
 def _save_sample_rows(batch: ImportBatch, lines: list[FileLine]) -> None:
@@ -182,7 +182,7 @@ def build_staged_rows(
     batch: ImportBatch,
     reader: LineReader,
     lines: list[FileLine],
-    earlier: LineConflictDetector,
+    conflict_detector: LineConflictDetector,
     excluded_lines: Collection[int] = (),
 ) -> list[ImportRow]:
     """Analyse lines, check them for conflicts with earlier lines, and return unsaved rows.
@@ -193,15 +193,15 @@ def build_staged_rows(
     for line, result in zip(lines, reader.read(lines), strict=True):
         if is_title_or_total([line.cells.get(heading, "") for heading in batch.headings]):
             result = _reject_title_or_total(line)
-        if result.included and not result.refused and line.number not in excluded_lines:
-            earlier.compare(line.number, result)
+        if result.is_included and not result.is_rejected and line.number not in excluded_lines:
+            conflict_detector.compare(line.number, result)
         rows.append(
             ImportRow(
                 batch_id=batch.pk,
                 line=line.number,
-                state=ImportRow.State.ASKED if result.asks else result.state,
-                warned=result.warned,
-                included=result.included,
+                state=ImportRow.State.ASKED if result.needs_answer else result.state,
+                has_warning=result.has_warning,
+                is_included=result.is_included,
                 raw=line.cells,
                 values=result.values,
                 changes=result.changes,
@@ -216,14 +216,24 @@ def build_staged_rows(
 
 def _reject_title_or_total(line: FileLine) -> LineResult:
     result = LineResult(title=next(filter(None, line.cells.values()))[:250])
-    result.refuse(
+    result.add_error(
         "C’est un titre ou un total du tableau, semble-t-il : la ligne n’est pas importée. Si c’est une "
         "fiche, complétez-la."
     )
     return result
 
 
-REANALYSED_FIELDS = ["state", "warned", "raw", "values", "changes", "messages", "keys", "title", "object_id"]
+REANALYSED_FIELDS = [
+    "state",
+    "has_warning",
+    "raw",
+    "values",
+    "changes",
+    "messages",
+    "keys",
+    "title",
+    "object_id",
+]
 
 
 def reanalyse(batch: ImportBatch, corrected: Mapping[int, dict[str, str]]) -> None:
@@ -236,7 +246,7 @@ def reanalyse(batch: ImportBatch, corrected: Mapping[int, dict[str, str]]) -> No
         corrected: Line number → its current cells.
     """
     import_format = get_format(batch.format)
-    reader = import_format.reader(batch.headings)
+    reader = import_format.get_reader(batch.headings)
     lines = {number: _build_line(number, cells, batch.headings) for number, cells in corrected.items()}
     keys_by_line = dict(batch.rows.values_list("line", "keys"))
     affected_keys = {key for number in lines for key in keys_by_line[number]}
@@ -247,10 +257,10 @@ def reanalyse(batch: ImportBatch, corrected: Mapping[int, dict[str, str]]) -> No
     for number, cells in batch.rows.filter(line__in=others).values_list("line", "raw"):
         lines[number] = _build_line(number, cells, batch.headings)
     rows = list(batch.rows.filter(line__in=list(lines)))
-    excluded_lines = {row.line for row in rows if not row.included}
-    earlier = LineConflictDetector(import_format, batch.rows.exclude(line__in=list(lines)))
+    excluded_lines = {row.line for row in rows if not row.is_included}
+    conflict_detector = LineConflictDetector(import_format, batch.rows.exclude(line__in=list(lines)))
     staged = build_staged_rows(
-        batch, reader, [lines[number] for number in sorted(lines)], earlier, excluded_lines
+        batch, reader, [lines[number] for number in sorted(lines)], conflict_detector, excluded_lines
     )
     fresh = {row.line: row for row in staged}
     for row in rows:
@@ -266,7 +276,7 @@ def get_raw_cells(batch: ImportBatch, lines: Iterable[int]) -> dict[int, dict[st
 
 def find_stale_rows(batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
     """Return the rows whose analysis would now give a different result. Nothing is saved."""
-    reader = get_format(batch.format).reader(batch.headings)
+    reader = get_format(batch.format).get_reader(batch.headings)
     cells = get_raw_cells(batch, [row.line for row in rows])
     results = reader.read([_build_line(row.line, cells[row.line], batch.headings) for row in rows])
     return [
@@ -276,10 +286,13 @@ def find_stale_rows(batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow
     ]
 
 
-def _as_stored(finding: LineResult) -> list:
+def _as_stored(line_result: LineResult) -> list:
     """Return the compared fields of a LineResult as they would be loaded from the database."""
     return json.loads(
-        json.dumps([finding.state, finding.object_id, finding.values, finding.changes], cls=DjangoJSONEncoder)
+        json.dumps(
+            [line_result.state, line_result.object_id, line_result.values, line_result.changes],
+            cls=DjangoJSONEncoder,
+        )
     )
 
 

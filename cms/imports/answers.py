@@ -42,6 +42,6 @@ def answer_row_questions(*, batch: ImportBatch, answers: Mapping[tuple[int, int]
             filled.setdefault(row.line, row.raw)[heading] = cell
             store_answer(message["remember"], cell)
     add_filled_headings(batch, filled.values())
-    rejected_lines = batch.rows.filter(state__in=ImportRow.UNREAD).values_list("line", flat=True)
+    rejected_lines = batch.rows.filter(state__in=ImportRow.BLOCKED_STATES).values_list("line", flat=True)
     reanalyse(batch, get_raw_cells(batch, list(rejected_lines)) | filled)
     return len(filled)

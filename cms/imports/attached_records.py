@@ -7,18 +7,18 @@ from django.db.models import ForeignObjectRel, ManyToManyRel, Max, Model
 
 
 def find_referencing_models(
-    model: type[Model], pks: Collection[int], apart_from: Collection[type[Model]] = ()
+    model: type[Model], pks: Collection[int], excluded_models: Collection[type[Model]] = ()
 ) -> Iterator[tuple[int, str]]:
     """Yield (primary key, verbose name of the referring model) for each relation that uses these records.
 
     Args:
-        apart_from: The models to skip, because the import creates and checks their rows itself.
+        excluded_models: The models to skip, because the import creates and checks their rows itself.
     """
-    return ((pk, model_name) for pk, model_name, _ in find_latest_references(model, pks, apart_from))
+    return ((pk, model_name) for pk, model_name, _ in find_latest_references(model, pks, excluded_models))
 
 
 def find_latest_references(
-    model: type[Model], pks: Collection[int], apart_from: Collection[type[Model]] = ()
+    model: type[Model], pks: Collection[int], excluded_models: Collection[type[Model]] = ()
 ) -> Iterator[tuple[int, str, str]]:
     """Yield the same as find_referencing_models(), plus the highest referring primary key, as a string.
 
@@ -26,7 +26,7 @@ def find_latest_references(
     """
     for relation in _get_reverse_relations(model):
         related_model = relation.field.model
-        if related_model in apart_from:
+        if related_model in excluded_models:
             continue
         if isinstance(relation, ManyToManyRel):
             referring_model = cast(type[Model], relation.through)

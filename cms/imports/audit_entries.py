@@ -43,7 +43,7 @@ class ImportAuditBuilder:
         self.now = timezone.now()
         self.uuid = uuid.uuid4()
 
-    def entry(
+    def build_entry(
         self,
         instance: Model,
         action: str,
@@ -75,8 +75,8 @@ class ImportAuditBuilder:
             deleted=deleted,
         )
 
-    def summary(self, action: str, counts: Mapping[str, int]) -> AuditEntry:
+    def build_summary(self, action: str, counts: Mapping[str, int]) -> AuditEntry:
         """Return the unsaved entry about the import itself."""
-        return self.entry(
+        return self.build_entry(
             self.batch, action, data={"format": self.batch.format, "sha256": self.batch.sha256, **counts}
         )

@@ -23,14 +23,14 @@ class CellField(forms.CharField):
     """An optional text field for one cell.
 
     Attributes:
-        remarks: The messages of the row about this cell.
+        row_messages: The messages of the row about this cell.
         choices: The (cell text, label) pairs that these messages offer.
     """
 
-    def __init__(self, *, remarks: Sequence[dict] = (), **options: Any) -> None:
+    def __init__(self, *, row_messages: Sequence[dict] = (), **options: Any) -> None:
         super().__init__(required=False, strip=True, max_length=MAX_CELL_LENGTH, **options)
-        self.remarks = remarks
-        self.choices = [choice for message in remarks for choice in message.get("choices", ())]
+        self.row_messages = row_messages
+        self.choices = [choice for message in row_messages for choice in message.get("choices", ())]
 
     def widget_attrs(self, widget: forms.Widget) -> dict[str, Any]:
         return {} if isinstance(widget, forms.Select) else super().widget_attrs(widget)
@@ -59,7 +59,7 @@ class ColumnMappingForm(forms.Form):
         }
         choices = [("", "Ne pas importer"), *((name, name) for name in columns)]
         self.headings: dict[str, str] = {}
-        self.lacking: dict[str, str] = {}
+        self.missing_columns: dict[str, str] = {}
         self.needed_columns: set[str] = set()
         for heading in headings:
             field = MappingField(
@@ -70,40 +70,42 @@ class ColumnMappingForm(forms.Form):
             self._add(f"column_{len(self.fields)}", heading, field, self.headings)
         for name, column in columns.items():
             if name not in suggested.values():
-                suggestion = column.proposed(labels)
+                suggestion = column.suggest_value(labels)
                 initial = batch.options["filled"].get(name) or suggestion
                 cell_field = CellField(
                     label=name, help_text=column.help, initial=initial, widget=_get_form_widget(column)
                 )
-                if column.required or column.asked or suggestion:
+                if column.required or column.ask_if_missing or suggestion:
                     self.needed_columns.add(name)
-                self._add(f"cell_{len(self.fields)}", name, cell_field, self.lacking)
+                self._add(f"cell_{len(self.fields)}", name, cell_field, self.missing_columns)
 
     def _add(self, name: str, heading: str, field: forms.Field, names: dict[str, str]) -> None:
         self.fields[name], names[name] = field, heading
 
     @property
-    def theirs(self) -> list[forms.BoundField]:
+    def mapping_fields(self) -> list[forms.BoundField]:
         """The fields that map the columns of the file."""
         return [self[name] for name in self.headings]
 
     @property
-    def needed(self) -> list[forms.BoundField]:
+    def needed_constant_fields(self) -> list[forms.BoundField]:
         """The fields for the missing columns that are required, asked for, or have a suggested value."""
-        return [self[name] for name, column in self.lacking.items() if column in self.needed_columns]
+        return [self[name] for name, column in self.missing_columns.items() if column in self.needed_columns]
 
     @property
-    def others(self) -> list[forms.BoundField]:
+    def other_fields(self) -> list[forms.BoundField]:
         """The fields for the other missing columns."""
-        return [self[name] for name, column in self.lacking.items() if column not in self.needed_columns]
+        return [
+            self[name] for name, column in self.missing_columns.items() if column not in self.needed_columns
+        ]
 
-    def chosen(self) -> tuple[dict[str, str], dict[str, str]]:
+    def get_mapping(self) -> tuple[dict[str, str], dict[str, str]]:
         """Return (file heading → format column, format column → constant value for all lines).
 
         An empty constant is kept only for a needed column that is not mapped.
         """
         columns = {heading: self.cleaned_data[name] for name, heading in self.headings.items()}
-        filled = {column_name: self.cleaned_data[name] for name, column_name in self.lacking.items()}
+        filled = {column_name: self.cleaned_data[name] for name, column_name in self.missing_columns.items()}
         empty = self.needed_columns - set(columns.values())
         return columns, {
             column_name: cell for column_name, cell in filled.items() if cell or column_name in empty
@@ -114,7 +116,7 @@ def _get_form_widget(column: Column) -> forms.Select | type[forms.TextInput]:
     """Return a select for a column with few possible values, otherwise a text input."""
     widget = column.widget
     if not isinstance(widget, ChoiceCellWidget) and not (
-        isinstance(widget, LookupCellWidget) and widget.asks
+        isinstance(widget, LookupCellWidget) and widget.ask_if_unknown
     ):
         return forms.TextInput
     return forms.Select(choices=[("", ""), *((label, label) for label in widget.labels.values())])
@@ -139,7 +141,7 @@ class RowCorrectionForm(forms.Form):
         except BusinessRuleError:
             matched = {}
         extra_headings = [heading for heading in row.raw if heading not in headings]
-        absent = [] if import_format.streamed else [name for name in columns if name not in matched]
+        absent = [] if import_format.is_streamed else [name for name in columns if name not in matched]
         messages_by_column: dict[str, list[dict]] = {}
         for message in row.messages:
             messages_by_column.setdefault(message["column"], []).append(message)
@@ -162,12 +164,20 @@ class RowCorrectionForm(forms.Form):
             )
 
     def _add(
-        self, heading: str, row: ImportRow, remarks: list[dict] | None, help_text: str, absent: bool = False
+        self,
+        heading: str,
+        row: ImportRow,
+        row_messages: list[dict] | None,
+        help_text: str,
+        absent: bool = False,
     ) -> None:
         """Add the field of a cell. `absent` marks a column that the file lacks and no message is about."""
         name = f"cell_{len(self.fields)}"
         field = CellField(
-            label=heading, initial=row.raw.get(heading, ""), help_text=help_text, remarks=remarks or ()
+            label=heading,
+            initial=row.raw.get(heading, ""),
+            help_text=help_text,
+            row_messages=row_messages or (),
         )
         if absent:
             self.absent_fields.add(name)
@@ -176,12 +186,12 @@ class RowCorrectionForm(forms.Form):
         self.fields[name], self.headings[name] = field, heading
 
     @property
-    def asked(self) -> list[forms.BoundField]:
+    def main_fields(self) -> list[forms.BoundField]:
         """The fields for the cells that the file has, or that a message is about."""
         return [field for field in self if field.name not in self.absent_fields]
 
     @property
-    def others(self) -> list[forms.BoundField]:
+    def other_fields(self) -> list[forms.BoundField]:
         """The fields for the remaining columns of the format."""
         return [field for field in self if field.name in self.absent_fields]
 

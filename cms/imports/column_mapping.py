@@ -120,7 +120,7 @@ def suggest_column_mapping(import_format: ImportFormat, headings: Iterable[str])
         (_get_similarity(normalise_label(heading), name), heading, column.column_name)
         for heading in headings
         for name, column in names.items()
-        if not column.exact or normalise_label(heading) == name
+        if not column.exact_heading_only or normalise_label(heading) == name
     ]
     stored = _get_answers_for_all_formats(headings)
     candidates += [

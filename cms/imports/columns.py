@@ -31,7 +31,7 @@ class ColumnMappingError(BusinessRuleError):
     """The error raised when the user must map the columns of a file by hand."""
 
     @classmethod
-    def lacking(cls, columns: Sequence[Column]) -> Self:
+    def for_missing_columns(cls, columns: Sequence[Column]) -> Self:
         """Build the error for columns that the file lacks."""
         names = ", ".join(f"« {column.column_name} »" for column in columns)
         return cls(f"Il manque {'la colonne' if len(columns) == 1 else 'les colonnes'} {names}.")
@@ -53,10 +53,11 @@ class Column(Field):
         help: One line of help, also written in the help worksheet of the template file.
         example: The cell of the example row in the template file.
         required: Whether a file cannot be analysed without this column.
-        asked: Whether the user is asked for one value for the whole file, if the column is missing and lines
-            are rejected because of that.
-        proposed: A function that suggests that value from the FileLabels of the file.
-        exact: Whether the column is suggested only for an identical heading, not for a similar one.
+        ask_if_missing: Whether the user is asked for one value for the whole file, if the column is missing
+            and lines are rejected because of that.
+        suggest_value: A function that suggests that value from the FileLabels of the file.
+        exact_heading_only: Whether the column is suggested only for an identical heading, not for a similar
+            one.
         aliases: Other headings that are accepted for this column.
     """
 
@@ -69,18 +70,18 @@ class Column(Field):
         help: str = "",
         example: str = "",
         required: bool = False,
-        asked: bool = False,
-        proposed: Callable[[FileLabels], str] = lambda labels: "",
-        exact: bool = False,
+        ask_if_missing: bool = False,
+        suggest_value: Callable[[FileLabels], str] = lambda labels: "",
+        exact_heading_only: bool = False,
         aliases: Sequence[str] = (),
     ) -> None:
         super().__init__(attribute=attribute, column_name=heading, widget=widget)
         self.help = help
         self.example = example
         self.required = required
-        self.asked = asked
-        self.proposed = proposed
-        self.exact = exact
+        self.ask_if_missing = ask_if_missing
+        self.suggest_value = suggest_value
+        self.exact_heading_only = exact_heading_only
         self.aliases = aliases
 
     def display(self, value: object) -> str:
@@ -119,5 +120,5 @@ def match_headings(headings: Iterable[str], columns: Sequence[Column]) -> tuple[
         else:
             matched[column.column_name] = heading
     if missing := [column for column in columns if column.required and column.column_name not in matched]:
-        raise ColumnMappingError.lacking(missing)
+        raise ColumnMappingError.for_missing_columns(missing)
     return matched, unused

@@ -43,13 +43,15 @@ class StaleRowsError(BusinessRuleError):
 
 
 def confirm(
-    *, batch: ImportBatch, user: User, seen: str | None = None, answered: bool = False
+    *, batch: ImportBatch, user: User, seen_edit_count: str | None = None, is_question_accepted: bool = False
 ) -> ImportBatch:
     """Write the included new and changed rows of a preview, atomically, and return the confirmed import.
 
     Args:
-        seen: The result of count_edits_by_others() when the preview was displayed. None skips that check.
-        answered: Whether the user accepted the confirmation question of the format, if it has one.
+        seen_edit_count: The result of count_edits_by_others() when the preview was displayed. None skips that
+            check.
+        is_question_accepted: Whether the user accepted the confirmation question of the format, if it has
+            one.
 
     Raises:
         StaleRowsError: Records changed since the preview. Their rows are analysed again for the user to
@@ -60,7 +62,7 @@ def confirm(
     """
     try:
         with transaction.atomic():
-            return _confirm(batch.pk, user, seen, answered)
+            return _confirm(batch.pk, user, seen_edit_count, is_question_accepted)
     except IntegrityError:
         # A conflicting record may have been saved concurrently, in which case its row is now stale.
         stale = [
@@ -81,24 +83,26 @@ def confirm(
     raise StaleRowsError(stale)
 
 
-def _confirm(batch_id: int, user: User, seen: str | None, answered: bool) -> ImportBatch:
+def _confirm(
+    batch_id: int, user: User, seen_edit_count: str | None, is_question_accepted: bool
+) -> ImportBatch:
     batch = lock_batch(batch_id)
     if batch.status != Status.READY:
         raise BusinessRuleError(_get_not_ready_message(batch))
-    if seen is not None:
-        check_no_unseen_edits(batch=batch, user=user, seen=seen)
+    if seen_edit_count is not None:
+        check_no_unseen_edits(batch=batch, user=user, seen_edit_count=seen_edit_count)
     import_format = get_format(batch.format)
-    if not answered and (question := import_format.get_confirmation_question(batch)):
+    if not is_question_accepted and (question := import_format.get_confirmation_question(batch)):
         raise BusinessRuleError(f"Rien n’a été importé : cochez d’abord la case « {question.answer} ».")
     import_format.apply_refused_rows(batch)
-    trace = ImportAuditBuilder(batch, user)
+    audit_builder = ImportAuditBuilder(batch, user)
     counts: dict[str, int] = {State.NEW: 0, State.CHANGED: 0}
     stale = []
     for rows in iter_row_chunks(get_rows_to_import(batch)):
-        stale += import_format.stale(batch, rows)
+        stale += import_format.find_stale_rows(batch, rows)
         if stale:
             continue  # Stop writing, but check the other chunks to report every stale row.
-        effects, entries = import_format.write(rows, trace)
+        effects, entries = import_format.write(rows, audit_builder)
         ImportEffect.objects.bulk_create(effects, batch_size=CHUNK_SIZE)
         AuditEntry.objects.bulk_create(entries, batch_size=CHUNK_SIZE)
         for row in rows:
@@ -112,7 +116,7 @@ def _confirm(batch_id: int, user: User, seen: str | None, answered: bool) -> Imp
     batch.counts = {"created": counts[State.NEW], "changed": counts[State.CHANGED]}
     batch.save(update_fields=["status", "confirmed_by", "confirmed_at", "counts"])
     batch.delete_uploaded_file()
-    AuditEntry.objects.bulk_create([trace.summary(CONFIRM, batch.counts)])
+    AuditEntry.objects.bulk_create([audit_builder.build_summary(CONFIRM, batch.counts)])
     return batch
 
 
@@ -123,7 +127,7 @@ def lock_batch(batch_id: int) -> ImportBatch:
 
 def get_rows_to_import(batch: ImportBatch) -> QuerySet[ImportRow]:
     """Return the included new and changed rows, loading only the fields that writing needs."""
-    rows = batch.rows.filter(state__in=(State.NEW, State.CHANGED), included=True)
+    rows = batch.rows.filter(state__in=(State.NEW, State.CHANGED), is_included=True)
     return rows.only("batch", "line", "state", "values", "changes", "object_id")
 
 

@@ -144,7 +144,7 @@ def _check_archive(archive: zipfile.ZipFile, limits: ResourceLimits) -> bool:
         unzipped_size <= MAX_SMALL_FILE_BYTES["xlsx"]
         and extent.rows <= MAX_SMALL_FILE_ROWS
         and extent.rows * extent.columns <= MAX_SMALL_FILE_CELLS
-        and extent.longest * extent.cells <= MAX_SMALL_FILE_EXPANDED_LENGTH
+        and extent.max_text_length * extent.cells <= MAX_SMALL_FILE_EXPANDED_LENGTH
     )
 
 
@@ -159,9 +159,9 @@ def _check_extent(extent: Extent) -> None:
             f"Ce classeur s’étend sur {extent.rows} lignes et {extent.columns} colonnes, presque vides : "
             "supprimez les lignes et colonnes inutiles, ou recopiez les données dans un classeur neuf."
         )
-    if extent.longest > MAX_CELL_LENGTH:
+    if extent.max_text_length > MAX_CELL_LENGTH:
         raise BusinessRuleError(f"Une cellule de ce classeur dépasse {MAX_CELL_LENGTH} caractères.")
-    if extent.longest * extent.cells > MAX_EXPANDED_TEXT_LENGTH:
+    if extent.max_text_length * extent.cells > MAX_EXPANDED_TEXT_LENGTH:
         raise too_much_text_error()
 
 

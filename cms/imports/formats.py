@@ -51,7 +51,7 @@ class LineResult:
         values: The cleaned values, as JSON values.
         changes: Field name → [current value, new value]. Used by the preview and when writing.
         keys: Identifiers of the record that the line describes. Lines that share a key are compared.
-        included: False if the user must select the line by hand for it to be imported.
+        is_included: False if the user must select the line by hand for it to be imported.
     """
 
     title: str = ""
@@ -61,25 +61,25 @@ class LineResult:
     keys: list = field(default_factory=list)
     messages: list = field(default_factory=list)
     object_id: int | None = None
-    included: bool = True
+    is_included: bool = True
 
-    def say(self, level: str, text: str, column: str = "", value: str = "") -> None:
+    def add_message(self, level: str, text: str, column: str = "", value: str = "") -> None:
         """Add a message of level ERROR, QUESTION, WARNING or INFO, optionally about a column and its cell."""
         self.messages.append({"level": level, "column": column, "value": value[:200], "text": text})
 
-    def refuse(self, text: str, column: str = "", value: str = "") -> None:
+    def add_error(self, text: str, column: str = "", value: str = "") -> None:
         """Add an error, which rejects the line.
 
         Only the first error of a column is kept, so an invalid cell is not also reported as missing.
         """
         if not (column and self.has_error_in((column,))):
-            self.say(ERROR, text, column, value)
+            self.add_message(ERROR, text, column, value)
 
-    def warn(self, text: str, column: str = "", value: str = "") -> None:
+    def add_warning(self, text: str, column: str = "", value: str = "") -> None:
         """Add a warning that calls for action. Use the INFO level for mere information."""
-        self.say(WARNING, text, column, value)
+        self.add_message(WARNING, text, column, value)
 
-    def ask(
+    def add_question(
         self,
         text: str,
         column: str,
@@ -87,7 +87,7 @@ class LineResult:
         *,
         value: str,
         remember: str = "",
-        likely: bool = True,
+        is_likely: bool = True,
         level: str = QUESTION,
     ) -> None:
         """Ask the user to choose the value of a cell. The line is not imported until they answer.
@@ -95,21 +95,21 @@ class LineResult:
         Args:
             choices: (cell text, label) pairs, best match first.
             remember: The key under which the answer is stored for later files. Empty if it is not stored.
-            likely: Whether the first choice is suggested.
+            is_likely: Whether the first choice is suggested.
             level: INFO if the question was answered before, in which case the line is not held back.
         """
-        self.say(level, text, column, value)
-        self.messages[-1] |= {"choices": choices, "remember": remember, "likely": likely}
+        self.add_message(level, text, column, value)
+        self.messages[-1] |= {"choices": choices, "remember": remember, "likely": is_likely}
 
     @property
-    def refused(self) -> bool:
+    def is_rejected(self) -> bool:
         """Whether an error or an unanswered question prevents the line from being imported."""
         return any(message["level"] in (ERROR, QUESTION) for message in self.messages)
 
     @property
-    def asks(self) -> bool:
+    def needs_answer(self) -> bool:
         """Whether the line has an unanswered question but no error."""
-        return self.refused and all(message["level"] != ERROR for message in self.messages)
+        return self.is_rejected and all(message["level"] != ERROR for message in self.messages)
 
     def has_error_in(self, columns: Collection[str]) -> bool:
         """Return whether any of these columns already has an error or an unanswered question."""
@@ -118,7 +118,7 @@ class LineResult:
         )
 
     @property
-    def warned(self) -> bool:
+    def has_warning(self) -> bool:
         return any(message["level"] == WARNING for message in self.messages)
 
 
@@ -135,21 +135,22 @@ class ImportFormat:
 
     Attributes:
         model: The model that is written. Importing requires its add and change permissions.
-        exportable: Whether exported() is implemented, to export the records in the same columns.
-        streamed: Whether the file has its own structure and may be very large (see streams.StreamedFormat).
+        is_exportable: Whether export_rows() is implemented, to export the records in the same columns.
+        is_streamed: Whether the file has its own structure and may be very large (see
+            streams.StreamedFormat).
         upload_form_class: The form of the upload page. Its options() are stored on the ImportBatch.
-        dated: Whether exported(day) can return the records as they were on a given day.
-        contradiction: An optional method that receives the values of a line, the values of an earlier line
-            with the same key, and the number of that line. It returns the start of an error message (« Même
-            poste qu’à la ligne 3 »), or "" if both can be imported. Without it, lines that share a key always
-            conflict.
+        can_export_as_of_date: Whether export_rows(day) can return the records as they were on a given day.
+        describe_conflict: An optional method that receives the values of a line, the values of an earlier
+            line with the same key, and the number of that line. It returns the start of an error message («
+            Même poste qu’à la ligne 3 »), or "" if both can be imported. Without it, lines that share a key
+            always conflict.
         compare_namesakes: An optional method that receives the LineResult of a line, the values of an earlier
             line, and its number. It asks whether they are the same record when only their names match.
-        out_of_scope_label: The French description of the rows that elsewhere() returns, such as « hors de
-            votre région ».
-        kept: A French sentence about what undoing an import does not revert.
-        one, many: The French singular and plural nouns for a record (« 3 organisations »).
-        feminine: Whether that noun is feminine.
+        out_of_scope_label: The French description of the rows that get_out_of_scope_rows() returns,
+            such as « hors de votre région ».
+        undo_note: A French sentence about what undoing an import does not revert.
+        singular_noun, plural_noun: The French singular and plural nouns for a record (« 3 organisations »).
+        is_noun_feminine: Whether that noun is feminine.
     """
 
     name = ""
@@ -158,15 +159,16 @@ class ImportFormat:
     icon = "download"
     model: type[Model]
     resource_class: type[Resource]
-    exportable = False
-    streamed = False
+    is_exportable = False
+    is_streamed = False
     upload_form_class = UploadForm
-    dated = False
-    contradiction: Callable[[dict, dict, int], str] | None = None
+    can_export_as_of_date = False
+    describe_conflict: Callable[[dict, dict, int], str] | None = None
     compare_namesakes: Callable[[LineResult, dict, int], None] | None = None
     out_of_scope_label = ""
-    kept = ""
-    one, many, feminine = "fiche", "fiches", True
+    undo_note = ""
+    singular_noun, plural_noun = "fiche", "fiches"
+    is_noun_feminine = True
 
     def can_import(self, user: User) -> bool:
         options = self.model._meta
@@ -183,22 +185,22 @@ class ImportFormat:
         """Return whether the format reads this column itself, so that it cannot be mapped or ignored."""
         return False
 
-    def notes(self, found: dict[str, str], unused: list[str]) -> list[str]:
+    def get_file_notes(self, matched: dict[str, str], unused: list[str]) -> list[str]:
         """Return French notes about the whole file, given the headings that match_headings() returned."""
         if not unused:
             return []
         names = ", ".join(f"« {heading} »" for heading in unused)
         return [f"Ces colonnes sont gardées avec le fichier mais pas importées : {names}."]
 
-    def reader(self, headings: list[str]) -> LineReader:
+    def get_reader(self, headings: list[str]) -> LineReader:
         """Return the reader for one file. Its read() method is called once per chunk of lines."""
         raise NotImplementedError
 
-    def described(self, rows: list[ImportRow]) -> list[list[tuple[str, str, str]]]:
+    def describe_rows(self, rows: list[ImportRow]) -> list[list[tuple[str, str, str]]]:
         """Return, for each row, the (label, old value, new value) tuples that the preview displays."""
         raise NotImplementedError
 
-    def outlook(self, rows: QuerySet[ImportRow]) -> list[str]:
+    def get_preview_warnings(self, rows: QuerySet[ImportRow]) -> list[str]:
         """Return French sentences about consequences of importing these rows that the user may not expect."""
         return []
 
@@ -217,29 +219,29 @@ class ImportFormat:
         """Return a warning about the whole file that the user must accept before it is imported."""
         return None
 
-    def elsewhere(self, rows: QuerySet[ImportRow]) -> QuerySet[ImportRow]:
+    def get_out_of_scope_rows(self, rows: QuerySet[ImportRow]) -> QuerySet[ImportRow]:
         """Return the rows that may be out of the network's scope. The preview offers to exclude them."""
         return rows.none()
 
-    def stale(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
+    def find_stale_rows(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
         """Lock the records of these rows, and return the rows whose records changed since the preview."""
         raise NotImplementedError
 
     def write(
-        self, rows: list[ImportRow], trace: ImportAuditBuilder
+        self, rows: list[ImportRow], audit_builder: ImportAuditBuilder
     ) -> tuple[list[ImportEffect], list[AuditEntry]]:
         """Write the rows with bulk queries, and return their unsaved effects and audit entries."""
         raise NotImplementedError
 
-    def blockers(self, effects: list[ImportEffect]) -> list[str]:
+    def get_undo_blockers(self, effects: list[ImportEffect]) -> list[str]:
         """Return a French sentence for each record whose later change prevents undoing the import."""
         raise NotImplementedError
 
-    def restore(self, effects: list[ImportEffect], trace: ImportAuditBuilder) -> list[AuditEntry]:
+    def restore(self, effects: list[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
         """Undo the effects, and return the unsaved audit entries."""
         raise NotImplementedError
 
-    def exported(self) -> tuple[list[str], list[Sequence]]:
+    def export_rows(self) -> tuple[list[str], list[Sequence]]:
         """Return the current records as (headings, rows). Only exportable formats implement this."""
         raise NotImplementedError
 
@@ -255,12 +257,12 @@ class LineReader:
         self.resource = resource
         self.columns = {name: resource.fields[name] for name in resource.get_import_order()}
         self.headings, self.unused = match_headings(headings, list(self.columns.values()))
-        self.present = {
+        self.present_columns = {
             name: column for name, column in self.columns.items() if column.column_name in self.headings
         }
-        self.example = {column.column_name: column.example for column in self.present.values()}
+        self.example = {column.column_name: column.example for column in self.present_columns.values()}
         self._answers: dict[str, dict[str, str]] = {}
-        self._seconds_late = 0.0
+        self._overrun_seconds = 0.0
 
     def read(self, lines: Sequence[FileLine]) -> list[LineResult]:
         """Clean the cells of each line and compare them with the database. Return one result per line."""
@@ -268,15 +270,15 @@ class LineReader:
         cells_list = [self.clean(line, result) for line, result in zip(lines, results, strict=True)]
         self.compare(results, cells_list)
         for result in results:
-            if result.refused:
+            if result.is_rejected:
                 result.state = ImportRow.State.REFUSED
         return results
 
-    def compare(self, findings: list[LineResult], cells_list: list[dict]) -> None:
+    def compare(self, line_results: list[LineResult], cells_list: list[dict]) -> None:
         """Complete each LineResult by comparing the cleaned values of its line with existing records."""
         raise NotImplementedError
 
-    def clean(self, line: FileLine, finding: LineResult) -> dict:
+    def clean(self, line: FileLine, line_result: LineResult) -> dict:
         """Return field name → cleaned value for the non-empty cells. An invalid cell rejects the line.
 
         An empty cell leaves its field out of the result. A cell that contains « (vide) » gives None.
@@ -287,12 +289,12 @@ class LineReader:
         cells = {column: line.cells.get(heading, "") for column, heading in self.headings.items()}
         values: dict[str, object] = {}
         started_at = time.thread_time()
-        for name, column in self.present.items():
+        for name, column in self.present_columns.items():
             cell = cells[column.column_name]
             if cell == CLEAR_FIELD_MARKER:
                 values[name] = None
             elif SCIENTIFIC_NOTATION.fullmatch(cell):
-                finding.refuse(
+                line_result.add_error(
                     "Le tableur a abrégé ce numéro : donnez à la colonne le format Nombre, sans "
                     "décimale, puis enregistrez à nouveau.",
                     column.column_name,
@@ -302,35 +304,37 @@ class LineReader:
                 try:
                     values[name] = column.clean(cells)
                 except AmbiguousCellError as ambiguity:
-                    values |= self.meant(name, cell, ambiguity, finding)
+                    values |= self.resolve_ambiguous_cell(name, cell, ambiguity, line_result)
                 except ValueError as error:
-                    finding.refuse(str(error), column.column_name, cell)
+                    line_result.add_error(str(error), column.column_name, cell)
                 if not cell.isascii() and GARBLED_CHARACTERS.search(cell):
-                    finding.warn(
+                    line_result.add_warning(
                         "Des lettres de cette cellule sont illisibles : corrigez-la.",
                         column.column_name,
                         cell,
                     )
         self._check_time_budget(time.thread_time() - started_at)
         if cells == self.example:
-            finding.refuse("C’est la ligne d’exemple du modèle : elle n’est pas importée.")
+            line_result.add_error("C’est la ligne d’exemple du modèle : elle n’est pas importée.")
         if line.extra_cell_count:
-            finding.refuse(
+            line_result.add_error(
                 "La ligne a plus de cellules que la ligne de titres : un séparateur est sans doute resté "
                 "dans une valeur."
             )
         return values
 
     def is_optional_column(self, column: Column) -> bool:
-        return not (column.required or column.asked)
+        return not (column.required or column.ask_if_missing)
 
     def _check_time_budget(self, seconds: float) -> None:
         """Raise BusinessRuleError once the lines have taken far longer than those of any genuine file."""
-        self._seconds_late = max(self._seconds_late + seconds - MAX_SECONDS_PER_LINE, 0)
-        if self._seconds_late > MAX_OVERRUN_SECONDS:
+        self._overrun_seconds = max(self._overrun_seconds + seconds - MAX_SECONDS_PER_LINE, 0)
+        if self._overrun_seconds > MAX_OVERRUN_SECONDS:
             raise BusinessRuleError("Les cellules de ce fichier sont trop longues à lire : vérifiez-les.")
 
-    def meant(self, name: str, cell: str, unsure: AmbiguousCellError, finding: LineResult) -> dict:
+    def resolve_ambiguous_cell(
+        self, name: str, cell: str, ambiguity: AmbiguousCellError, line_result: LineResult
+    ) -> dict:
         """Resolve an ambiguous cell with a stored answer, or add a question to the line.
 
         An optional column also offers the answer « Rien de cela », which skips the cell.
@@ -339,23 +343,23 @@ class LineReader:
             {name: value} if a stored answer gives a value, otherwise an empty dict.
         """
         column = self.columns[name]
-        heading, choices = column.column_name, unsure.choices
+        heading, choices = column.column_name, ambiguity.choices
         if self.is_optional_column(column):
             choices = [*choices, (SKIP_CELL_MARKER, "Rien de cela : ne pas le reprendre")]
         prefix = f"cellule:{normalise_label(heading)}/"
         if prefix not in self._answers:
             self._answers[prefix] = get_answers_by_prefix(prefix)
         # Folding leaves nothing of a symbol, and « ✓ » must not share an answer with « ✗ ».
-        question = f"{prefix}{normalise_label(cell) or cell}" if cell and unsure.reusable else ""
+        question = f"{prefix}{normalise_label(cell) or cell}" if cell and ambiguity.is_reusable else ""
         answer = self._answers[prefix].get(question)
         is_answered = answer in dict(choices)
-        finding.ask(
-            "Réponse donnée à un import précédent." if is_answered else str(unsure),
+        line_result.add_question(
+            "Réponse donnée à un import précédent." if is_answered else str(ambiguity),
             heading,
             sorted(choices, key=lambda choice: choice[0] != answer),
             value=cell,
             remember=question,
-            likely=is_answered or unsure.likely,
+            is_likely=is_answered or ambiguity.is_likely,
             level=INFO if is_answered else QUESTION,
         )
         return {name: column.clean({heading: answer})} if is_answered and answer != SKIP_CELL_MARKER else {}

@@ -26,33 +26,36 @@ class KeyedFormat(RecordFormat):
     Attributes:
         keys: Identifier name → model field, most reliable first. The first known identifier gives the record.
         record_resource_class: The resource for the model's own fields, if the columns of the file differ.
-        proposed: The fields that are set on a new record and never updated.
-        loose: The fields that are not updated when only case, accents or punctuation differ.
+        create_only_fields: The fields that are set on a new record and never updated.
+        loosely_compared_fields: The fields that are not updated when only case, accents or punctuation
+            differ.
     """
 
     keys: Mapping[str, str] = {}
     record_resource_class: type[Resource] | None = None
-    proposed: frozenset[str] = frozenset()
-    loose: frozenset[str] = frozenset()
+    create_only_fields: frozenset[str] = frozenset()
+    loosely_compared_fields: frozenset[str] = frozenset()
 
     def __init__(self) -> None:
         # Some identifiers are not model fields, such as a reference to the primary key.
-        self.outside = frozenset(key for key, field in self.keys.items() if key != field)
+        self.non_field_names = frozenset(key for key, field in self.keys.items() if key != field)
 
-    def reader(self, headings: list[str]) -> KeyedReader:
+    def get_reader(self, headings: list[str]) -> KeyedReader:
         return KeyedReader(self, headings)
 
     def record_columns(self) -> Mapping[str, Column]:
         return (self.record_resource_class or self.resource_class)().fields
 
-    def understand(self, line: FileLine, cells: dict, finding: LineResult, reader: KeyedReader) -> dict:
+    def get_field_values(
+        self, line: FileLine, cells: dict, line_result: LineResult, reader: KeyedReader
+    ) -> dict:
         """Convert the cleaned cells of a line to field values. Overrides may add messages to its result."""
         return cells
 
     def _label(self, name: str, columns: Mapping[str, Column]) -> str:
-        if name in self.outside:
+        if name in self.non_field_names:
             return self.resource_class().fields[name].column_name
-        if name in self.beside:
+        if name in self.related_fields:
             return super()._label(name, columns)
         return capfirst(str(self._get_field(name).verbose_name))
 
@@ -72,11 +75,11 @@ class KeyedFormat(RecordFormat):
         return records_by_key
 
     def check_record(
-        self, values: dict, record: models.Model | None, finding: LineResult, reader: KeyedReader
+        self, values: dict, record: models.Model | None, line_result: LineResult, reader: KeyedReader
     ) -> None:
         """Validate a line against its matched record, which is None for a new one. A hook for subclasses."""
 
-    def stale(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
+    def find_stale_rows(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
         """Return the rows whose record was changed or deleted, or whose new identifier is now in use."""
         targets = self._lock_changed_records(rows)
         taken = self.find_records_by_key([row.values for row in rows if row.state == State.NEW])
@@ -91,7 +94,7 @@ class KeyedFormat(RecordFormat):
         return record is None or any(
             to_json_value(getattr(record, self._attname(name))) != old
             for name, (old, new) in row.changes.items()
-            if name not in self.beside
+            if name not in self.related_fields
         )
 
 
@@ -102,7 +105,7 @@ class KeyedReader(LineReader):
         super().__init__(record_format.resource_class(), headings)
         self.format = record_format
         self.record_columns = record_format.record_columns()
-        self.erased = {
+        self.empty_values = {
             field.name: ""
             if isinstance(field, models.CharField | models.TextField) and not field.null
             else None
@@ -114,10 +117,10 @@ class KeyedReader(LineReader):
         results = [LineResult() for line in lines]
         values_list = []
         for line, result in zip(lines, results, strict=True):
-            values = self.format.understand(line, self.clean(line, result), result, self)
+            values = self.format.get_field_values(line, self.clean(line, result), result, self)
             for name, value in values.items():
-                if value is None and name in self.erased:
-                    values[name] = self.erased[name]
+                if value is None and name in self.empty_values:
+                    values[name] = self.empty_values[name]
             result.keys = [f"{key}:{values[key]}" for key in self.format.keys if values.get(key)]
             values_list.append(values)
         records_by_key = self.format.find_records_by_key(values_list)
@@ -126,7 +129,7 @@ class KeyedReader(LineReader):
         return results
 
     def _match(
-        self, finding: LineResult, values: dict, records_by_key: dict[str, dict]
+        self, line_result: LineResult, values: dict, records_by_key: dict[str, dict]
     ) -> models.Model | None:
         """Return the record that a line matches. Reject the line if its identifiers match two records."""
         record = None
@@ -137,36 +140,38 @@ class KeyedReader(LineReader):
             if record is None:
                 record = other
             elif other.pk != record.pk:
-                finding.refuse(
+                line_result.add_error(
                     f"Cet identifiant est celui d’une autre fiche : « {other} ».",
                     self.record_columns[key].column_name,
                     str(values[key]),
                 )
         if record:
-            finding.keys.append(f"record:{record.pk}")
+            line_result.keys.append(f"record:{record.pk}")
         return record
 
-    def _compare(self, finding: LineResult, values: dict, record: models.Model | None) -> None:
-        self.format.check_record(values, record, finding, self)
-        finding.values = {name: to_json_value(value) for name, value in values.items()}
-        finding.object_id = record.pk if record else None
-        finding.title = self.format.title(values, record)[:250]
-        if finding.refused:
-            finding.state = State.REFUSED
+    def _compare(self, line_result: LineResult, values: dict, record: models.Model | None) -> None:
+        self.format.check_record(values, record, line_result, self)
+        line_result.values = {name: to_json_value(value) for name, value in values.items()}
+        line_result.object_id = record.pk if record else None
+        line_result.title = self.format.title(values, record)[:250]
+        if line_result.is_rejected:
+            line_result.state = State.REFUSED
         elif record is None:
-            finding.state = State.NEW
+            line_result.state = State.NEW
         else:
-            finding.changes = self._changes(values, record)
-            finding.state = State.CHANGED if finding.changes else State.UNCHANGED
+            line_result.changes = self._changes(values, record)
+            line_result.state = State.CHANGED if line_result.changes else State.UNCHANGED
 
     def _changes(self, values: dict, record: models.Model) -> dict[str, list]:
         changes = {}
         for name, value in values.items():
-            if name in self.format.proposed or name not in self.erased:
+            if name in self.format.create_only_fields or name not in self.empty_values:
                 continue
             current = getattr(record, self.format._attname(name))
-            if name in self.format.loose and normalise_label(value or "") == normalise_label(current or ""):
+            if name in self.format.loosely_compared_fields and normalise_label(
+                value or ""
+            ) == normalise_label(current or ""):
                 continue
-            if not self.record_columns[name].widget.same(value, current):
+            if not self.record_columns[name].widget.is_equal(value, current):
                 changes[name] = [to_json_value(current), to_json_value(value)]
         return changes

@@ -15,7 +15,7 @@ class ImportBatch(models.Model):
     class Status(models.TextChoices):
         UPLOADED = "uploaded", "En attente d’analyse"
         ANALYSING = "analysing", "Analyse en cours"
-        PAIRING = "pairing", "Colonnes à préciser"
+        MAPPING = "pairing", "Colonnes à préciser"
         READY = "ready", "À relire"
         CONFIRMED = "confirmed", "Importé"
         UNDOING = "undoing", "Annulation en cours"
@@ -67,7 +67,7 @@ class ImportBatch(models.Model):
     @property
     def can_map_columns(self) -> bool:
         """Whether the user can map the columns of the file. A streamed national file has fixed columns."""
-        return self.status in (self.Status.PAIRING, self.Status.READY) and bool(self.options.get("headings"))
+        return self.status in (self.Status.MAPPING, self.Status.READY) and bool(self.options.get("headings"))
 
     @property
     def is_being_analysed(self) -> bool:
@@ -94,13 +94,13 @@ class ImportRow(models.Model):
         ASKED = "asked", "À préciser"
 
     #: The states of rows that cannot be imported until they are corrected or their question is answered.
-    UNREAD = (State.REFUSED, State.ASKED)
+    BLOCKED_STATES = (State.REFUSED, State.ASKED)
 
     batch = models.ForeignKey(ImportBatch, models.CASCADE, related_name="rows")
     line = models.PositiveIntegerField("ligne")
     state = models.CharField("état", max_length=10, choices=State)
-    warned = models.BooleanField("avec avertissement", default=False)
-    included = models.BooleanField("à importer", default=True)
+    has_warning = models.BooleanField("avec avertissement", default=False)
+    is_included = models.BooleanField("à importer", default=True)
     raw = models.JSONField("contenu de la ligne", encoder=DjangoJSONEncoder)
     values = models.JSONField("valeurs comprises", default=dict, encoder=DjangoJSONEncoder)
     changes = models.JSONField("changements", default=dict, encoder=DjangoJSONEncoder)
@@ -150,7 +150,9 @@ class ImportEffect(models.Model):
     row = models.OneToOneField(ImportRow, models.CASCADE, related_name="effect")
     object_id = models.BigIntegerField("fiche écrite")
     before = models.JSONField("avant", null=True, encoder=DjangoJSONEncoder)
-    made = models.JSONField("ajouté", default=dict, help_text="Les lignes ajoutées sous la fiche, par table.")
+    undo_data = models.JSONField(
+        "ajouté", default=dict, help_text="Les lignes ajoutées sous la fiche, par table."
+    )
     written_at = models.DateTimeField("date portée par la fiche")
 
     class Meta:

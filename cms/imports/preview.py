@@ -22,7 +22,7 @@ class Tab:
     key: str
     label: str
     count: int
-    current: bool
+    is_current: bool
 
 
 @dataclass(frozen=True)
@@ -30,7 +30,7 @@ class PreviewRow:
     """A staged row, with the values that the preview table displays."""
 
     row: ImportRow
-    said: list  # (label, old value, new value) tuples
+    changes: list[tuple[str, str, str]]  # (label, old value, new value)
 
     @property
     def can_be_included(self) -> bool:
@@ -52,8 +52,8 @@ class Preview:
         ("inchangees", "Inchangées", Q(state=State.UNCHANGED)),
         ("a-preciser", "À préciser", Q(state=State.ASKED)),
         ("refusees", "Refusées", Q(state=State.REFUSED)),
-        ("avertissement", "Avec avertissement", Q(warned=True)),
-        ("ecartees", "Écartées", TO_WRITE & Q(included=False)),
+        ("avertissement", "Avec avertissement", Q(has_warning=True)),
+        ("ecartees", "Écartées", TO_WRITE & Q(is_included=False)),
     )
 
     def __init__(self, batch: ImportBatch, tab: str = "", page: int | str | None = 1) -> None:
@@ -67,14 +67,14 @@ class Preview:
         """The number of rows in each tab, plus "new" and "changed" for those that confirming would write."""
         return self.batch.rows.aggregate(
             **{key or "all": Count("pk", filter=condition) for key, _, condition in self.TABS},
-            new=Count("pk", filter=Q(state=State.NEW, included=True)),
-            changed=Count("pk", filter=Q(state=State.CHANGED, included=True)),
+            new=Count("pk", filter=Q(state=State.NEW, is_included=True)),
+            changed=Count("pk", filter=Q(state=State.CHANGED, is_included=True)),
         )
 
     @cached_property
     def tabs(self) -> list[Tab]:
         tabs = [Tab(key, label, self.counts[key or "all"], key == self.tab) for key, label, _ in self.TABS]
-        return [tab for tab in tabs if tab.count or tab.current or not tab.key]
+        return [tab for tab in tabs if tab.count or tab.is_current or not tab.key]
 
     @cached_property
     def page(self) -> Page:
@@ -84,16 +84,18 @@ class Preview:
     @cached_property
     def rows(self) -> list[PreviewRow]:
         rows = list(self.page)
-        descriptions = self.format.described(rows)
+        descriptions = self.format.describe_rows(rows)
         return [PreviewRow(row, description) for row, description in zip(rows, descriptions, strict=True)]
 
     @cached_property
-    def asks(self) -> bool:
+    def has_questions(self) -> bool:
         """Whether a row of this page has a question."""
-        return any(message.get("choices") for shown in self.rows for message in shown.row.messages)
+        return any(
+            message.get("choices") for preview_row in self.rows for message in preview_row.row.messages
+        )
 
     @property
-    def questions(self) -> str | int:
+    def questions_notice(self) -> str | int:
         """A message such as « 23 lignes attendent une précision », or 0 if no row awaits an answer."""
         number = self.counts["a-preciser"]
         return (
@@ -101,7 +103,7 @@ class Preview:
         )
 
     @cached_property
-    def sentence(self) -> str:
+    def confirm_label(self) -> str:
         """The label of the confirm button, or "" if confirming would do nothing."""
         return get_confirm_button_label(
             self.format,
@@ -110,32 +112,33 @@ class Preview:
                 "changed": self.counts["changed"],
                 "asked": self.counts["a-preciser"],
                 "refused": self.counts["refusees"],
-                "set_aside": self.counts["ecartees"],
+                "excluded": self.counts["ecartees"],
             },
             self.format.describe_scope(self.rows_to_write),
         ) or self.format.describe_refused_rows(self.batch)
 
     @property
     def rows_to_write(self) -> QuerySet[ImportRow]:
-        return self.batch.rows.filter(TO_WRITE, included=True).order_by()
+        return self.batch.rows.filter(TO_WRITE, is_included=True).order_by()
 
     @cached_property
     def confirmation_question(self) -> Question | None:
         return self.format.get_confirmation_question(self.batch)
 
     @cached_property
-    def elsewhere(self) -> dict[str, int]:
-        """The numbers of out-of-scope rows that are included ("kept") and excluded ("aside")."""
-        rows = self.format.elsewhere(self.batch.rows.order_by())
+    def out_of_scope_counts(self) -> dict[str, int]:
+        """The numbers of out-of-scope rows that are included and excluded."""
+        rows = self.format.get_out_of_scope_rows(self.batch.rows.order_by())
         return rows.aggregate(
-            kept=Count("pk", filter=Q(included=True)), aside=Count("pk", filter=Q(included=False))
+            included=Count("pk", filter=Q(is_included=True)),
+            excluded=Count("pk", filter=Q(is_included=False)),
         )
 
     @cached_property
-    def outlook(self) -> list[str]:
-        return self.format.outlook(self.rows_to_write)
+    def warnings(self) -> list[str]:
+        return self.format.get_preview_warnings(self.rows_to_write)
 
     @cached_property
-    def done(self) -> str:
+    def result_summary(self) -> str:
         """The summary of what a confirmed import created and changed."""
         return describe_import_result(self.format, self.batch)

@@ -45,13 +45,13 @@ def count_edits_by_others(batch: ImportBatch, user: User) -> int:
     return get_preview_edits(batch).exclude(user=user).count()
 
 
-def check_no_unseen_edits(*, batch: ImportBatch, user: User, seen: str) -> None:
+def check_no_unseen_edits(*, batch: ImportBatch, user: User, seen_edit_count: str) -> None:
     """Raise BusinessRuleError if other users edited the preview since it was displayed.
 
     Args:
-        seen: The result of count_edits_by_others() at that time, as a string.
+        seen_edit_count: The result of count_edits_by_others() at that time, as a string.
     """
-    if str(count_edits_by_others(batch, user)) != seen:
+    if str(count_edits_by_others(batch, user)) != seen_edit_count:
         raise BusinessRuleError(
             "Rien n’a été importé : quelqu’un d’autre vient de modifier cet aperçu. Relisez-le, puis "
             "confirmez."

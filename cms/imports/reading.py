@@ -24,7 +24,7 @@ from cms.imports.file_validation import (
     too_much_text_error,
 )
 from cms.imports.printed_tables import get_first_table_lines, is_heading_row
-from cms.imports.workbooks import iter_all_worksheet_rows, read_sheet
+from cms.imports.workbooks import iter_all_worksheet_rows, read_first_table
 
 #: The heading row is searched for in this many non-empty lines at the top of the file.
 MAX_HEADING_SEARCH_LINES = 6
@@ -108,7 +108,11 @@ def read_rows(kind: str, content: bytes, *, limits: ResourceLimits, max_text: in
 
     def read() -> tuple[list, list[str]]:
         notes: list[str] = []
-        rows = iter_csv_rows(content, MAX_SUMMARY_LINES) if kind == "csv" else read_sheet(content, notes)[1]
+        rows = (
+            iter_csv_rows(content, MAX_SUMMARY_LINES)
+            if kind == "csv"
+            else read_first_table(content, notes)[1]
+        )
         return list(_iter_non_empty_lines(rows, inf, max_text)), notes
 
     return read_with_limits(limits, read)
@@ -131,7 +135,9 @@ def has_row(content: bytes, is_wanted: Callable[[list[str]], object]) -> bool:
 def _parse_table(kind: str, content: bytes, names: Collection[str], max_lines: float, max_text: int) -> Table:
     notes: list[str] = []
     sheet_name, rows = (
-        ("", expand_ditto_marks(iter_csv_rows(content))) if kind == "csv" else read_sheet(content, notes)
+        ("", expand_ditto_marks(iter_csv_rows(content)))
+        if kind == "csv"
+        else read_first_table(content, notes)
     )
     lines = list(_iter_non_empty_lines(rows, max_lines, max_text))
     if not lines:

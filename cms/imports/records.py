@@ -43,48 +43,50 @@ class PendingWrite:
     """The record that a staged row is about to write.
 
     Attributes:
-        said: Field name → new value.
+        values: Field name → new value.
         before: The values that undoing restores, or None for a new record.
-        also: Each other record of the same table that the row changes → the values that undoing restores.
+        other_records: Each other record of the same table that the row changes → the values that undoing
+            restores.
     """
 
     row: ImportRow
     record: Record
-    said: dict
+    values: dict
     before: dict | None
-    also: dict = field(default_factory=dict)
+    other_records: dict = field(default_factory=dict)
 
 
 class RecordFormat(ImportFormat):
     """A format that implements the staleness check, bulk writing and undoing for one record per line.
 
     Attributes:
-        held: The foreign keys whose targets are locked before the rows are analysed again.
-        outside: The names in ImportRow.values that are not fields of the record.
-        beside: The fields that are not columns of the table (lists, child rows). write_related() writes them.
-        derived: The columns that prepare() computes from the others.
-        related: The relations to prefetch, because str(record) uses them.
-        children: The models of the child rows that the import itself creates.
+        locked_relations: The foreign keys whose targets are locked before the rows are analysed again.
+        non_field_names: The names in ImportRow.values that are not fields of the record.
+        related_fields: The fields that are not columns of the table (lists, child rows). write_related()
+            writes them.
+        derived_fields: The columns that prepare() computes from the others.
+        prefetched_relations: The relations to prefetch, because str(record) uses them.
+        child_models: The models of the child rows that the import itself creates.
         record_noun: The French name of a record in messages, with its article.
     """
 
     model: type[Record]
-    held: tuple[str, ...] = ()
-    outside: frozenset[str] = frozenset()
-    beside: frozenset[str] = frozenset()
-    derived: tuple[str, ...] = ()
-    related: tuple[str, ...] = ()
-    children: tuple[type[models.Model], ...] = ()
+    locked_relations: tuple[str, ...] = ()
+    non_field_names: frozenset[str] = frozenset()
+    related_fields: frozenset[str] = frozenset()
+    derived_fields: tuple[str, ...] = ()
+    prefetched_relations: tuple[str, ...] = ()
+    child_models: tuple[type[models.Model], ...] = ()
     record_noun = "la fiche"
     #: Whether undoing deletes the created records before it restores the changed ones. This is needed when a
     #: created record conflicts with the previous values of a changed one.
     deletes_first = False
 
-    def described(self, rows: list[ImportRow]) -> list[list[tuple[str, str, str]]]:
+    def describe_rows(self, rows: list[ImportRow]) -> list[list[tuple[str, str, str]]]:
         columns = self.record_columns()
-        return [self._described(row, columns) for row in rows]
+        return [self._describe_row(row, columns) for row in rows]
 
-    def _described(self, row: ImportRow, columns: Mapping[str, Column]) -> list[tuple[str, str, str]]:
+    def _describe_row(self, row: ImportRow, columns: Mapping[str, Column]) -> list[tuple[str, str, str]]:
         values = {name: [None, value] for name, value in row.values.items() if name in columns}
         changes = format_changes_for_display(row.changes or values, columns)
         return [(self._label(name, columns), old, new) for name, (old, new) in changes.items() if old or new]
@@ -98,90 +100,94 @@ class RecordFormat(ImportFormat):
 
     # --- confirmation ------------------------------------------------------------
 
-    def stale(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
+    def find_stale_rows(self, batch: ImportBatch, rows: list[ImportRow]) -> list[ImportRow]:
         """Lock the records that the rows depend on, then return the rows whose analysis would now differ."""
-        self.hold(batch, rows)
+        self.lock_dependencies(batch, rows)
         return find_stale_rows(batch, rows)
 
-    def hold(self, batch: ImportBatch, rows: list[ImportRow]) -> None:
+    def lock_dependencies(self, batch: ImportBatch, rows: list[ImportRow]) -> None:
         """Lock the records that the rows were compared with, until the end of the transaction."""
-        for name in self.held:
+        for name in self.locked_relations:
             model = cast(type[models.Model], self._get_field(name).related_model)
             lock_records(model, {row.values[name] for row in rows})
         lock_records(self.model, {row.object_id for row in rows if row.object_id})
 
     def write(
-        self, rows: list[ImportRow], trace: ImportAuditBuilder
+        self, rows: list[ImportRow], audit_builder: ImportAuditBuilder
     ) -> tuple[list[ImportEffect], list[AuditEntry]]:
         existing = self._lock_changed_records(rows)
-        writes = [self._understood(row, existing) for row in rows]
+        writes = [self._build_pending_write(row, existing) for row in rows]
         new = [pending.record for pending in writes if pending.before is None]
-        prefetch_related_objects(new, *self.related)
+        prefetch_related_objects(new, *self.prefetched_relations)
         self.check(writes)
         for pending in writes:
             self.prepare(pending.record)
         changed = {pending.record.pk: pending.record for pending in writes if pending.before is not None}
-        changed |= {other.pk: other for pending in writes for other in pending.also}
+        changed |= {other.pk: other for pending in writes for other in pending.other_records}
         # Updates come first, because a new record may conflict with the previous values of a changed one.
         if changed:
             self.update(
                 list(changed.values()),
-                sorted({name for pending in writes for name in pending.said} - self.beside),
+                sorted({name for pending in writes for name in pending.values} - self.related_fields),
             )
         if new:
             self.create(new)
-        self.write_related([(pending.record, pending.said) for pending in writes], trace.user)
+        self.write_related([(pending.record, pending.values) for pending in writes], audit_builder.user)
         effects = [
             ImportEffect(
                 row_id=pending.row.pk,
                 object_id=pending.record.pk,
                 before=pending.before,
-                made={
+                undo_data={
                     "also": [
                         [other.pk, to_json_value(other.updated_at), old]
-                        for other, old in pending.also.items()
+                        for other, old in pending.other_records.items()
                     ]
                 }
-                if pending.also
+                if pending.other_records
                 else {},
                 written_at=pending.record.updated_at,
             )
             for pending in writes
         ]
         columns = self.record_columns()
-        return effects, [entry for pending in writes for entry in self.entries(pending, columns, trace)]
+        return effects, [
+            entry for pending in writes for entry in self.entries(pending, columns, audit_builder)
+        ]
 
-    def _understood(self, row: ImportRow, existing: dict[int, Record]) -> PendingWrite:
+    def _build_pending_write(self, row: ImportRow, existing: dict[int, Record]) -> PendingWrite:
         """Apply a row to its existing record or to a new one, without saving, and note the old values."""
         changed = row.state == State.CHANGED
         record = existing[cast(int, row.object_id)] if changed else self.model()
-        before, values = None, self.said(row)
+        before, values = None, self.get_new_values(row)
         if changed:
             before = {"updated_at": to_json_value(record.updated_at)}
             for name, (old, _) in row.changes.items():
                 before[name] = (
-                    old if name in self.beside else to_json_value(getattr(record, self._attname(name)))
+                    old
+                    if name in self.related_fields
+                    else to_json_value(getattr(record, self._attname(name)))
                 )
         self.apply(record, values)
         return PendingWrite(row, record, values, before)
 
-    def said(self, row: ImportRow) -> dict:
+    def get_new_values(self, row: ImportRow) -> dict:
         """Return field name → new value, for the fields that a staged row sets."""
         if row.state == State.CHANGED:
             return {name: new for name, (_, new) in row.changes.items()}
-        return {name: value for name, value in row.values.items() if name not in self.outside}
+        return {name: value for name, value in row.values.items() if name not in self.non_field_names}
 
     def apply(self, record: Record, values: dict) -> None:
-        """Set staged values on a record, except those of the `beside` fields."""
+        """Set staged values on a record, except those of the `related_fields`."""
         for name, value in values.items():
-            if name not in self.beside:
+            if name not in self.related_fields:
                 setattr(record, self._attname(name), self._value(name, value))
 
     def check(self, writes: list[PendingWrite]) -> None:
         """Raise BusinessRuleError if the rows conflict with each other. Called before they are saved."""
 
     def prepare(self, record: Record) -> None:
-        """Compute the `derived` columns of a record before it is saved."""
+        """Compute the `derived_fields` of a record before it is saved."""
 
     def create(self, records: list[Record]) -> None:
         self.model._default_manager.bulk_create(records, batch_size=WRITE_BATCH_SIZE)
@@ -193,24 +199,24 @@ class RecordFormat(ImportFormat):
             batch_size=WRITE_BATCH_SIZE,
             update_conflicts=True,
             unique_fields=["pk"],
-            update_fields=[*{*fields, *self.derived, "updated_at"}],
+            update_fields=[*{*fields, *self.derived_fields, "updated_at"}],
         )
 
     def write_related(self, written: list[tuple[Record, dict]], user: User | None) -> None:
-        """Write the `beside` fields, given (record, {field name: value}) pairs."""
+        """Write the `related_fields`, given (record, {field name: value}) pairs."""
 
     def entries(
-        self, pending: PendingWrite, columns: Mapping[str, Column], trace: ImportAuditBuilder
+        self, pending: PendingWrite, columns: Mapping[str, Column], audit_builder: ImportAuditBuilder
     ) -> Iterator[AuditEntry]:
         """Yield the unsaved audit entries for one written row."""
         changes = format_changes_for_display(pending.row.changes, columns)
-        yield trace.entry(
+        yield audit_builder.build_entry(
             pending.record, CHANGE if changes else CREATE, line=pending.row.line, changes=changes
         )
 
     # --- undoing -----------------------------------------------------------------
 
-    def blockers(self, effects: list[ImportEffect]) -> list[str]:
+    def get_undo_blockers(self, effects: list[ImportEffect]) -> list[str]:
         touched = [(effect, effect.object_id, effect.written_at) for effect in effects]
         touched += [
             (effect, key, datetime.fromisoformat(at))
@@ -231,7 +237,9 @@ class RecordFormat(ImportFormat):
             elif key in related_changes:
                 reasons.append(f"{line} {related_changes[key].format(record)}")
         lines = {effect.object_id: effect.row.line for effect in effects if effect.before is None}
-        for key, model_name in find_referencing_models(self.model, list(lines), apart_from=self.children):
+        for key, model_name in find_referencing_models(
+            self.model, list(lines), excluded_models=self.child_models
+        ):
             reasons.append(f"Ligne {lines[key]} : « {records.get(key)} » a reçu depuis : {model_name}.")
         return reasons
 
@@ -242,7 +250,7 @@ class RecordFormat(ImportFormat):
         """
         return {}
 
-    def restore(self, effects: list[ImportEffect], trace: ImportAuditBuilder) -> list[AuditEntry]:
+    def restore(self, effects: list[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
         records = self._locked(
             {effect.object_id for effect in effects} | {k for e in effects for k, *_ in _get_other_changes(e)}
         )
@@ -256,17 +264,17 @@ class RecordFormat(ImportFormat):
                 record, line = records[key], effect.row.line
                 if before is None:
                     created_pks.append(key)
-                    entries.append(trace.entry(record, RESTORE, line=line, deleted=True))
+                    entries.append(audit_builder.build_entry(record, RESTORE, line=line, deleted=True))
                 else:
                     old_values[key] = old_values.get(key, {}) | before
                     data = {"fields": sorted(before.keys() - {"updated_at"})}
-                    entries.append(trace.entry(record, RESTORE, line=line, data=data))
+                    entries.append(audit_builder.build_entry(record, RESTORE, line=line, data=data))
         to_restore = [(records[key], before) for key, before in old_values.items()]
         created = self.model._default_manager.filter(pk__in=created_pks)
         if self.deletes_first:
             created.delete()
         self._restore_fields(to_restore)
-        self.restore_related(to_restore, effects, trace.user)
+        self.restore_related(to_restore, effects, audit_builder.user)
         created.delete()
         return entries
 
@@ -277,10 +285,12 @@ class RecordFormat(ImportFormat):
             self.prepare(record)
             record.updated_at = updated_at
         if to_restore:
-            fields = {name for _, before in to_restore for name in before} - self.beside
-            self.rewrite([record for record, _ in to_restore], sorted({*fields, *self.derived, "updated_at"}))
+            fields = {name for _, before in to_restore for name in before} - self.related_fields
+            self.save_restored(
+                [record for record, _ in to_restore], sorted({*fields, *self.derived_fields, "updated_at"})
+            )
 
-    def rewrite(self, records: list[Record], fields: list[str]) -> None:
+    def save_restored(self, records: list[Record], fields: list[str]) -> None:
         """Save restored values with bulk_update(). An upsert would overwrite the restored `updated_at`."""
         self.model._default_manager.bulk_update(records, fields, batch_size=100)
 
@@ -290,7 +300,7 @@ class RecordFormat(ImportFormat):
         effects: list[ImportEffect],
         user: User | None,
     ) -> None:
-        """Restore the `beside` fields, given (record, {field name: old value}) pairs.
+        """Restore the `related_fields`, given (record, {field name: old value}) pairs.
 
         The records that the import created still exist at this point, unless `deletes_first` is set.
         """
@@ -302,7 +312,7 @@ class RecordFormat(ImportFormat):
         """Return records by primary key, locked until the end of the transaction."""
         rows = self.model._default_manager.select_for_update(of=("self",)).filter(pk__in=pks).order_by("pk")
         records = {record.pk: record for record in rows}
-        prefetch_related_objects(list(records.values()), *self.related)
+        prefetch_related_objects(list(records.values()), *self.prefetched_relations)
         return records
 
     def _lock_changed_records(self, rows: list[ImportRow]) -> dict[int, Record]:
@@ -324,7 +334,7 @@ class RecordFormat(ImportFormat):
 
 def _get_other_changes(effect: ImportEffect) -> Sequence[list]:
     """Return [primary key, time of writing, old values] for each other record that a row changed."""
-    return effect.made.get("also", ())
+    return effect.undo_data.get("also", ())
 
 
 def lock_records(model: type[models.Model], keys: Iterable[int]) -> None:

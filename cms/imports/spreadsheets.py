@@ -29,10 +29,10 @@ def build_template_file(import_format: ImportFormat, kind: str) -> bytes:
     content = write_spreadsheet(
         kind, [column.column_name for column in columns], [[column.example for column in columns]]
     )
-    return add_help_sheet(content, import_format, columns) if kind == "xlsx" else content
+    return add_help_worksheet(content, import_format, columns) if kind == "xlsx" else content
 
 
-def add_help_sheet(content: bytes, import_format: ImportFormat, columns: list[Column]) -> bytes:
+def add_help_worksheet(content: bytes, import_format: ImportFormat, columns: list[Column]) -> bytes:
     from openpyxl import load_workbook
     from openpyxl.styles import Alignment, Font
 
@@ -41,19 +41,19 @@ def add_help_sheet(content: bytes, import_format: ImportFormat, columns: list[Co
     first.title = "À remplir"
     for cells in first.columns:
         first.column_dimensions[cells[0].column_letter].width = max(14, len(str(cells[0].value)) + 3)
-    sheet = workbook.create_sheet(HELP_SHEET_NAME)
-    sheet.append(["Colonne", "Obligatoire", "Ce qu’on y met"])
+    worksheet = workbook.create_sheet(HELP_SHEET_NAME)
+    worksheet.append(["Colonne", "Obligatoire", "Ce qu’on y met"])
     for column in columns:
-        sheet.append([column.column_name, "oui" if column.required else "", column.help])
-    sheet.append([])
-    sheet.append(["Une cellule vide ne change rien à la fiche."])
-    sheet.append([f"Pour vider un champ, écrivez {CLEAR_FIELD_MARKER} dans la cellule."])
-    sheet.append(["La ligne d’exemple est à effacer : telle quelle, elle n’est pas importée."])
+        worksheet.append([column.column_name, "oui" if column.required else "", column.help])
+    worksheet.append([])
+    worksheet.append(["Une cellule vide ne change rien à la fiche."])
+    worksheet.append([f"Pour vider un champ, écrivez {CLEAR_FIELD_MARKER} dans la cellule."])
+    worksheet.append(["La ligne d’exemple est à effacer : telle quelle, elle n’est pas importée."])
     for name, width in (("A", 28), ("B", 13), ("C", 80)):
-        sheet.column_dimensions[name].width = width
-    for cell in sheet[1]:
+        worksheet.column_dimensions[name].width = width
+    for cell in worksheet[1]:
         cell.font = Font(bold=True)
-    for row in sheet.iter_rows(min_row=2):
+    for row in worksheet.iter_rows(min_row=2):
         for cell in row:
             if isinstance(cell.value, str):
                 cell.data_type = "s"
@@ -70,7 +70,7 @@ def build_rejected_rows_file(batch: ImportBatch, kind: str) -> bytes:
     number of omitted rows.
     """
     extra, rows = [], []
-    refused = batch.rows.filter(state__in=ImportRow.UNREAD)
+    refused = batch.rows.filter(state__in=ImportRow.BLOCKED_STATES)
     max_rows = MAX_REJECTED_CELLS // (len(batch.headings) + MAX_EXTRA_CELLS)
     length = 0
     for row in refused[:max_rows].iterator(chunk_size=100):

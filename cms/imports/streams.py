@@ -14,10 +14,9 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING, BinaryIO, Protocol
 
 from cms.core.errors import BusinessRuleError
-from cms.core.french import format_list
+from cms.core.french import format_list, format_thousands
 from cms.imports.file_validation import MAX_SMALL_FILE_BYTES
 from cms.imports.formats import ImportFormat
-from cms.imports.summaries import format_thousands
 
 if TYPE_CHECKING:
     from _typeshed import WriteableBuffer
@@ -51,7 +50,7 @@ class Stream(Protocol):
 class StreamedFormat(ImportFormat):
     """A format whose file is read as a stream. `extensions` lists the accepted endings, in lower case."""
 
-    streamed = True
+    is_streamed = True
     extensions: tuple[str, ...] = ()
 
     def open_stream(self, file: File, options: dict) -> Stream:
@@ -65,7 +64,7 @@ class StreamedFormat(ImportFormat):
         """
         raise NotImplementedError
 
-    def too_many(self, rows: int, maximum: int) -> str:
+    def describe_too_many_rows(self, rows: int, maximum: int) -> str:
         """Return the French error message for a selection that has too many rows to preview."""
         return (
             f"Ce choix retient {format_thousands(rows)} lignes du fichier "
@@ -122,13 +121,13 @@ class LimitedGzipReader(io.RawIOBase):
         file.seek(0)
         self._source = gzip.GzipFile(fileobj=file) if zipped else file
         self._too_long = too_long
-        self._total = self._since = 0
+        self._total_bytes = self._entry_bytes = 0
 
     def readable(self) -> bool:
         return True
 
     def entry_done(self) -> None:
-        self._since = 0
+        self._entry_bytes = 0
 
     def read(self, size: int | None = -1) -> bytes:
         # Never read everything at once, even if asked to: a few kilobytes can decompress to gigabytes.
@@ -139,14 +138,14 @@ class LimitedGzipReader(io.RawIOBase):
             raise BusinessRuleError(
                 "Ce fichier compressé est incomplet ou abîmé : téléchargez-le à nouveau."
             ) from None
-        self._total += len(data)
-        self._since += len(data)
-        if self._total > MAX_UNZIPPED_STREAM_BYTES:
+        self._total_bytes += len(data)
+        self._entry_bytes += len(data)
+        if self._total_bytes > MAX_UNZIPPED_STREAM_BYTES:
             raise BusinessRuleError(
                 "Une fois décompressé, ce fichier dépasse "
                 f"{MAX_UNZIPPED_STREAM_BYTES // MEGABYTE // 1024} Go : il n’est pas lu."
             )
-        if self._since > MAX_ENTRY_BYTES:
+        if self._entry_bytes > MAX_ENTRY_BYTES:
             raise BusinessRuleError(self._too_long)
         return data
 

@@ -51,7 +51,7 @@ def prepare_undo(
         raise BusinessRuleError(f"Cet import n’est pas à annuler : il est « {batch.get_status_display()} ».")
     chunks = list(_iter_effect_chunks(batch))
     import_format = get_format(batch.format)
-    if reasons := [reason for effects in chunks for reason in import_format.blockers(effects)]:
+    if reasons := [reason for effects in chunks for reason in import_format.get_undo_blockers(effects)]:
         raise ImportUndoBlockedError(reasons)
     return batch, chunks
 
@@ -68,17 +68,17 @@ def undo(*, batch: ImportBatch, user: User | None, status: str = Status.CONFIRME
     batch.status = Status.UNDONE
     batch.undone_by, batch.undone_at, batch.error = user, timezone.now(), ""
     batch.save(update_fields=["status", "undone_by", "undone_at", "error"])
-    import_format, trace = get_format(batch.format), ImportAuditBuilder(batch, user)
+    import_format, audit_builder = get_format(batch.format), ImportAuditBuilder(batch, user)
     for effects in reversed(chunks):
         try:
-            entries = import_format.restore(effects, trace)
+            entries = import_format.restore(effects, audit_builder)
         except ProtectedError as error:
             raise ImportUndoBlockedError(
                 [f"Rattaché depuis : « {protected} »." for protected in error.protected_objects]
             ) from None
         AuditEntry.objects.bulk_create(entries, batch_size=CHUNK_SIZE)
     ImportEffect.objects.filter(row__batch=batch).delete()
-    AuditEntry.objects.bulk_create([trace.summary(UNDO, batch.counts)])
+    AuditEntry.objects.bulk_create([audit_builder.build_summary(UNDO, batch.counts)])
     return batch
 
 

@@ -121,15 +121,15 @@ def save_column_mapping(
 def set_included(*, batch: ImportBatch, line: int, included: bool) -> None:
     """Include or exclude one row of a preview, and analyse again the rows that may conflict with it."""
     batch = lock_batch_in_preview(batch)
-    if batch.rows.filter(line=line).update(included=included):
+    if batch.rows.filter(line=line).update(is_included=included):
         reanalyse(batch, get_raw_cells(batch, [line]))
 
 
 @transaction.atomic
 def set_out_of_scope_rows_included(*, batch: ImportBatch, included: bool) -> int:
-    """Include or exclude all the rows that ImportFormat.elsewhere() selects, and return their number."""
+    """Include or exclude all the rows that are out of the network's scope, and return their number."""
     batch = lock_batch_in_preview(batch)
-    return get_format(batch.format).elsewhere(batch.rows.all()).update(included=included)
+    return get_format(batch.format).get_out_of_scope_rows(batch.rows.all()).update(is_included=included)
 
 
 @transaction.atomic
@@ -159,7 +159,7 @@ def correct_row(*, batch: ImportBatch, line: int, cells: Mapping[str, str]) -> I
 def abandon(*, batch: ImportBatch) -> None:
     """Abandon an unconfirmed import and delete its rows and its file. Raise BusinessRuleError if too late."""
     batch = lock_batch(batch.pk)
-    if batch.status not in (Status.UPLOADED, Status.ANALYSING, Status.PAIRING, Status.READY):
+    if batch.status not in (Status.UPLOADED, Status.ANALYSING, Status.MAPPING, Status.READY):
         raise BusinessRuleError(
             f"Cet import ne peut plus être abandonné : il est « {batch.get_status_display()} »."
         )

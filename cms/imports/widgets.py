@@ -1,7 +1,7 @@
 """Widgets for django-import-export, which convert cells to values and values to cells.
 
 clean() takes the text of a cell and returns a value, or raises ValueError with a French message. render() is
-its inverse. same() tells whether a cleaned value equals the current value of the record.
+its inverse. is_equal() tells whether a cleaned value equals the current value of the record.
 """
 
 from __future__ import annotations
@@ -43,16 +43,16 @@ class AmbiguousCellError(ValueError):
     """The error for a cell with several possible meanings. The preview asks the user to choose one.
 
     Attributes:
-        likely: Whether the first choice is suggested.
-        reusable: Whether the answer also applies to other rows with the same cell.
+        is_likely: Whether the first choice is suggested.
+        is_reusable: Whether the answer also applies to other rows with the same cell.
     """
 
     def __init__(
-        self, question: str, choices: Iterable[str], *, likely: bool = True, reusable: bool = True
+        self, question: str, choices: Iterable[str], *, is_likely: bool = True, is_reusable: bool = True
     ) -> None:
         super().__init__(question)
-        self.likely = likely
-        self.reusable = reusable
+        self.is_likely = is_likely
+        self.is_reusable = is_reusable
         self.choices = [(choice, choice) for choice in choices]
 
 
@@ -66,7 +66,7 @@ def build_unknown_value_error(text: str, labels: Iterable[str]) -> AmbiguousCell
     ranked = sorted(similarity, key=similarity.__getitem__, reverse=True)
     scores = [similarity[label] for label in ranked[:2]]
     return AmbiguousCellError(
-        "Qu’est-ce, ici ?", ranked, likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
+        "Qu’est-ce, ici ?", ranked, is_likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
     )
 
 
@@ -119,7 +119,7 @@ class CellWidget(Widget):
     def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
         return str(value or "")
 
-    def same(self, value: object, current: object) -> bool:
+    def is_equal(self, value: object, current: object) -> bool:
         """Return whether a cleaned value equals the current value of the record."""
         return value == current
 
@@ -136,9 +136,9 @@ class TextCellWidget(CellWidget):
         text = " ".join(value.split())
         if self.rewrite and text:
             text = self.rewrite(text)
-        return self.measured(text)
+        return self.check_length(text)
 
-    def measured(self, text: str) -> str:
+    def check_length(self, text: str) -> str:
         """Return the text unchanged, or raise ValueError if it is longer than `max_length`."""
         if self.max_length and len(text) > self.max_length:
             raise ValueError(f"Ce texte a {len(text)} caractères : le maximum est de {self.max_length}.")
@@ -149,7 +149,7 @@ class MultilineTextCellWidget(TextCellWidget):
     """A text that may have several lines."""
 
     def clean(self, value: str, row: object = None, **kwargs: object) -> str:
-        return self.measured(value.replace("\r\n", "\n").strip())
+        return self.check_length(value.replace("\r\n", "\n").strip())
 
 
 class ValidatedCellWidget(CellWidget):
@@ -175,7 +175,7 @@ class ValidatedCellWidget(CellWidget):
         except ValueError:
             return False
 
-    def same(self, value: object, current: object) -> bool:
+    def is_equal(self, value: object, current: object) -> bool:
         return (value or None) == (current or None)
 
 
@@ -183,22 +183,22 @@ class ChoiceCellWidget(CellWidget):
     """A TextChoices value, given by its label or its code, ignoring case, accents, gender and number.
 
     Args:
-        besides: The values that cannot be imported.
+        exclude: The values that cannot be imported.
         synonyms: Alternative word → value.
-        asks: Whether an unknown word leads to a question in the preview rather than an error.
+        ask_if_unknown: Whether an unknown word leads to a question in the preview rather than an error.
     """
 
     def __init__(
         self,
         choices: type[TextChoices],
-        besides: Collection[str] = (),
+        exclude: Collection[str] = (),
         synonyms: Mapping[str, str] | None = None,
         *,
-        asks: bool = False,
+        ask_if_unknown: bool = False,
     ) -> None:
         super().__init__()
-        self.asks = asks
-        self.labels = {value: label for value, label in choices.choices if value not in besides}
+        self.ask_if_unknown = ask_if_unknown
+        self.labels = {value: label for value, label in choices.choices if value not in exclude}
         self.values = {normalise_label(label): value for value, label in self.labels.items()}
         self.values |= {normalise_label(value): value for value in self.labels}
         self.values |= {normalise_label(word): value for word, value in (synonyms or {}).items()}
@@ -208,7 +208,7 @@ class ChoiceCellWidget(CellWidget):
             return None
         choice = find_by_stem(value, self.values)
         if choice is None and (choice := self._find_by_prefix(normalise_label(value))) is None:
-            if self.asks:
+            if self.ask_if_unknown:
                 raise build_unknown_value_error(value, self.labels.values())
             raise ValueError("Valeur inconnue. Possibles : " + ", ".join(self.labels.values()) + ".")
         return choice
@@ -271,7 +271,7 @@ class DateCellWidget(CellWidget):
                 start, end = (cast(date, self.clean(cell)) for cell in ends)
                 days = [start, end.replace(day=monthrange(end.year, end.month)[1])]
                 raise AmbiguousCellError(
-                    "Il manque le jour : lequel ?", list(map(self.render, days)), reusable=False
+                    "Il manque le jour : lequel ?", list(map(self.render, days)), is_reusable=False
                 )
 
     def render(self, value: date | str | None, obj: object = None, **kwargs: object) -> str:
@@ -286,7 +286,7 @@ class StartDateCellWidget(DateCellWidget):
         return super().clean(f"01/01/{value}" if re.fullmatch(r"(?:19|20)\d\d", value or "") else value)
 
 
-class Number(CellWidget):
+class DecimalCellWidget(CellWidget):
     """A decimal number with a comma or a point, within bounds, rounded to `places` decimal places."""
 
     def __init__(self, places: int, minimum: int | Decimal, maximum: int | Decimal) -> None:
@@ -312,7 +312,7 @@ class Number(CellWidget):
         return "" if value is None else f"{Decimal(value):f}".replace(".", ",")
 
 
-class Euros(Number):
+class EuroCellWidget(DecimalCellWidget):
     """An amount in euros, with or without the currency. « gratuit » means 0."""
 
     def __init__(self, maximum: int | Decimal) -> None:
@@ -331,7 +331,7 @@ class LookupCellWidget(CellWidget):
     Args:
         by: The fields that identify a record. Only they are loaded, so `label` must use no other.
         missing: The error message for an unknown value, in which {} is replaced with the cell.
-        asks: Whether an unknown value leads to a question in the preview rather than an error.
+        ask_if_unknown: Whether an unknown value leads to a question in the preview rather than an error.
     """
 
     def __init__(
@@ -341,21 +341,21 @@ class LookupCellWidget(CellWidget):
         label: Callable[[Model], str] = str,
         missing: str = "« {} » n’est pas dans la liste.",
         *,
-        asks: bool = False,
+        ask_if_unknown: bool = False,
     ) -> None:
         super().__init__()
         self.model = model
         self.by = by
         self.label = label
         self.missing = missing
-        self.asks = asks
+        self.ask_if_unknown = ask_if_unknown
         self._is_loaded = False
-        self._found: dict[str, int] = {}
+        self._pks_by_text: dict[str, int] = {}
         self._labels: dict[int, str] = {}
 
     def __deepcopy__(self, memo: dict) -> Self:
         # Each analysis has its own copy of the resource, and must load the table afresh.
-        return type(self)(self.model, self.by, self.label, self.missing, asks=self.asks)
+        return type(self)(self.model, self.by, self.label, self.missing, ask_if_unknown=self.ask_if_unknown)
 
     @property
     def labels(self) -> dict[int, str]:
@@ -367,18 +367,18 @@ class LookupCellWidget(CellWidget):
             self._is_loaded = True
             for record in self.model._default_manager.only(*self.by).order_by("pk"):
                 label = self._labels[record.pk] = self.label(record)
-                self._found.setdefault(normalise_label(label), record.pk)
+                self._pks_by_text.setdefault(normalise_label(label), record.pk)
                 for field in self.by:
-                    self._found.setdefault(normalise_label(str(getattr(record, field))), record.pk)
+                    self._pks_by_text.setdefault(normalise_label(str(getattr(record, field))), record.pk)
 
     def clean(self, value: str, row: object = None, **kwargs: object) -> object:
         return self._require_pk(value) if value else None
 
     def _require_pk(self, value: str) -> int:
         self._load()
-        if (pk := find_by_stem(value, self._found)) is None:
+        if (pk := find_by_stem(value, self._pks_by_text)) is None:
             labels = self._labels.values()
-            if self.asks and labels:
+            if self.ask_if_unknown and labels:
                 raise_if_multiple_values(value, self.find)
                 raise build_unknown_value_error(value, labels)
             hint = f" Possibles : {', '.join(labels)}." if 0 < len(labels) <= MAX_LISTED_LABELS else ""
@@ -388,7 +388,7 @@ class LookupCellWidget(CellWidget):
     def find(self, text: str) -> int | None:
         """Return the primary key of the record that a text names, or None."""
         self._load()
-        return self._found.get(normalise_label(text))
+        return self._pks_by_text.get(normalise_label(text))
 
     def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
         return "" if value is None else self.labels.get(value.pk if isinstance(value, Model) else value, "")
@@ -407,7 +407,7 @@ class MultipleLookupCellWidget(LookupCellWidget):
                     "; ".join([*names[:index], choice, *names[index + 1 :]])
                     for choice, _ in ambiguity.choices
                 ]
-                raise AmbiguousCellError(str(ambiguity), cells, likely=ambiguity.likely) from None
+                raise AmbiguousCellError(str(ambiguity), cells, is_likely=ambiguity.is_likely) from None
         return sorted(pks)
 
     def render(self, value: Iterable[int] | None, obj: object = None, **kwargs: object) -> str:

@@ -32,14 +32,14 @@ class Extent:
     rows: int = 0
     columns: int = 0
     cells: int = 0
-    longest: int = 0
+    max_text_length: int = 0
 
     def combined_with(self, other: Extent) -> Extent:
         return Extent(
             max(self.rows, other.rows),
             max(self.columns, other.columns),
             self.cells + other.cells,
-            max(self.longest, other.longest),
+            max(self.max_text_length, other.max_text_length),
         )
 
 
@@ -193,7 +193,7 @@ class _ExtentReader:
         if local_name(name) in TEXT_ELEMENTS:
             self._open -= 1
             self._empty_cell = 0
-            self.extent.longest = max(self.extent.longest, self._length)
+            self.extent.max_text_length = max(self.extent.max_text_length, self._length)
 
     def _text(self, text: str) -> None:
         self._length += len(text)

@@ -23,12 +23,12 @@ from cms.imports.workbook_size import keep_only_xml_parts, local_name, parse
 
 #: The limit on visible worksheets, which are all opened to find the table. MAX_GRID_CELLS applies to their
 #: total size.
-MAX_SHEETS = 60
+MAX_WORKSHEETS = 60
 PARSE_ERRORS = (CalamineError, BadZipFile, ValueError, LookupError, OSError, EOFError)
 DAMAGED_WORKBOOK_MESSAGE = "Ce classeur .xlsx est abîmé ou incomplet : enregistrez-le à nouveau."
 
 
-def read_sheet(content: bytes, notes: list[str]) -> tuple[str, Iterator[list]]:
+def read_first_table(content: bytes, notes: list[str]) -> tuple[str, Iterator[list]]:
     """Return the name and the rows of the first table of a workbook. A hidden row is empty.
 
     Args:
@@ -39,11 +39,13 @@ def read_sheet(content: bytes, notes: list[str]) -> tuple[str, Iterator[list]]:
     """
     try:
         workbook = CalamineWorkbook.from_filelike(keep_only_xml_parts(content))
-        index, sheet = _find_first_table(workbook, notes)
-        if sheet.total_width > MAX_COLUMNS:
-            raise too_many_columns_error(sheet.total_width)
+        index, worksheet = _find_first_table(workbook, notes)
+        if worksheet.total_width > MAX_COLUMNS:
+            raise too_many_columns_error(worksheet.total_width)
         notes += describe_formatted_cells(content, index)
-        return sheet.name, _iter_visible_cells(sheet, *find_hidden_rows_and_columns(content, index), notes)
+        return worksheet.name, _iter_visible_cells(
+            worksheet, *find_hidden_rows_and_columns(content, index), notes
+        )
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
@@ -62,22 +64,22 @@ def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int
     """Return the index and the first visible worksheet with several rows and columns, skipping any cover."""
     visible = [
         index
-        for index, sheet in enumerate(workbook.sheets_metadata)
-        if sheet.typ == SheetTypeEnum.WorkSheet and sheet.visible == SheetVisibleEnum.Visible
+        for index, worksheet in enumerate(workbook.sheets_metadata)
+        if worksheet.typ == SheetTypeEnum.WorkSheet and worksheet.visible == SheetVisibleEnum.Visible
     ]
     if not visible:
         raise BusinessRuleError("Ce classeur n’a pas de feuille visible.")
     first, tables, cell_count = None, {}, 0
     for index in visible:
-        sheet = workbook.get_sheet_by_index(index)  # Load one at a time, as each may be very large.
-        cell_count += sheet.height * sheet.width
-        if len(visible) > MAX_SHEETS or cell_count > MAX_GRID_CELLS:
+        worksheet = workbook.get_sheet_by_index(index)  # Load one at a time, as each may be very large.
+        cell_count += worksheet.height * worksheet.width
+        if len(visible) > MAX_WORKSHEETS or cell_count > MAX_GRID_CELLS:
             raise BusinessRuleError(
                 "Ce classeur a trop de feuilles, ou de trop grandes : recopiez la feuille utile seule."
             )
-        if min(sheet.height, sheet.width) > 1 and sheet.name != HELP_SHEET_NAME:
-            first = first or sheet
-            tables[index] = f"« {sheet.name} »"
+        if min(worksheet.height, worksheet.width) > 1 and worksheet.name != HELP_SHEET_NAME:
+            first = first or worksheet
+            tables[index] = f"« {worksheet.name} »"
     index, *others = tables or visible
     if tables and others:
         names = format_list([tables[other] for other in others])
@@ -86,10 +88,10 @@ def _find_first_table(workbook: CalamineWorkbook, notes: list[str]) -> tuple[int
 
 
 def _iter_visible_cells(
-    sheet: CalamineSheet, hidden_rows: set[int], hidden_columns: set[int], notes: list[str]
+    worksheet: CalamineSheet, hidden_rows: set[int], hidden_columns: set[int], notes: list[str]
 ) -> Iterator[list]:
     skipped_rows, width = [], 0
-    for number, row in enumerate(expand_ditto_marks(_expand_merged_cells(sheet)), start=1):
+    for number, row in enumerate(expand_ditto_marks(_expand_merged_cells(worksheet)), start=1):
         width = len(row)
         if number in hidden_rows:
             if any(row):
@@ -102,21 +104,21 @@ def _iter_visible_cells(
     notes += describe_hidden_cells(skipped_rows, [column for column in hidden_columns if column <= width])
 
 
-def _iter_rows(sheet: CalamineSheet) -> Iterator[list]:
+def _iter_rows(worksheet: CalamineSheet) -> Iterator[list]:
     try:
-        yield from sheet.iter_rows()
+        yield from worksheet.iter_rows()
     except PARSE_ERRORS:
         raise BusinessRuleError(DAMAGED_WORKBOOK_MESSAGE) from None
 
 
-def _expand_merged_cells(sheet: CalamineSheet) -> Iterator[list]:
+def _expand_merged_cells(worksheet: CalamineSheet) -> Iterator[list]:
     """Yield the rows of a worksheet, repeating the value of a vertically merged cell in each of its rows."""
     merges_by_top_row: dict[int, list[tuple[int, int]]] = {}
-    for (top, column), (bottom, _) in sheet.merged_cell_ranges or ():
+    for (top, column), (bottom, _) in worksheet.merged_cell_ranges or ():
         if bottom > top:
             merges_by_top_row.setdefault(top, []).append((column, bottom))
     open_merges: dict[int, tuple[int, object]] = {}
-    for number, row in enumerate(_iter_rows(sheet)):
+    for number, row in enumerate(_iter_rows(worksheet)):
         for column, (bottom, value) in open_merges.items():
             if number <= bottom:
                 row[column] = value
@@ -133,21 +135,21 @@ SYMBOL_FONT = re.compile(r"Symbol|Wingdings.*|Webdings")
 FORMATTING_WORDS = re.compile(rb"strike|vertAlign|Symbol|dings")
 
 
-def describe_formatted_cells(content: bytes, rank: int) -> list[str]:
+def describe_formatted_cells(content: bytes, sheet_index: int) -> list[str]:
     """Return a French warning if cells have struck-out text, a superscript, a subscript or a symbol font.
 
     Args:
         content: An XLSX file whose size was checked.
-        rank: The position of the worksheet in the workbook, from 0.
+        sheet_index: The position of the worksheet in the workbook, from 0.
     """
     reader = _FormatReader()
     with ZipFile(BytesIO(content)) as archive:
         for name in {"xl/styles.xml", "xl/sharedStrings.xml"} & set(archive.namelist()):
             if FORMATTING_WORDS.search(xml := archive.read(name)):
                 reader.read(xml)
-    sheet = read_sheet_xml(content, rank)
-    if any(reader.styles) or any(reader.strings) or FORMATTING_WORDS.search(sheet):
-        reader.read(sheet)
+    worksheet = read_sheet_xml(content, sheet_index)
+    if any(reader.styles) or any(reader.strings) or FORMATTING_WORDS.search(worksheet):
+        reader.read(worksheet)
     if not reader.cells:
         return []
     cells = reader.cells[:MAX_LISTED_POSITIONS]

@@ -22,7 +22,7 @@ class OutboxConfig(AppConfig):
 
         excluded_data.redact_columns(
             "outbox_message",
-            where="secret",
+            where="is_secret",
             text="''",
             html="''",
             # A message whose text is left out of the backup can no longer be sent.
@@ -34,7 +34,7 @@ class OutboxConfig(AppConfig):
         # A calendar attachment contains the personal link too.
         excluded_data.redact_columns(
             "outbox_attachment",
-            where="message_id IN (SELECT id FROM outbox_message WHERE secret)",
+            where="message_id IN (SELECT id FROM outbox_message WHERE is_secret)",
             content="''",
         )
         # A message that was due may have been sent since the backup, so staff must decide whether to resend

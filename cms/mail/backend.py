@@ -53,7 +53,7 @@ def _queue_for_recipient(mail: EmailMessage, recipient: str) -> None:
         reply_to=", ".join(mail.reply_to),
         key=f"{headers[KEY_HEADER]}:{extract_email_address(recipient)}" if KEY_HEADER in headers else None,
         headers={name: value for name, value in headers.items() if name not in OUTBOX_HEADERS},
-        uncounted=RATE_LIMIT_EXEMPT_HEADER in headers,
+        is_rate_limit_exempt=RATE_LIMIT_EXEMPT_HEADER in headers,
         attachments=[
             _convert_attachment(attachment) for attachment in [*other_alternatives, *mail.attachments]
         ],

@@ -18,7 +18,7 @@ from flufl.bounce import scan_message
 class BounceKind(TextChoices):
     """The cause of a bounce (dead address, full or unavailable mailbox, server policy), or a complaint."""
 
-    GONE = "gone", "L’adresse n’existe plus"
+    HARD_BOUNCE = "gone", "L’adresse n’existe plus"
     FULL = "full", "Boîte pleine ou absente pour l’instant"
     POLICY = "policy", "Refusée par la politique du serveur"
     COMPLAINT = "complaint", "Signalée comme indésirable"
@@ -74,12 +74,12 @@ def classify_failure(reply: str) -> BounceKind:
     if SENDER_TEXT.search(reply):
         return BounceKind.POLICY
     if DEAD_STATUS.fullmatch(status):
-        return BounceKind.GONE
+        return BounceKind.HARD_BOUNCE
     if VAGUE_STATUS.fullmatch(status):
         for pattern, kind in (
             (POLICY_TEXT, BounceKind.POLICY),
             (FULL_TEXT, BounceKind.FULL),
-            (DEAD_TEXT, BounceKind.GONE),
+            (DEAD_TEXT, BounceKind.HARD_BOUNCE),
         ):
             if pattern.search(reply):
                 return kind

@@ -13,11 +13,11 @@ from django.conf import settings
 @dataclass(frozen=True)
 class Identity:
     name: str
-    address: str = ""
-    contact: str = ""
+    email: str = ""
+    phone: str = ""
     #: The postal address and the legal details, for the footer of documents.
-    postal: str = ""
-    legal: str = ""
+    postal_address: str = ""
+    legal_details: str = ""
     #: The colour of buttons and links in e-mails.
     colour: str = "#0b6e6e"
 

@@ -50,7 +50,7 @@ class Journal:
         self.header_size = os.fstat(self.file).st_size
         temporary_path.rename(self.path)  # Other senders see the file only once it is locked.
 
-    def turn(self) -> None:
+    def clear_entries(self) -> None:
         """Remove the entries, which the caller has saved in the database.
 
         The boot ID on the first line is never removed, so the journal is still trusted if the sender is
@@ -58,11 +58,11 @@ class Journal:
         """
         os.ftruncate(self.file, self.header_size)
 
-    def ending(self, keys: Iterable[int]) -> None:
+    def record_final_dots(self, keys: Iterable[int]) -> None:
         """Record that the final dot of these e-mails is about to be sent."""
         self._write(*(f"{FINAL_DOT_SENT}{key}" for key in keys))
 
-    def taken(self, key: int) -> None:
+    def record_accepted(self, key: int) -> None:
         """Record that the server has accepted this e-mail."""
         self._write(f"{ACCEPTED_BY_SERVER}{key}")
 
@@ -73,14 +73,14 @@ class Journal:
     def _write(self, *lines: str) -> None:
         os.write(self.file, "".join(f"{line}\n" for line in lines).encode())
 
-    def close(self, *, needed: bool = False) -> None:
+    def close(self, *, keep_file: bool = False) -> None:
         """Close the journal and delete its file.
 
         Args:
-            needed: Keep the file, because some outcomes are not in the database yet. Another sender will read
-                it, as if this one had died.
+            keep_file: Keep the file, because some outcomes are not in the database yet. Another sender will
+                read it, as if this one had died.
         """
-        if not needed:
+        if not keep_file:
             self.path.unlink(missing_ok=True)
         os.close(self.file)
 

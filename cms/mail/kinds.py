@@ -1,7 +1,7 @@
 """The registry of message kinds. Each app registers its own in mail_kinds.py.
 
 Example:
-    kinds.register("people.reset_password", "Nouveau mot de passe", secret=True)
+    kinds.register("people.reset_password", "Nouveau mot de passe", is_secret=True)
 """
 
 from __future__ import annotations
@@ -25,15 +25,15 @@ class MessageKind:
     label: str
     #: The message is always confidential and expires after a week, like a sign-in link or a code. Any other
     #: message with a personal link is confidential too, but is still sent after a long mail server outage.
-    secret: bool = False
+    is_secret: bool = False
     #: The message goes to an unverified address that anybody may have typed, so it is rate-limited for each
     #: mailbox (rules.MAX_UNVERIFIED_EMAILS_PER_DAY).
-    unproven: bool = False
+    has_unverified_recipient: bool = False
     #: The message is a security warning about something that may have been done in the recipient's name or
     #: without their knowledge. Nobody can cancel it.
-    warning: bool = False
+    is_security_warning: bool = False
     #: The advice shown to staff when a message cannot be resent because its body was erased.
-    instead: str = "Un nouveau lien doit être demandé."
+    resend_advice: str = "Un nouveau lien doit être demandé."
     #: The permission needed to see the message, with its subject, on a person's detail page. If it is empty,
     #: everybody sees the label of the kind instead of the subject.
     permission: str = ""
@@ -42,10 +42,10 @@ class MessageKind:
 class KindOptions(TypedDict, total=False):
     """The optional fields of MessageKind."""
 
-    secret: bool
-    unproven: bool
-    warning: bool
-    instead: str
+    is_secret: bool
+    has_unverified_recipient: bool
+    is_security_warning: bool
+    resend_advice: str
     permission: str
 
 
@@ -72,18 +72,20 @@ def get_kind(code: str) -> MessageKind:
 
 def get_short_lived_codes() -> list[str]:
     """Return the codes of the kinds whose messages expire if they are not sent within a week."""
-    return [message_kind.code for message_kind in _kinds.values() if message_kind.secret]
+    return [message_kind.code for message_kind in _kinds.values() if message_kind.is_secret]
 
 
 def get_warning_codes() -> list[str]:
     """Return the codes of the security warnings, which cannot be cancelled."""
-    return [message_kind.code for message_kind in _kinds.values() if message_kind.warning]
+    return [message_kind.code for message_kind in _kinds.values() if message_kind.is_security_warning]
 
 
 def get_urgent_codes() -> list[str]:
     """Return the codes of the kinds that are sent first: sign-in links, codes and security warnings."""
     return [
-        message_kind.code for message_kind in _kinds.values() if message_kind.secret or message_kind.warning
+        message_kind.code
+        for message_kind in _kinds.values()
+        if message_kind.is_secret or message_kind.is_security_warning
     ]
 
 
@@ -94,7 +96,7 @@ def get_kind_label(code: str) -> str:
 
 def get_resend_advice(code: str) -> str:
     """Return what staff can do instead of resending a message whose body was erased."""
-    return _kinds[code].instead if code in _kinds else MessageKind.instead
+    return _kinds[code].resend_advice if code in _kinds else MessageKind.resend_advice
 
 
 def get_hidden_codes(user: AbstractUser) -> list[str]:

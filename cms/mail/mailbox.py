@@ -33,7 +33,7 @@ class LocalMailboxView(View):
 
 class MessageListView(LocalMailboxView, ListView):
     template_name = "outbox/list.html"
-    context_object_name = "letters"
+    context_object_name = "emails"
 
     def get_queryset(self) -> QuerySet[Message]:
         messages = Message.objects.order_by("-pk").defer("text", "html")
@@ -42,12 +42,15 @@ class MessageListView(LocalMailboxView, ListView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         search_text = self.request.GET.get("a", "")
-        return super().get_context_data(**kwargs) | {"sought": search_text, "shown": MAX_LISTED_MESSAGES}
+        return super().get_context_data(**kwargs) | {
+            "search_text": search_text,
+            "max_listed": MAX_LISTED_MESSAGES,
+        }
 
 
 class MessageView(LocalMailboxView, DetailView):
     template_name = "outbox/message.html"
-    context_object_name = "letter"
+    context_object_name = "email"
     slug_field = slug_url_kwarg = "uuid"
     queryset = Message.objects.prefetch_related("attachments")
 

@@ -92,7 +92,7 @@ class MessageQueue(MailQueue[Message]):
             if kind != BounceKind.COMPLAINT:
                 reason = f"{kind.label} ({status})" if status else kind.label
                 self.record(message, State.REJECTED, None, reason, event=MessageEvent.Kind.BOUNCED)
-            if kind == BounceKind.GONE:
+            if kind == BounceKind.HARD_BOUNCE:
                 self.report_dead_address(message)
 
     def report_dead_address(self, row: Message) -> None:
@@ -130,7 +130,7 @@ def expire_secrets() -> int:
     Returns:
         The number of rejected messages.
     """
-    old = Message.objects.filter(secret=True, created_at__lt=Now() - SECRET_LIFETIME)
+    old = Message.objects.filter(is_secret=True, created_at__lt=Now() - SECRET_LIFETIME)
     expired = old.filter(state=State.QUEUED, kind__in=kinds.get_short_lived_codes())
     waiting = list(expired.select_for_update(of=("self",), skip_locked=True))
     for message in waiting:

@@ -35,7 +35,7 @@ SETTLED_STATES = (State.ACCEPTED, State.REJECTED, State.UNCERTAIN, State.CANCELL
 
 
 def get_reference(record: models.Model) -> str:
-    """Return the value of Message.about for a record, such as "billing.paper:12"."""
+    """Return the value of Message.related_record for a record, such as "billing.paper:12"."""
     return f"{record._meta.label_lower}:{record.pk}"
 
 
@@ -89,14 +89,14 @@ class Message(QueuedEmail):
     )
     recipient_id = models.BigIntegerField("fiche", null=True, blank=True)
     #: The record that the message delivers, such as an invoice, in the format of get_reference().
-    about = models.CharField(max_length=100, blank=True, db_index=True, editable=False)
+    related_record = models.CharField(max_length=100, blank=True, db_index=True, editable=False)
     sender = models.CharField("expéditeur", max_length=254)
     reply_to = models.CharField("répondre à", max_length=254, blank=True)
     subject = models.CharField("objet", max_length=500)
     text = models.TextField("texte", blank=True)
     html = models.TextField("texte mis en forme", blank=True)
     headers = models.JSONField("en-têtes", default=dict, blank=True)
-    secret = models.BooleanField("confidentiel", default=False)
+    is_secret = models.BooleanField("confidentiel", default=False)
     #: The idempotency key: code that may run twice sets it, so that the second run creates no message.
     key = models.CharField(max_length=200, unique=True, null=True, blank=True, editable=False)
     message_id = models.CharField("identifiant", max_length=200, unique=True, editable=False)
@@ -142,9 +142,9 @@ class Message(QueuedEmail):
         return LOCAL_DELIVERY_REPLY if is_local else State(self.state).label
 
     @property
-    def forgotten(self) -> bool:
+    def is_body_erased(self) -> bool:
         """Whether the message is confidential and its body has been erased, so it cannot be resent."""
-        return self.secret and not self.text
+        return self.is_secret and not self.text
 
     def get_backoffice_url(self) -> str:
         return reverse("message:inspect", args=[self.pk])
@@ -183,7 +183,7 @@ class MessageEvent(models.Model):
 
     message = models.ForeignKey(Message, models.CASCADE, related_name="events", verbose_name="message")
     kind = models.CharField("événement", max_length=10, choices=Kind)
-    at = models.DateTimeField("le", auto_now_add=True)
+    created_at = models.DateTimeField("le", auto_now_add=True)
     detail = models.CharField("précision", max_length=300, blank=True)
     user = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="par"
@@ -192,11 +192,11 @@ class MessageEvent(models.Model):
     class Meta:
         verbose_name = "événement d’un message"
         verbose_name_plural = "événements d’un message"
-        ordering = ["at", "id"]
+        ordering = ["created_at", "id"]
         default_permissions = ()
 
     def get_kind_display(self) -> str:  # type: ignore[no-redef]  # django-stubs defines it too.
         return LOCAL_DELIVERY_REPLY if LOCAL_DELIVERY_REPLY in self.detail else self.Kind(self.kind).label
 
     def __str__(self) -> str:
-        return f"{self.get_kind_display()} le {self.at:%d/%m/%Y}"
+        return f"{self.get_kind_display()} le {self.created_at:%d/%m/%Y}"

@@ -34,12 +34,12 @@ def get_messages_to(subject: Subject) -> QuerySet[Message]:
     for model, key in (("person", subject.person_id), ("user", subject.user_id)):
         record = {"recipient_type__app_label": "people", "recipient_type__model": model}
         by_record |= Q(recipient_id=key or 0, **record)
-    if subject.signed_in:
+    if subject.is_self_service:
         by_record &= Q(address__in=subject.emails)
         by_address &= Q(recipient_id=None) | ~Q(
             recipient_type__model__in=("person", "user")
         )  # The address may have belonged to somebody else before.
-        if not subject.quoted:  # The user may have left a shared mailbox that they once verified.
+        if not subject.include_mentions:  # The user may have left a shared mailbox that they once verified.
             return Message.objects.filter(by_record)
     return Message.objects.filter(by_address | by_record)
 
@@ -67,7 +67,7 @@ def anonymise_messages(rows: QuerySet[Message], subject: Subject) -> None:
         kind__in=kinds.get_warning_codes(), state__in=(State.QUEUED, State.CLAIMED)
     )
     rows = mentions.rows(others, "subject", "text", "html", "reply_to")
-    mentions.blank(rows, "subject", "text", "reply_to")
+    mentions.redact_rows(rows, "subject", "text", "reply_to")
     # Tags and entities can split a name in HTML, so that body is dropped. The plain text has the same
     # content.
     rows.exclude(html="").update(html="")
@@ -87,7 +87,7 @@ def erase_message_contents(rows: QuerySet[Message]) -> int:
         address=ERASED_ADDRESS,
         recipient_type=None,
         recipient_id=None,
-        about="",
+        related_record="",
         subject="",
         text="",
         html="",
@@ -101,15 +101,15 @@ def erase_message_contents(rows: QuerySet[Message]) -> int:
 declare_table(
     "outbox.Message",
     "Messages envoyés par le réseau : adresse, objet, texte",
-    why="Savoir ce qui a été écrit à qui, et retrouver un message perdu",
-    kept="Douze mois",
+    purpose="Savoir ce qui a été écrit à qui, et retrouver un message perdu",
+    retention="Douze mois",
     erasure=Erasure.ANONYMISE,
     rows=get_messages_to,
-    describe={
+    export_columns={
         "Écrit le": "created_at",
         "À": "address",
         "Objet": "subject",
-        "Texte": lambda row: "Confidentiel, effacé une fois le message envoyé" if row.secret else row.text,
+        "Texte": lambda row: "Confidentiel, effacé une fois le message envoyé" if row.is_secret else row.text,
         "État": "state",
     },
     erase=anonymise_messages,
@@ -117,18 +117,18 @@ declare_table(
 declare_table(
     "outbox.Attachment",
     "Fichiers joints aux messages",
-    why="Savoir ce qui a été envoyé à qui",
-    kept="Douze mois",
+    purpose="Savoir ce qui a été envoyé à qui",
+    retention="Douze mois",
     erasure=Erasure.DELETE,
     rows=lambda subject: Attachment.objects.filter(message__in=get_messages_to(subject)),
-    describe={"Nom": "name", "Type": "content_type"},
+    export_columns={"Nom": "name", "Type": "content_type"},
 )
 declare_no_personal_data("outbox", MessageEvent="names only the member of staff who acted")
 declare_retention(
     "outbox.messages",
     "Messages envoyés",
     months=12,
-    least=6,
+    minimum=6,
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    due=lambda cutoff: Message.objects.filter(settled_at__lt=cutoff),
+    find_expired=lambda cutoff: Message.objects.filter(settled_at__lt=cutoff),
 )

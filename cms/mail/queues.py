@@ -2,9 +2,9 @@
 
 Each step is committed by itself:
 
-    claim     queued → claimed       After a crash, the e-mail was certainly not sent and is queued again.
-    intend    claimed → sending      This is committed before the content leaves.
-    accept    sending → accepted     If a crash comes first, the e-mail is uncertain and a person settles it.
+    claim         queued → claimed     After a crash, the e-mail was certainly not sent and is queued again.
+    mark_sending  claimed → sending    This is committed before the content leaves.
+    accept        sending → accepted   If a crash comes first, the e-mail is uncertain: a person settles it.
 
 Leases use the clock of the database, because the clocks of the hosts may disagree.
 """
@@ -63,7 +63,7 @@ class MailQueue(ABC, Generic[Row]):
     name: str
     model: type[Row]
     #: How many e-mails may await the last reply of the server at once, and be uncertain after a crash.
-    max_in_doubt = 1
+    max_unacknowledged = 1
 
     @abstractmethod
     def has_work(self) -> bool:
@@ -100,7 +100,7 @@ class MailQueue(ABC, Generic[Row]):
     def after_batch(self, rows: Sequence[Row]) -> None:
         """Run after each batch of claimed rows has been sent."""
 
-    def housekeep(self) -> None:
+    def run_housekeeping(self) -> None:
         """Run when the queue is drained, and every minute until then."""
 
     @property
@@ -119,7 +119,7 @@ class MailQueue(ABC, Generic[Row]):
         return sorted(rows, key=lambda row: keys.index(row.pk))
 
     @transaction.atomic
-    def intend(self, owner: str, keys: Collection[int], accepted: Accepted = ()) -> set[int]:
+    def mark_sending(self, owner: str, keys: Collection[int], accepted: Accepted = ()) -> set[int]:
         """Commit these e-mails as "sending", together with the acceptance of the previous ones.
 
         Returns:
@@ -151,7 +151,7 @@ class MailQueue(ABC, Generic[Row]):
             wait = None if is_permanent_failure(code) else get_retry_delay(row.attempts, random.random())  # noqa: S311
             row.not_before = wait and Now() + wait
             self.record(row, State.QUEUED if wait else State.REJECTED, code, reply)
-            if is_permanent_failure(code) and classify_failure(reply) == BounceKind.GONE:
+            if is_permanent_failure(code) and classify_failure(reply) == BounceKind.HARD_BOUNCE:
                 self.report_dead_address(row)
 
     @transaction.atomic
@@ -188,7 +188,7 @@ class MailQueue(ABC, Generic[Row]):
             else:  # Without its final dot, an e-mail was not sent.
                 self.record(row, State.QUEUED, None, "L’envoi a été interrompu avant la fin de l’e-mail.")
 
-    def reap(self) -> None:
+    def recover_abandoned(self) -> None:
         """Recover the rows of dead senders: at once on this machine, elsewhere when their lease expires."""
         for owner, path in journal.list_journals(self.name).items():
             with journal.read_abandoned(path) as progress:

@@ -74,7 +74,7 @@ class Sender:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.journal.close(needed=self.holds_rows)
+        self.journal.close(keep_file=self.holds_rows)
 
     def drain(self) -> int:
         """Send everything that is due, and return the number of rows claimed.
@@ -84,8 +84,8 @@ class Sender:
         """
         if self.holds_rows:
             self._settle()
-            self.queue.housekeep()
-        self.queue.reap()
+            self.queue.run_housekeeping()
+        self.queue.recover_abandoned()
         if not self.queue.has_work():
             return 0
         self.holds_rows = True
@@ -99,7 +99,7 @@ class Sender:
             for smtp in self.connections:
                 smtp.close()
             self._settle()
-        self.queue.housekeep()
+        self.queue.run_housekeeping()
         return total
 
     def _send_batches(self) -> int:
@@ -118,8 +118,8 @@ class Sender:
             self.queue.after_batch(rows)
             if time.monotonic() > last_housekeeping + HOUSEKEEPING_SECONDS:
                 self.queue.release(self.owner)
-                self.queue.reap()
-                self.queue.housekeep()
+                self.queue.recover_abandoned()
+                self.queue.run_housekeeping()
                 last_housekeeping = time.monotonic()
         return total
 
@@ -132,18 +132,18 @@ class Sender:
             ready = self._send_mail_from(emails)  # The server may just have closed old connections.
         ready = self._run_steps(
             ready,
-            lambda email: email.smtp.say_to(email.envelope.recipient),
+            lambda email: email.smtp.send_rcpt_to(email.envelope.recipient),
             self._compose,  # Meanwhile, the server looks for the recipient.
-            lambda email: email.smtp.hear_to(),
+            lambda email: email.smtp.read_rcpt_to_reply(),
         )
         deadline = time.monotonic() + settings.OUTBOX_REPLY_TIMEOUT
         ready = self._run_steps(
             self._commit_intent(ready),
-            lambda email: email.smtp.say_data(),
+            lambda email: email.smtp.send_data_command(),
             lambda email: email.smtp.send(email.content),
         )
-        for start in range(0, len(ready), self.queue.max_in_doubt):
-            self._send_final_dots(ready[start : start + self.queue.max_in_doubt], deadline)
+        for start in range(0, len(ready), self.queue.max_unacknowledged):
+            self._send_final_dots(ready[start : start + self.queue.max_unacknowledged], deadline)
         if emails and len(self.connection_errors) == len(emails):
             raise ServerUnreachableError(str(self.connection_errors[-1]))
 
@@ -157,15 +157,15 @@ class Sender:
         self.connection_errors = []
         return self._run_steps(
             emails,
-            lambda email: email.smtp.say_from(email.envelope.sender),
-            lambda email: email.smtp.hear_from(ours=email.envelope.is_site_sender),
+            lambda email: email.smtp.send_mail_from(email.envelope.sender),
+            lambda email: email.smtp.read_mail_from_reply(is_site_sender=email.envelope.is_site_sender),
         )
 
     def _commit_intent(self, emails: list[Email]) -> list[Email]:
         """Commit the e-mails as "sending", and return those that this sender may still send."""
-        allowed = self.queue.intend(self.owner, [email.row.pk for email in emails], self.accepted)
+        allowed = self.queue.mark_sending(self.owner, [email.row.pk for email in emails], self.accepted)
         self.accepted = []
-        self.journal.turn()
+        self.journal.clear_entries()
         for email in emails:
             if email.row.pk not in allowed:
                 email.smtp.abandon()
@@ -177,12 +177,12 @@ class Sender:
                 email.smtp.drop()
                 self.queue.fail(self.owner, email.row.pk, None, "Le serveur répondait trop lentement")
             return
-        self.journal.ending([email.row.pk for email in emails])
-        self._run_steps(emails, lambda email: email.smtp.end(), self._read_last_reply)
+        self.journal.record_final_dots([email.row.pk for email in emails])
+        self._run_steps(emails, lambda email: email.smtp.send_final_dot(), self._read_last_reply)
 
     def _read_last_reply(self, email: Email) -> None:
-        self.accepted.append((email.row.pk, *email.smtp.hear_end()))
-        self.journal.taken(email.row.pk)
+        self.accepted.append((email.row.pk, *email.smtp.read_final_reply()))
+        self.journal.record_accepted(email.row.pk)
 
     def _run_steps(self, emails: list[Email], *steps: Callable) -> list[Email]:
         """Run each step on all the e-mails before the next step, and return those that pass them all."""
@@ -197,8 +197,8 @@ class Sender:
             step(email)
         except ServerUnreachableError as error:
             self.connection_errors.append(error)  # The e-mail is not at fault: it will be released.
-        except MessageRefusedError as refusal:
-            self.queue.fail(self.owner, key, refusal.code, refusal.words)
+        except MessageRefusedError as error:
+            self.queue.fail(self.owner, key, error.code, error.reply_text)
         except ConnectionInterruptedError as error:
             self.connection_errors.append(error)
             if error.after_content:
@@ -225,7 +225,7 @@ class Sender:
         """Record what the server accepted, and requeue what was not sent."""
         self._save_accepted()
         self.queue.recover(self.owner, self.journal.read_entries())
-        self.journal.turn()
+        self.journal.clear_entries()
         self.holds_rows = False
 
 

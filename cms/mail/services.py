@@ -19,8 +19,7 @@ from django.utils import timezone
 
 from cms.core.cleaners import canonical_email, strip_plus_tag
 from cms.mail import identity, rules
-from cms.mail.kinds import get_kind as declared_kind
-from cms.mail.kinds import get_resend_advice, get_warning_codes
+from cms.mail.kinds import get_kind, get_resend_advice, get_warning_codes
 from cms.mail.models import Attachment, Message, MessageEvent, State, get_reference
 from cms.mail.personal_links import has_personal_link
 from cms.mail.plain_text import html_to_plain_text
@@ -82,14 +81,14 @@ def queue_raw_email(
     html: str = "",
     sender: str = "",
     recipient: Model | None = None,
-    about: Model | None = None,
+    related_record: Model | None = None,
     attachments: Collection[AttachmentFile] = (),
     headers: Mapping[str, object] | None = None,
     key: str | None = None,
     not_before: datetime | None = None,
     reply_to: str = "",
-    unproven: bool = False,
-    uncounted: bool = False,
+    has_unverified_recipient: bool = False,
+    is_rate_limit_exempt: bool = False,
 ) -> Message:
     """Queue an e-mail that is already rendered. It is sent only after the caller's transaction commits.
 
@@ -103,34 +102,35 @@ def queue_raw_email(
         kind: The code of a registered kind (cms.mail.kinds).
         text: The plain-text body. If it is empty, it is derived from `html`.
         recipient: The record of the addressee, whose detail page lists the message.
-        about: The record that the message delivers, whose pages show a warning if delivery fails.
+        related_record: The record that the message delivers, whose pages show a warning if delivery fails.
         key: An idempotency key. If a message already has it, that message is returned.
         not_before: An aware datetime before which the message is not sent.
-        unproven: The address is unverified, so the daily limit applies even if the kind does not ask for it.
-        uncounted: The message is exempt from the daily limit.
+        has_unverified_recipient: The address is unverified, so the daily limit applies even if the kind does
+            not ask for it.
+        is_rate_limit_exempt: The message is exempt from the daily limit.
 
     Raises:
         LookupError: The kind is not registered.
         ValueError: A header name is invalid.
     """
-    unproven = (unproven or declared_kind(kind).unproven) and not uncounted
-    secret = declared_kind(kind).secret or has_personal_link(
-        text, html, *map(_get_calendar_text, attachments)
-    )
+    message_kind = get_kind(kind)
+    is_unverified = has_unverified_recipient or message_kind.has_unverified_recipient
+    is_rate_limited = is_unverified and not is_rate_limit_exempt
+    is_secret = message_kind.is_secret or has_personal_link(text, html, *map(_get_calendar_text, attachments))
     address = extract_email_address(to)
     content = {
         "kind": kind,
         "address": address[: rules.MAX_EMAIL_ADDRESS_LENGTH],
         "recipient_type": ContentType.objects.get_for_model(recipient) if recipient else None,
         "recipient_id": recipient.pk if recipient else None,
-        "about": get_reference(about) if about else "",
+        "related_record": get_reference(related_record) if related_record else "",
         "sender": _format_sender(sender),
         "reply_to": rules.clean_header_text(reply_to)[:254],
         "subject": rules.clean_header_text(subject)[:500],
         "text": rules.clean_body_text(text or html_to_plain_text(html)),
         "html": rules.clean_body_text(html),
         "headers": _clean_headers(headers or {}),
-        "secret": secret,
+        "is_secret": is_secret,
         "not_before": not_before,
     }
     if key:
@@ -152,7 +152,7 @@ def queue_raw_email(
     )
     if rules.to_envelope_address(address) is None:
         reject_message(message, INVALID_ADDRESS_ERROR)
-    elif unproven and _count_recent_messages(kind, address) > rules.MAX_UNVERIFIED_EMAILS_PER_DAY:
+    elif is_rate_limited and _count_recent_messages(kind, address) > rules.MAX_UNVERIFIED_EMAILS_PER_DAY:
         reject_message(message, DAILY_LIMIT_ERROR)
     return message
 
@@ -267,7 +267,7 @@ def mark_delivered(*, message: Message, user: User | None) -> Message:
 def cancel(*, message: Message, user: User | None) -> Message:
     """Cancel a queued or claimed message.
 
-    A sender that has already claimed it sees the cancellation in its last check (MailQueue.intend).
+    A sender that has already claimed it sees the cancellation in its last check (MailQueue.mark_sending).
 
     Raises:
         MessageActionError: The message is in another state, or is a security warning.
@@ -309,7 +309,7 @@ def _apply_staff_action(
 
 
 def _check_can_resend(message: Message) -> None:
-    if message.forgotten:
+    if message.is_body_erased:
         raise MessageActionError(
             "Le texte de ce message confidentiel a été effacé : il ne peut pas être renvoyé. "
             + get_resend_advice(message.kind)
@@ -323,6 +323,6 @@ def erase_secret_body(message: Message) -> None:
 
     The caller must save the message.
     """
-    if message.secret and not settings.OUTBOX_KEEP_SECRET_BODIES:
+    if message.is_secret and not settings.OUTBOX_KEEP_SECRET_BODIES:
         message.text = message.html = ""
         message.attachments.all().delete()

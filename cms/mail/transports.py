@@ -31,9 +31,9 @@ class ServerUnreachableError(Exception):
 class MessageRefusedError(Exception):
     """The server refused this message, with an SMTP code and a reply text."""
 
-    def __init__(self, code: int, words: str) -> None:
-        super().__init__(f"{code} {words}")
-        self.code, self.words = code, words
+    def __init__(self, code: int, reply_text: str) -> None:
+        super().__init__(f"{code} {reply_text}")
+        self.code, self.reply_text = code, reply_text
 
 
 class ConnectionInterruptedError(Exception):
@@ -54,7 +54,7 @@ class SmtpTransport:
 
     def __init__(self) -> None:
         self.connection: smtplib.SMTP | None = None
-        self.sent = 0
+        self.sent_count = 0
 
     @property
     def _session(self) -> smtplib.SMTP:
@@ -65,9 +65,9 @@ class SmtpTransport:
     def _socket(self) -> socket.socket:
         return cast(socket.socket, self._session.sock)
 
-    def say_from(self, sender: str) -> None:
+    def send_mail_from(self, sender: str) -> None:
         """Send MAIL FROM, connecting first if needed. Raise ServerUnreachableError on failure."""
-        if self.sent >= MAX_MESSAGES_PER_CONNECTION:
+        if self.sent_count >= MAX_MESSAGES_PER_CONNECTION:
             self.close()
         if self.connection is None:
             self._connect()
@@ -76,12 +76,12 @@ class SmtpTransport:
         except (smtplib.SMTPException, OSError) as error:
             raise self._drop_as_unreachable(error) from error
 
-    def hear_from(self, *, ours: bool = True) -> None:
+    def read_mail_from_reply(self, *, is_site_sender: bool = True) -> None:
         """Read the reply to MAIL FROM.
 
         Args:
-            ours: The sender is the site's own address. A server that refuses it would accept no message, so
-                the refusal does not count against this one.
+            is_site_sender: The sender is the site's own address. A server that refuses it would accept no
+                message, so the refusal does not count against this one.
 
         Raises:
             ServerUnreachableError: The connection broke or is closing, or the site's address was refused.
@@ -89,26 +89,26 @@ class SmtpTransport:
         """
         try:
             self._expect(self._session.getreply(), 250)
-        except MessageRefusedError as refusal:
-            if refusal.code != SMTP_SERVICE_CLOSING and not ours:
+        except MessageRefusedError as error:
+            if error.code != SMTP_SERVICE_CLOSING and not is_site_sender:
                 self.abandon()
                 raise
             self.drop()
-            raise ServerUnreachableError(f"MAIL: {refusal.code}") from refusal
+            raise ServerUnreachableError(f"MAIL: {error.code}") from error
         except (smtplib.SMTPException, OSError) as error:
             raise self._drop_as_unreachable(error) from error
 
-    def say_to(self, address: str) -> None:
+    def send_rcpt_to(self, address: str) -> None:
         """Send RCPT TO. Raise ConnectionInterruptedError on failure."""
         with self._before_final_dot():
             self._session.putcmd("rcpt", f"TO:<{address}>")
 
-    def hear_to(self) -> None:
+    def read_rcpt_to_reply(self) -> None:
         """Read the reply to RCPT TO. Raise MessageRefusedError or ConnectionInterruptedError on failure."""
         with self._before_final_dot():
             self._expect(self._session.getreply(), 250, 251)
 
-    def say_data(self) -> None:
+    def send_data_command(self) -> None:
         """Send DATA. Raise ConnectionInterruptedError on failure."""
         with self._before_final_dot():
             self._session.putcmd("data")
@@ -126,7 +126,7 @@ class SmtpTransport:
             self._expect(self._session.getreply(), 354)
             self._session.send(_stuff_dots(data))
 
-    def end(self) -> None:
+    def send_final_dot(self) -> None:
         """Send the final dot, after which the server may have accepted the message.
 
         Raises:
@@ -141,7 +141,7 @@ class SmtpTransport:
             self._socket.settimeout(settings.OUTBOX_REPLY_TIMEOUT)
             self._session.send(b".\r\n")
 
-    def hear_end(self) -> tuple[int, str]:
+    def read_final_reply(self) -> tuple[int, str]:
         """Read the reply to the final dot, and return its SMTP code and text.
 
         Raises:
@@ -151,7 +151,7 @@ class SmtpTransport:
         with self._after_final_dot():
             reply = self._session.getreply()
             self._socket.settimeout(settings.SMTP_TIMEOUT)
-            self.sent += 1
+            self.sent_count += 1
             self._expect(reply, 250)
         return reply[0], _get_reply_text(reply)
 
@@ -160,8 +160,8 @@ class SmtpTransport:
         """Handle the errors of a step after which the message has certainly not been accepted."""
         try:
             yield
-        except MessageRefusedError as refusal:
-            self._reset_transaction(refusal.code)
+        except MessageRefusedError as error:
+            self._reset_transaction(error.code)
             raise
         except (smtplib.SMTPException, OSError) as error:
             self.drop()
@@ -172,8 +172,8 @@ class SmtpTransport:
         """Handle the errors of a step after which the message may have been accepted."""
         try:
             yield
-        except MessageRefusedError as refusal:
-            if refusal.code == SMTP_SERVICE_CLOSING:
+        except MessageRefusedError as error:
+            if error.code == SMTP_SERVICE_CLOSING:
                 self.drop()
             raise
         except (smtplib.SMTPException, OSError) as error:
@@ -195,7 +195,7 @@ class SmtpTransport:
         """Close the connection without sending QUIT."""
         if self.connection is not None:
             self.connection.close()
-        self.connection, self.sent = None, 0
+        self.connection, self.sent_count = None, 0
 
     def _drop_as_unreachable(self, error: Exception) -> ServerUnreachableError:
         self.drop()
@@ -250,9 +250,10 @@ class LocalTransport:
     def _do_nothing(self, *args: object, **kwargs: object) -> None:
         pass
 
-    say_from = hear_from = say_to = hear_to = say_data = send = end = abandon = drop = close = _do_nothing
+    send_mail_from = read_mail_from_reply = send_rcpt_to = read_rcpt_to_reply = _do_nothing
+    send_data_command = send = send_final_dot = abandon = drop = close = _do_nothing
 
-    def hear_end(self) -> tuple[int, str]:
+    def read_final_reply(self) -> tuple[int, str]:
         return 250, LOCAL_DELIVERY_REPLY
 
 

@@ -60,15 +60,15 @@ class Mentions:
     """A matcher for the mentions of one person. An empty subject matches nothing.
 
     Args:
-        only_searched: Nothing will be redacted, so match more broadly: a last name without a first name (too
+        is_search_only: Nothing will be redacted, so match more broadly: a last name without a first name (too
             common to redact), a name inside a longer word, and each part of a compound last name.
     """
 
-    def __init__(self, subject: Subject, *, only_searched: bool = False) -> None:
-        raw_names = [*subject.names, *(_split_compound_names(subject.names) if only_searched else ())]
+    def __init__(self, subject: Subject, *, is_search_only: bool = False) -> None:
+        raw_names = [*subject.names, *(_split_compound_names(subject.names) if is_search_only else ())]
         names = [tuple(split_words(part) for part in name) for name in raw_names]
-        self.is_bounded = subject.signed_in
-        self.names = [(first, last) for first, last in names if last and (first or only_searched)]
+        self.is_bounded = subject.is_self_service
+        self.names = [(first, last) for first, last in names if last and (first or is_search_only)]
         exact = [fold_characters(text) for text in (*subject.emails, subject.rpps, *subject.phones) if text]
         self.addresses = {canonical_email(address) for address in subject.emails}
         # The lookarounds exclude a match inside a longer address or number.
@@ -79,12 +79,14 @@ class Mentions:
         whole_word = [rf"(?<![^\W_])(?:{'|'.join(choices)})(?![^\W_])"]
         embedded = (
             [pattern for name in self.names for pattern in _get_embedded_name_patterns(*name)]
-            if only_searched
+            if is_search_only
             else []
         )
-        self.pattern = re.compile("|".join(whole_word + embedded)) if choices and subject.quoted else None
+        self.pattern = (
+            re.compile("|".join(whole_word + embedded)) if choices and subject.include_mentions else None
+        )
         self.hints = exact + [
-            get_longest_ascii_run(last) for first, last in raw_names if last and (first or only_searched)
+            get_longest_ascii_run(last) for first, last in raw_names if last and (first or is_search_only)
         ]
         for address in subject.emails:
             if not address.isascii():  # SQLite ignores case only for ASCII, and JSON may escape the rest.
@@ -107,30 +109,31 @@ class Mentions:
             if "@" not in match[0] or canonical_email(text[start:end]) in self.addresses:
                 yield start, end
 
-    def occurs_in(self, *values: object, apart: bool = False) -> bool:
+    def occurs_in(self, *values: object, match_split_names: bool = False) -> bool:
         """Return whether any of the values, which are strings or JSON data, mentions the person.
 
         Args:
-            apart: Also match a first and a last name that are not adjacent, such as two cells of a row.
+            match_split_names: Also match a first and a last name that are not adjacent, such as two cells of
+                a row.
         """
         if self.pattern is None:
             return False
         text = "\n".join(iter_strings(values))
         if any(self.find_spans(text)):
             return True
-        present = set(split_words(text)) if apart else set()
+        present = set(split_words(text)) if match_split_names else set()
         return any(present.issuperset([*first, *last]) for first, last in self.names)
 
-    def blanked(self, value: Any) -> Any:
+    def redact_value(self, value: Any) -> Any:
         """Return a value with its mentions redacted, recursing into lists, dictionaries and JSON strings."""
         if isinstance(value, dict):
-            keys = [key if FIELD_NAME.fullmatch(str(key)) else self.blanked(key) for key in value]
-            return dict(zip(keys, map(self.blanked, value.values()), strict=True))
+            keys = [key if FIELD_NAME.fullmatch(str(key)) else self.redact_value(key) for key in value]
+            return dict(zip(keys, map(self.redact_value, value.values()), strict=True))
         if isinstance(value, list):
-            return [self.blanked(item) for item in value]
+            return [self.redact_value(item) for item in value]
         if (parsed := parse_embedded_json(value)) is None:
             return self._redact_text(value) if isinstance(value, str) else value
-        redacted = self.blanked(parsed)
+        redacted = self.redact_value(parsed)
         return value if redacted == parsed else json.dumps(redacted, ensure_ascii=False)
 
     def _redact_text(self, text: str) -> str:
@@ -140,7 +143,7 @@ class Mentions:
             position = end
         return "".join([*pieces, text[position:]])
 
-    def rows(self, queryset: QuerySet, *columns: str, apart: bool = False) -> QuerySet:
+    def rows(self, queryset: QuerySet, *columns: str, match_split_names: bool = False) -> QuerySet:
         """Return the rows whose columns mention the person. SQL finds candidates and Python checks them."""
         if self.pattern is None:
             return queryset.none()
@@ -149,7 +152,7 @@ class Mentions:
         )
         pks, searched = [], 0
         for pk, *values in candidates.iterator(chunk_size=SEARCH_CHUNK_SIZE):
-            if self.occurs_in(*values, apart=apart):
+            if self.occurs_in(*values, match_split_names=match_split_names):
                 pks.append(pk)
             if self.is_bounded and (searched := searched + len(str(values))) > MAX_SEARCHED_CHARACTERS:
                 break
@@ -165,7 +168,7 @@ class Mentions:
                 condition |= Q(**{f"{column}__iregex": spelling})
         return condition
 
-    def blank(self, rows: QuerySet, *columns: str) -> int:
+    def redact_rows(self, rows: QuerySet, *columns: str) -> int:
         """Redact the person's mentions in these columns, and return the number of rows updated.
 
         The text is untrusted and must not be able to block an erasure. A value that becomes too long for its
@@ -175,7 +178,7 @@ class Mentions:
         count = 0
         for row in rows.only("pk", *columns):
             values = {
-                column: _truncate_to_field(self.blanked(getattr(row, column)), row, column)
+                column: _truncate_to_field(self.redact_value(getattr(row, column)), row, column)
                 for column in columns
             }
             try:

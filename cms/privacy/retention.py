@@ -5,7 +5,7 @@
         "Messages envoyés",
         months=12,
         basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-        due=lambda cutoff: Message.objects.filter(settled_at__lt=cutoff),
+        find_expired=lambda cutoff: Message.objects.filter(settled_at__lt=cutoff),
     )
 
 `association.privacy` runs the purge every night, and stores the periods that a network has overridden.
@@ -29,11 +29,11 @@ class RetentionRule:
 
     Attributes:
         basis: The legal basis or reason for the period, in French.
-        due: A function `due(cutoff)` that returns the expired rows. The cutoff is an aware datetime, one
-            period before now. It must not return purged rows, because the purge may run twice.
+        find_expired: A function `find_expired(cutoff)` that returns the expired rows. The cutoff is an aware
+            datetime, one period before now. It must not return purged rows, because the purge may run twice.
         months: The default period. A network may change the number but not the unit.
         days: The default period, used instead of `months` when a month is too long.
-        least: The minimum period that a network may choose, in the same unit.
+        minimum: The minimum period that a network may choose, in the same unit.
         purge: A function `purge(rows)` that deletes or anonymises the rows and returns their number. By
             default they are deleted.
     """
@@ -41,17 +41,17 @@ class RetentionRule:
     code: str
     label: str
     basis: str
-    due: Callable[[datetime], QuerySet]
+    find_expired: Callable[[datetime], QuerySet]
     months: int = 0
     days: int = 0
-    least: int = 1
+    minimum: int = 1
     purge: Callable[[QuerySet], int] | None = None
 
     @property
     def default(self) -> int:
         return self.months or self.days
 
-    def describe_choice(self, length: int) -> str:
+    def format_period(self, length: int) -> str:
         """Format a period in this rule's unit, such as "12 mois" or "1 jour"."""
         if self.months:
             return f"{length} mois"
@@ -61,7 +61,7 @@ class RetentionRule:
         """Return the time before which rows have expired, for a period of `length` months or days."""
         return now - relativedelta(months=length) if self.months else now - timedelta(days=length)
 
-    def carry_out(self, rows: QuerySet) -> int:
+    def purge_rows(self, rows: QuerySet) -> int:
         """Purge the rows and return their number."""
         return self.purge(rows) if self.purge else delete_rows(rows)
 

@@ -16,8 +16,8 @@ class Subject:
         names: (first name, last name) pairs.
         rpps: The number in the French register of health professionals.
         phones: Every way of writing each phone number.
-        quoted: Whether to include other people's texts that merely mention the person.
-        signed_in: Whether this is a self-service export, which no staff member reviews.
+        include_mentions: Whether to include other people's texts that merely mention the person.
+        is_self_service: Whether this is a self-service export, which no staff member reviews.
         was_staff: Whether the signed-in account has, or once had, a staff role.
     """
 
@@ -27,6 +27,6 @@ class Subject:
     names: tuple[tuple[str, str], ...] = ()
     rpps: str = ""
     phones: tuple[str, ...] = ()
-    quoted: bool = True
-    signed_in: bool = False
+    include_mentions: bool = True
+    is_self_service: bool = False
     was_staff: bool = False

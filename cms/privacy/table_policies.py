@@ -7,12 +7,12 @@ that could hold personal data fails tests/project/test_privacy.py.
     declare_table(
         "knowledge.GuidelineRevision",
         "Révisions de référentiels ouvertes par la personne, ou qui la citent",
-        why="Élaborer les référentiels et dire qui en répond",
-        kept="Aussi longtemps que le référentiel",
+        purpose="Élaborer les référentiels et dire qui en répond",
+        retention="Aussi longtemps que le référentiel",
         erasure=Erasure.ANONYMISE,
         account=("opened_by",),
         texts=("reason", "transmitted_to"),
-        describe={"Référentiel": "page__title", "Ouverte le": "opened_on", "Motif": "reason"},
+        export_columns={"Référentiel": "page__title", "Ouverte le": "opened_on", "Motif": "reason"},
     )
 """
 
@@ -50,15 +50,16 @@ class Erasure(TextChoices):
 class TablePolicy:
     """The personal data that one table holds, and how it is exported and erased.
 
-    Anonymising a row redacts the person's mentions in `texts`, and applies `cleared` if the row is linked to
-    them. A remaining foreign key to the person then points to a record without a name, and one to their
-    account points to nothing.
+    Anonymising a row redacts the person's mentions in `texts`, and applies `anonymous_values` if the row is
+    linked to them. A remaining foreign key to the person then points to a record without a name, and one to
+    their account points to nothing.
 
     Attributes:
         model: The model label, such as "people.Person".
-        what: The description of the data. Like `why`, `kept` and `reason`, it is French text shown to people.
-        why: The purpose of the processing.
-        kept: The retention period.
+        description: The description of the data. Like `purpose`, `retention` and `reason`, it is French text
+            shown to people.
+        purpose: The purpose of the processing.
+        retention: The retention period.
         erasure: Whether an erasure deletes, anonymises or keeps the rows.
         reason: Why the rows are kept after an erasure.
         person: The lookups from a row to a Person.
@@ -66,28 +67,29 @@ class TablePolicy:
         address: The lookups from a row to an e-mail address.
         texts: The text or JSON fields that may mention a person.
         rows: A function `rows(subject)` that finds the person's rows, instead of the four attributes above.
-        describe: The export of a row, as {label: lookup, or function of the row}. It defaults to every field
-            that is not in `hidden`.
-        related: The relations that the functions of `describe` read, for `select_related()`.
-        cleared: The {field: value} updates that anonymise a row.
+        export_columns: The export of a row, as {label: lookup, or function of the row}. It defaults to every
+            field that is not in `hidden`.
+        related: The relations that the functions of `export_columns` read, for `select_related()`.
+        anonymous_values: The {field: value} updates that anonymise a row.
         erase: A function `erase(rows, subject)` that replaces the default erasure.
-        first: Erase this table before the others.
-        last: Erase this table after the others.
-        tie: A function `tie(cutoff)` that returns a Q. A person who has a matching row is not yet a former
-            contact.
-        handled: The users in `account` only worked on the rows, whose texts concern other people. Their
+        erase_first: Erase this table before the others.
+        erase_last: Erase this table after the others.
+        active_filter: A function `active_filter(cutoff)` that returns a Q. A person who has a matching row is
+            not yet a former contact.
+        is_staff_work: The users in `account` only worked on the rows, whose texts concern other people. Their
             export contains the dates but not the texts.
-        on_request: The labels in `describe` whose value somebody else, such as a successor, may have written.
-            They are in the export that staff check and send, but not in the self-service export.
-        confidential: Few people may read the table, one record at a time, so « Tout exporter » omits it.
-        history: The table keeps texts as they were before a correction, so « Effacer des historiques »
+        reviewed_columns: The labels in `export_columns` whose value somebody else, such as a successor, may
+            have written. They are in the export that staff check and send, but not in the self-service
+            export.
+        is_confidential: Few people may read the table, one record at a time, so « Tout exporter » omits it.
+        is_history: The table keeps texts as they were before a correction, so « Effacer des historiques »
             applies the erasure to it.
     """
 
     model: str
-    what: str
-    why: str
-    kept: str
+    description: str
+    purpose: str
+    retention: str
     erasure: Erasure
     reason: str = ""
     person: tuple[str, ...] = ()
@@ -95,18 +97,18 @@ class TablePolicy:
     address: tuple[str, ...] = ()
     texts: tuple[str, ...] = ()
     rows: Callable[[Subject], QuerySet] | None = None
-    describe: dict = field(default_factory=dict)
+    export_columns: dict = field(default_factory=dict)
     hidden: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
-    cleared: dict = field(default_factory=dict)
+    anonymous_values: dict = field(default_factory=dict)
     erase: Callable[[QuerySet, Subject], object] | None = None
-    first: bool = False
-    last: bool = False
-    tie: Callable[[datetime], Q] | None = None
-    handled: bool = False
-    on_request: tuple[str, ...] = ()
-    confidential: bool = False
-    history: bool = False
+    erase_first: bool = False
+    erase_last: bool = False
+    active_filter: Callable[[datetime], Q] | None = None
+    is_staff_work: bool = False
+    reviewed_columns: tuple[str, ...] = ()
+    is_confidential: bool = False
+    is_history: bool = False
 
     @property
     def model_class(self) -> type[Model]:
@@ -124,9 +126,9 @@ class TablePolicy:
         données » would show them records that their role no longer gives access to.
         """
         about_accounts = not self.account or any(path.endswith(OWNER_COLUMNS) for path in self.account)
-        return self.handled or (subject.was_staff and not about_accounts)
+        return self.is_staff_work or (subject.was_staff and not about_accounts)
 
-    def rows_of(self, subject: Subject) -> QuerySet:
+    def get_rows(self, subject: Subject) -> QuerySet:
         """Return the rows that are linked to the subject or that mention them."""
         if self.rows:
             return self.rows(subject)
@@ -148,7 +150,7 @@ class TablePolicy:
                 condition |= Q(**{f"{path}__in": [key for key in keys if key]})
         return condition
 
-    def carry_out(self, rows: QuerySet, subject: Subject) -> None:
+    def erase_rows(self, rows: QuerySet, subject: Subject) -> None:
         """Apply this table's erasure to the subject's rows."""
         if self.erase:
             self.erase(rows, subject)
@@ -156,13 +158,13 @@ class TablePolicy:
             rows.delete()
         elif self.erasure == Erasure.ANONYMISE:
             if self.texts:
-                Mentions(subject).blank(rows, *self.texts)
-            if self.cleared:
-                rows.filter(self.get_subject_filter(subject)).update(**self.cleared)
+                Mentions(subject).redact_rows(rows, *self.texts)
+            if self.anonymous_values:
+                rows.filter(self.get_subject_filter(subject)).update(**self.anonymous_values)
 
 
 def active_until(column: str) -> Callable[[datetime], Q]:
-    """Return a `tie` function that matches the rows whose date field is null or after the cutoff."""
+    """Return a `active_filter` function for the rows whose date field is null or after the cutoff."""
     return lambda cutoff: Q(**{column: None}) | Q(**{f"{column}__gt": cutoff})
 
 
@@ -170,19 +172,19 @@ _policies: dict[str, TablePolicy] = {}
 _exempt_models: dict[str, str] = {}
 
 
-def declare_table(model: str, what: str, **options: Any) -> None:
+def declare_table(model: str, description: str, **options: Any) -> None:
     """Register the personal data policy of a table. See TablePolicy for the arguments.
 
     Raises:
         ImproperlyConfigured: The table is already declared, is kept without a reason, or is anonymised
             without saying how.
     """
-    policy = TablePolicy(model, what, **options)
+    policy = TablePolicy(model, description, **options)
     _check_not_declared(model)
     if policy.erasure == Erasure.KEEP and not policy.reason:
         raise ImproperlyConfigured(f"{model} is kept after erasure: say why.")
     if policy.erasure == Erasure.ANONYMISE and not (
-        policy.person or policy.texts or policy.cleared or policy.erase
+        policy.person or policy.texts or policy.anonymous_values or policy.erase
     ):
         raise ImproperlyConfigured(f"{model} is made anonymous: say how.")
     _policies[model.lower()] = policy

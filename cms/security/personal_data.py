@@ -45,23 +45,23 @@ def anonymise_events(rows: QuerySet[SecurityEvent], subject: Subject) -> None:
 declare_table(
     "backoffice.SecurityEvent",
     "Journal de sécurité : connexions, refus, changements du compte, exports, adresse IP",
-    why="Voir une attaque ou une fuite, et prévenir la personne",
-    kept="Douze mois",
+    purpose="Voir une attaque ou une fuite, et prévenir la personne",
+    retention="Douze mois",
     erasure=Erasure.ANONYMISE,
     account=("user", "by"),
-    describe={
+    export_columns={
         "Date": "at",
         "Événement": "kind",
         "Adresse IP": lambda event: None if event.by_id else event.ip,
     },
     erase=anonymise_events,
-    first=True,  # The account must still exist.
+    erase_first=True,  # The account must still exist.
 )
 declare_retention(
     "backoffice.security_events",
     "Journal de sécurité, adresses IP comprises",
     months=12,
-    least=12,  # Otherwise an administrator could have the log of their own actions purged.
+    minimum=12,  # Otherwise an administrator could have the log of their own actions purged.
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    due=lambda cutoff: SecurityEvent.objects.filter(at__lt=cutoff),
+    find_expired=lambda cutoff: SecurityEvent.objects.filter(at__lt=cutoff),
 )

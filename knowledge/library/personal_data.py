@@ -9,8 +9,8 @@ from knowledge.models import DocumentVersion
 declare_table(
     "knowledge.Resource",
     "Notices de documents qui citent la personne",
-    why="Informer les patients et les soignants",
-    kept="Aussi longtemps que le document",
+    purpose="Informer les patients et les soignants",
+    retention="Aussi longtemps que le document",
     erasure=Erasure.KEEP,
     reason=MANUAL_ERASURE_REASON,
     texts=("description", "publisher", "co_publishers"),
@@ -18,15 +18,15 @@ declare_table(
 declare_table(
     "knowledge.DocumentVersion",
     "Fichiers de documents remplacés par la personne",
-    why="Savoir ce que le site a publié, et pouvoir y revenir",
-    kept="Cinq ans",
+    purpose="Savoir ce que le site a publié, et pouvoir y revenir",
+    retention="Cinq ans",
     erasure=Erasure.ANONYMISE,
     account=("replaced_by",),
     texts=("filename", "note"),
-    describe={"Fichier": "filename", "Remplacé le": "replaced_at", "Raison": "note"},
+    export_columns={"Fichier": "filename", "Remplacé le": "replaced_at", "Raison": "note"},
     # Only the note is blanked. The file keeps the name under which it was published.
-    erase=lambda rows, subject: Mentions(subject).blank(rows, "note"),
-    history=True,
+    erase=lambda rows, subject: Mentions(subject).redact_rows(rows, "note"),
+    is_history=True,
 )
 declare_no_personal_data("knowledge", Drug="a medicine")
 declare_retention(
@@ -34,5 +34,5 @@ declare_retention(
     "Fichiers remplacés des documents",
     months=60,
     basis="Cinq ans : durée utile pour savoir ce que le site a publié",
-    due=lambda cutoff: DocumentVersion.objects.filter(replaced_at__lt=cutoff),
+    find_expired=lambda cutoff: DocumentVersion.objects.filter(replaced_at__lt=cutoff),
 )

@@ -96,7 +96,7 @@ class ContactResource(resources.ModelResource):
     kind = Column(
         "Nature",
         "kind",
-        widget=ChoiceCellWidget(Contact.Kind, besides=[Contact.Kind.READER]),
+        widget=ChoiceCellWidget(Contact.Kind, exclude=[Contact.Kind.READER]),
         help="Presse, Partenaire ou Autre.",
         example="Presse",
     )
@@ -113,7 +113,7 @@ class ContactResource(resources.ModelResource):
         "Connue depuis le",
         "known_since",
         widget=StartDateCellWidget(),
-        asked=True,
+        ask_if_missing=True,
         help="Ou l’année seule. C’est aussi le début de l’abonnement.",
         example="12/03/2026",
         aliases=("inscrit le", "abonné le", "date d’inscription", "optin time", "added time", "subscribedat"),
@@ -125,17 +125,17 @@ class ContactResource(resources.ModelResource):
             Letter,
             by=("name",),
             missing="Aucune lettre ne s’appelle « {} » : créez-la, ou laissez cette colonne.",
-            asks=True,
+            ask_if_unknown=True,
         ),
-        asked=True,
+        ask_if_missing=True,
         help="La lettre que ces personnes recevaient déjà, si elles l’ont acceptée. Vide : aucune.",
         aliases=("lettre", "lettres", "liste", "listes", "liste de diffusion", "newsletter", "lists"),
     )
     aside = Column(
         "Statut",
         "aside",
-        widget=StatusChoice(Statuses, synonyms=Statuses.synonyms, asks=True),
-        proposed=suggest_status,
+        widget=StatusChoice(Statuses, synonyms=Statuses.synonyms, ask_if_unknown=True),
+        suggest_value=suggest_status,
         help="Actif, Désinscrit, NPAI, Plainte ou Non confirmé. Seuls les contacts actifs sont abonnés.",
         example="Actif",
         aliases=("état", "statut abonnement", "status", "actif", "abonné", "abonnement", "inscrit"),
@@ -149,7 +149,7 @@ class ContactResource(resources.ModelResource):
     gone = Column(
         "NPAI",
         widget=FlagWidget(),
-        exact=True,  # A soft_bounce column must not suppress an address.
+        exact_heading_only=True,  # A soft_bounce column must not suppress an address.
         help="oui ou non.",
         aliases=("adresse invalide", "bounce"),
     )

@@ -45,31 +45,34 @@ class ContactsFormat(KeyedFormat):
     icon = "mail"
     model = Contact
     resource_class = ContactResource
-    exportable = True
-    one, many, feminine = "contact", "contacts", False
+    is_exportable = True
+    singular_noun, plural_noun = "contact", "contacts"
+    is_noun_feminine = False
     keys = {"address": "address"}
-    derived = ("search_text",)
-    beside = frozenset({"aside", "letters"})
-    children = (Wish,)
-    kept = "Les adresses écartées le restent."
+    derived_fields = ("search_text",)
+    related_fields = frozenset({"aside", "letters"})
+    child_models = (Wish,)
+    undo_note = "Les adresses écartées le restent."
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return ContactReader(self, headings)
 
     def is_always_read(self, heading):
         return normalise_label(heading) in STATUS_COLUMNS.keys() | FIRST_NAME_HEADINGS
 
-    def notes(self, found, unused):
-        return super().notes(found, [heading for heading in unused if not self.is_always_read(heading)])
+    def get_file_notes(self, matched, unused):
+        return super().get_file_notes(
+            matched, [heading for heading in unused if not self.is_always_read(heading)]
+        )
 
-    def understand(self, line, cells, finding, reader):
+    def get_field_values(self, line, cells, line_result, reader):
         for name, message in (
             ("address", "Indiquez l’adresse."),
             ("source", "Dites d’où vient cette adresse."),
         ):
             if not cells.get(name):
-                finding.refuse(message, reader.record_columns[name].column_name)
-        self._apply_status(line, cells, finding)
+                line_result.add_error(message, reader.record_columns[name].column_name)
+        self._apply_status(line, cells, line_result)
         for heading, first_name in line.cells.items():
             name = cells.get("name")
             if (
@@ -83,10 +86,10 @@ class ContactsFormat(KeyedFormat):
             with suppress(ValueError):
                 cells["known_since"] = reader.columns["known_since"].widget.clean(confirmed_at)
         if cells.get("letters") and not cells.get("known_since"):
-            finding.refuse("Dites depuis quand cette personne reçoit la lettre.", "Connue depuis le")
+            line_result.add_error("Dites depuis quand cette personne reçoit la lettre.", "Connue depuis le")
         return cells
 
-    def _apply_status(self, line, cells, finding):
+    def _apply_status(self, line, cells, line_result):
         """Drop a row's subscriptions if any column gives a reason to, and keep the most serious reason."""
         marks = ("left", Status.OPTED_OUT), ("gone", Status.BOUNCED)
         statuses = get_statuses(line.cells) | {cells.pop("aside", "")}
@@ -95,8 +98,10 @@ class ContactsFormat(KeyedFormat):
         if status:
             cells.pop("letters", None)
         if status == Status.UNCONFIRMED:
-            finding.included = False
-            finding.say(INFO, "Abonnement non confirmé, ou e-mails bloqués : la personne n’est pas abonnée.")
+            line_result.is_included = False
+            line_result.add_message(
+                INFO, "Abonnement non confirmé, ou e-mails bloqués : la personne n’est pas abonnée."
+            )
         elif status:
             cells["aside"] = status.value
 
@@ -110,14 +115,16 @@ class ContactsFormat(KeyedFormat):
         )
         return super().find_records_by_key(values_list)
 
-    def check_record(self, values, record, finding, reader):
+    def check_record(self, values, record, line_result, reader):
         letters = values.pop("letters", None)
         if values.get("address") and address_hash(values["address"]) in self.aside:
-            finding.say(INFO, "Cette adresse est écartée : aucune lettre n’y partira.", EMAIL_HEADING)
+            line_result.add_message(
+                INFO, "Cette adresse est écartée : aucune lettre n’y partira.", EMAIL_HEADING
+            )
         elif values.get("address") and letters:
-            self._subscribe(letters, values, record, finding, reader)
+            self._subscribe(letters, values, record, line_result, reader)
 
-    def _subscribe(self, letters, values, record, finding, reader):
+    def _subscribe(self, letters, values, record, line_result, reader):
         """Keep the newsletters for which the address has no recorded preference, and report its opt-outs."""
         contact = record and record.pk
         preferences = {
@@ -127,11 +134,11 @@ class ContactsFormat(KeyedFormat):
         if refused := [letter_id for letter_id, wants in preferences.items() if wants is False]:
             column = reader.columns["letters"]
             message = "Cette adresse l’a refusée ici : elle n’y est pas abonnée."
-            finding.say(INFO, message, column.column_name, column.display(refused))
+            line_result.add_message(INFO, message, column.column_name, column.display(refused))
         if new := [letter_id for letter_id, wants in preferences.items() if wants is None]:
             values["letters"] = new
 
-    def outlook(self, rows):
+    def get_preview_warnings(self, rows):
         """Return the preview sentences stating how many contacts will be subscribed or suppressed."""
         subscribed = rows.filter(values__letters__isnull=False).count()
         suppressed = rows.filter(values__aside__isnull=False).count()
@@ -199,7 +206,7 @@ class ContactsFormat(KeyedFormat):
             {(contact, letter) for contact, chosen in letters.items() for letter in chosen}
         )
 
-    def exported(self):
+    def export_rows(self):
         contacts = list(Contact.objects.exclude(kind=Contact.Kind.READER))
         suppression_reasons = dict(Suppression.objects.values_list("address_hash", "reason"))
         answers = get_preferences_by_newsletter(Letter.objects.all())
@@ -220,7 +227,7 @@ def get_refused_opt_outs(batch_ids: Iterable[int] | QuerySet) -> dict[str, str]:
     An opt-out counts even if its row has a wrong date, or repeats an address that an earlier row subscribes.
     """
     rows = ImportRow.objects.filter(
-        batch__in=batch_ids, state__in=ImportRow.UNREAD, values__aside__isnull=False
+        batch__in=batch_ids, state__in=ImportRow.BLOCKED_STATES, values__aside__isnull=False
     )
     row_values = rows.values_list("values", flat=True)
     return {values["address"]: values["aside"] for values in row_values if values.get("address")}
@@ -228,7 +235,7 @@ def get_refused_opt_outs(batch_ids: Iterable[int] | QuerySet) -> dict[str, str]:
 
 class ContactReader(KeyedReader):
     def _changes(self, values, record):
-        beside = {name: [None, values[name]] for name in self.format.beside if name in values}
+        beside = {name: [None, values[name]] for name in self.format.related_fields if name in values}
         if address_hash(record.address) in self.format.aside:
             beside.pop("aside", None)
         return super()._changes(values, record) | beside

@@ -5,7 +5,7 @@ from cms.mail import kinds
 kinds.register(
     "letters.ask",
     "Abonnement à une lettre, à confirmer",
-    secret=True,
-    unproven=True,
-    instead="La personne peut refaire sa demande sur le site.",
+    is_secret=True,
+    has_unverified_recipient=True,
+    resend_advice="La personne peut refaire sa demande sur le site.",
 )

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from django.dispatch import receiver
 
 from association.people.models import Consent, ConsentPurpose, Person
-from cms.mail import objections
+from cms.mail import opt_outs
 from cms.mail.bounces import dead_address_found
 from newsletter.audiences.models import Suppression, Wish
 from newsletter.audiences.services.suppression_list import address_hash, suppress
@@ -18,7 +18,7 @@ def suppress_dead_address(address: str, **kwargs) -> None:
         suppress(address=address, reason=Suppression.Reason.GONE, evidence="E-mail non distribué")
 
 
-@objections.register
+@opt_outs.register
 def get_opted_out_addresses(people: Mapping[str, Person]) -> set[str]:
     """Return the addresses that are suppressed or whose person has opted out of all newsletters.
 

@@ -52,8 +52,8 @@ def erase_contacts(rows, subject=None):
 declare_table(
     "audiences.Contact",
     "Adresse, nom et organisation de qui reçoit une lettre",
-    why="Envoyer les lettres à ceux qui les ont demandées, et prévenir en cas de crise",
-    kept="Trois ans après le dernier signe de la personne",
+    purpose="Envoyer les lettres à ceux qui les ont demandées, et prévenir en cas de crise",
+    retention="Trois ans après le dernier signe de la personne",
     erasure=Erasure.DELETE,
     address=("address",),
     erase=erase_contacts,
@@ -62,13 +62,13 @@ declare_table(
 declare_table(
     "audiences.Wish",
     "Lettres souhaitées ou refusées, avec la preuve de l’accord",
-    why="N’écrire qu’à qui le veut bien, et le prouver",
-    kept="Aussi longtemps que la fiche de la personne",
+    purpose="N’écrire qu’à qui le veut bien, et le prouver",
+    retention="Aussi longtemps que la fiche de la personne",
     erasure=Erasure.DELETE,
     person=("person",),
-    tie=lambda cutoff: Q(wants=True, at__gte=cutoff),
+    active_filter=lambda cutoff: Q(wants=True, at__gte=cutoff),
     erase=erase_subscription_preferences,
-    first=True,
+    erase_first=True,
 )
 declare_no_personal_data("audiences", Segment="conditions, not those who meet them")
 declare_retention(
@@ -76,6 +76,6 @@ declare_retention(
     "Contacts des lettres",
     months=36,
     basis="CNIL, référentiel de la gestion commerciale : trois ans après le dernier contact",
-    due=get_inactive_contacts,
+    find_expired=get_inactive_contacts,
     purge=erase_contacts,
 )

@@ -15,8 +15,7 @@ from django.utils.html import format_html
 from wagtail.models import PageLogEntry
 
 from cms.core.errors import BusinessRuleError
-from cms.core.french import french_date
-from cms.imports.summaries import format_count_with_noun, format_thousands
+from cms.core.french import format_large_count, format_thousands, french_date
 from cms.site.editorial import crisis_kit
 from cms.site.editorial.crisis_kit import Audience, CrisisPart
 from cms.site.editorial.models import Crisis, CrisisPage
@@ -77,7 +76,7 @@ class CrisisAlertPart(CrisisPart):
                 "Personne ne recevrait cet e-mail : changez de destinataires, ou n’en envoyez pas."
             )
         sentences = [
-            f"Un e-mail part tout de suite à {format_count_with_noun(number, 'personne', 'personnes')}.",
+            f"Un e-mail part tout de suite à {format_large_count(number, 'personne', 'personnes')}.",
             describe_kinds(Counter(recipient.kind for recipient in candidates if not recipient.out)),
         ]
         if exclusions:
@@ -85,7 +84,7 @@ class CrisisAlertPart(CrisisPart):
             reasons = " ; ".join(
                 f"{reason} : {format_thousands(count)}" for reason, count in exclusions.most_common()
             )
-            sentences.append(f"{format_count_with_noun(exclusions.total(), *without)} ({reasons}).")
+            sentences.append(f"{format_large_count(exclusions.total(), *without)} ({reasons}).")
         return sentences
 
     def previews(self, crisis, said):
@@ -124,7 +123,7 @@ class CrisisAlertPart(CrisisPart):
         return [
             (
                 french_date(at, "j F à H:i"),
-                f"{format_count_with_noun(left, 'e-mail parti', 'e-mails partis')} "
+                f"{format_large_count(left, 'e-mail parti', 'e-mails partis')} "
                 f"sur {format_thousands(total)}" + STOPPED_STATE_LABELS.get(state, ""),
             )
             for at, left, total, state in rows.values_list("approved_at", "left", "total", "state")

@@ -38,7 +38,7 @@ class LocalMailbox(transports.LocalTransport):
                 "subject": parsed["Subject"],
                 "text": parsed.get_body(("plain",)).get_content(),
                 "html": parsed.get_body(("html",)).get_content(),
-                "secret": True,  # The footer holds personal links.
+                "is_secret": True,  # The footer holds personal links.
                 "state": Message.State.ACCEPTED,
             },
         )
@@ -49,7 +49,7 @@ class NewsletterQueue(MailQueue[Delivery]):
     model = Delivery
 
     @property
-    def max_in_doubt(self):
+    def max_unacknowledged(self):
         return settings.LETTERS_IN_DOUBT
 
     def open_connections(self):
@@ -69,7 +69,7 @@ class NewsletterQueue(MailQueue[Delivery]):
     def compose(self, row, recipient):
         return get_composer(row.campaign_id).message(row, recipient)
 
-    def intend(self, owner, keys, accepted=()):
+    def mark_sending(self, owner, keys, accepted=()):
         """Also hold back the rows of a paused mailing, and exclude the recipients who have opted out."""
         if not keys:
             self.accept(owner, accepted)
@@ -121,7 +121,7 @@ class NewsletterQueue(MailQueue[Delivery]):
     def after_batch(self, rows):
         safeguards.pause_failing_campaigns({row.campaign_id for row in rows})
 
-    def housekeep(self):
+    def run_housekeeping(self):
         """Release the rest of the mailings whose first recipients went well, and close the finished ones."""
         safeguards.schedule_remaining_recipients()
         # Each statement both checks and closes, so a row that is queued again meanwhile is never missed.

@@ -25,20 +25,20 @@ def anonymize_deliveries(rows: QuerySet[Delivery]) -> int:
 def _get_subject_filter(subject):
     """Return a filter for the subject's deliveries. An erasure includes a contact's former addresses."""
     condition = Q(person__in=[subject.person_id]) | Q(address__in=subject.emails)
-    return condition if subject.signed_in else condition | Q(contact__address__in=subject.emails)
+    return condition if subject.is_self_service else condition | Q(contact__address__in=subject.emails)
 
 
 def get_subject_deliveries(subject):
     """Return the subject's deliveries and, for an erasure, those that bear their name at another address."""
     rows = Delivery.objects.all()
-    named = rows.none() if subject.signed_in else Mentions(subject).rows(rows, "values")
+    named = rows.none() if subject.is_self_service else Mentions(subject).rows(rows, "values")
     return rows.filter(_get_subject_filter(subject) | Q(pk__in=named.values("pk")))
 
 
 def erase_deliveries(rows, subject):
     anonymize_deliveries(rows.filter(_get_subject_filter(subject)))
     mentions = Mentions(subject)
-    mentions.blank(mentions.rows(rows, "values"), "values")
+    mentions.redact_rows(mentions.rows(rows, "values"), "values")
 
 
 def get_expired_deliveries(cutoff: datetime) -> QuerySet[Delivery]:
@@ -50,15 +50,15 @@ def get_expired_deliveries(cutoff: datetime) -> QuerySet[Delivery]:
 declare_table(
     "sending.Delivery",
     "Lettres reçues, avec la raison de chaque envoi",
-    why="N’écrire qu’une fois à chacun, et pouvoir dire pourquoi",
-    kept="Douze mois, puis le nombre seul",
+    purpose="N’écrire qu’une fois à chacun, et pouvoir dire pourquoi",
+    retention="Douze mois, puis le nombre seul",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     address=("address",),
     rows=get_subject_deliveries,
     erase=erase_deliveries,
-    first=True,  # Before the contact, which identifies these rows, is erased.
-    history=True,
+    erase_first=True,  # Before the contact, which identifies these rows, is erased.
+    is_history=True,
     hidden=("address_hash", "values", "lease_owner", "lease_until"),
 )
 declare_no_personal_data("sending", Campaign="a letter and how many received it")
@@ -67,6 +67,6 @@ declare_retention(
     "Destinataires des lettres",
     months=12,
     basis="Délibération CNIL 2021-122 (journaux)",
-    due=get_expired_deliveries,
+    find_expired=get_expired_deliveries,
     purge=anonymize_deliveries,
 )

@@ -112,12 +112,14 @@ def classify_event(event: AnymailTrackingEvent) -> BounceKind | None:
         return None
     error = str(event.esp_event.get("error"))
     if event.reject_reason == RejectReason.INVALID or error in MAILJET_HARD_BOUNCE_ERRORS:
-        return BounceKind.GONE
+        return BounceKind.HARD_BOUNCE
     kind = classify_failure(str(event.mta_response or error))
     # Anymail reports Brevo's soft and hard bounces alike. A failure that Brevo considers temporary must not
     # suppress the address at once, even if the reply of the server reads like that of a dead mailbox.
     return (
-        BounceKind.FULL if kind == BounceKind.GONE and event.esp_event.get("event") == "soft_bounce" else kind
+        BounceKind.FULL
+        if kind == BounceKind.HARD_BOUNCE and event.esp_event.get("event") == "soft_bounce"
+        else kind
     )
 
 

@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 from association.records.names import normalize_for_search
 from care.models import TumorBoard
 from observatory.deposits.rules.allowed_words import WordAllowList
-from observatory.deposits.rules.headings import ARTICLES
+from observatory.deposits.rules.patient_data_words import ARTICLES
 from observatory.models import BoardAlias
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ from django.utils.functional import cached_property
 
 from care.models import TumorBoard
 from cms.core.errors import BusinessRuleError
-from cms.imports.summaries import format_count_with_noun, format_thousands
+from cms.core.french import format_large_count, format_thousands
 from observatory.activity import rules
 from observatory.deposits.rules.counts import Counts, build_counts, sum_counts
 from observatory.deposits.rules.tables import MAX_TABLE_ROWS
@@ -222,12 +222,12 @@ class ImportPlan:
             ]
         period = rules.format_period(self.choices.first_on, self.choices.last_on)
         held = (
-            f" en {format_count_with_noun(self.sum_measure('meetings'), 'séance', 'séances')}"
+            f" en {format_large_count(self.sum_measure('meetings'), 'séance', 'séances')}"
             if self.sum_measure("meetings")
             else ""
         )
         sentences = [
-            f"{format_count_with_noun(self.sum_measure('cases'), 'dossier', 'dossiers')}{held}, "
+            f"{format_large_count(self.sum_measure('cases'), 'dossier', 'dossiers')}{held}, "
             f"pour {len(self.boards)} RCP, "
             f"{period}."
         ]
@@ -237,9 +237,9 @@ class ImportPlan:
             known = sum(counts.cases or 0 for _, counts in self.before.values())
             sentences.append(
                 f"Il remplace les {format_thousands(known)} dossiers connus pour ces RCP à ces dates : "
-                f"{format_count_with_noun(added, 'ligne nouvelle', 'lignes nouvelles')}, "
-                f"{format_count_with_noun(corrected, 'corrigée', 'corrigées')}, "
-                f"{format_count_with_noun(len(self.removed), 'retirée', 'retirées')}."
+                f"{format_large_count(added, 'ligne nouvelle', 'lignes nouvelles')}, "
+                f"{format_large_count(corrected, 'corrigée', 'corrigées')}, "
+                f"{format_large_count(len(self.removed), 'retirée', 'retirées')}."
             )
         partial = sorted(
             {
@@ -265,8 +265,7 @@ class ImportPlan:
         ]
         if totals := self.draft.table.totals:
             remarks.append(
-                f"{format_count_with_noun(totals, 'ligne de total laissée', 'lignes de total laissées')} "
-                "de côté."
+                f"{format_large_count(totals, 'ligne de total laissée', 'lignes de total laissées')} de côté."
             )
         if days := [line.until or line.day for line in self.draft.table.lines]:
             gaps = [(a, b) for a, b in pairwise(sorted(set(days))) if b - a > timedelta(weeks=6)]

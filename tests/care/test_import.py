@@ -81,5 +81,5 @@ def test_reimporting_export_changes_nothing(hospital):
         charter_signed_on="2025-02-03",
         access="Un\nDeux",
     )
-    headings, rows = get_format("boards").exported()
+    headings, rows = get_format("boards").export_rows()
     assert states(upload("boards", [headings, *rows])) == {"unchanged": 1}

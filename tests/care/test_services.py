@@ -251,7 +251,7 @@ def test_each_service_kind_round_trips_through_validation(kind, office, client):
     )
     url = reverse("careservice:modifier", args=[service.pk])
     assert office.post(url, edit_data(office, url)).status_code == 302 and service.changes.count() == 1
-    headings, rows = ServicesFormat().exported()
+    headings, rows = ServicesFormat().export_rows()
     assert set(states(upload("services", csv_bytes([headings, *rows])))) == {"unchanged"}
 
 

@@ -141,7 +141,7 @@ def test_batch_link_ends_when_resent_withdrawn_or_expired(site, client, clock):
     clock.shift(timedelta(seconds=1))
     second = get_batch_link(batch)
     assert [client.get(url).status_code for url in (first, second)] == [410, 200]
-    assert Message.objects.filter(kind="care.batch").first().secret
+    assert Message.objects.filter(kind="care.batch").first().is_secret
     clock.shift(timedelta(days=91))
     assert client.get(second).status_code == 410
     third = get_batch_link(batch)

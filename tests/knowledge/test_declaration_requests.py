@@ -35,7 +35,7 @@ def test_author_declares_interests_through_requested_link(site, officer, client)
     assert "Sansadresse n’a pas d’adresse" in officer.post(request_url, follow=True).text
     officer.post(request_url)
     message = letters().get()  # At most one request is sent per day.
-    assert message.address == "jeanne@exemple.invalid" and message.secret
+    assert message.address == "jeanne@exemple.invalid" and message.is_secret
 
     client.logout()
     link = re.search(r"/declaration/[^\s\"<]+", message.text)[0]

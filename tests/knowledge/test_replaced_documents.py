@@ -189,7 +189,7 @@ def test_retention_rule_spares_recent_version_and_deletes_purged_file(
     version = paper.versions.get()
     stored = version.file
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "knowledge.versions")
-    assert not rule.due(version.replaced_at).exists()
+    assert not rule.find_expired(version.replaced_at).exists()
     with django_capture_on_commit_callbacks(execute=True):
-        rule.carry_out(DocumentVersion.objects.all())
+        rule.purge_rows(DocumentVersion.objects.all())
     assert not stored.storage.exists(stored.name)

@@ -11,8 +11,9 @@ from cms.imports import bounded_reading
 from observatory.deposits.patient_data_filter import parse_counts_file
 from observatory.deposits.rules import cells
 from observatory.deposits.rules.allowed_words import WordAllowList
-from observatory.deposits.rules.headings import detect_column_type, find_forbidden_word
+from observatory.deposits.rules.headings import detect_column_type
 from observatory.deposits.rules.identifiers import contains_nir, find_patient_identifier
+from observatory.deposits.rules.patient_data_words import find_forbidden_word
 from observatory.deposits.rules.rejections import FileRejectedError, Rule
 from observatory.models import RefusedFile
 from tests.cms.backoffice.forms import shown

@@ -201,6 +201,6 @@ def test_affiliations_and_public_profile_consents_are_limited(client, site, monk
 @pytest.mark.parametrize(("by_oneself", "found"), [(True, 1), (False, 3)])
 def test_own_data_search_is_capped_but_erasure_search_is_not(db, monkeypatch, by_oneself, found):
     monkeypatch.setattr(mentions, "MAX_SEARCHED_CHARACTERS", 1)
-    meeting, subject = held("Abel"), Subject(emails=("moi@exemple.invalid",), signed_in=by_oneself)
+    meeting, subject = held("Abel"), Subject(emails=("moi@exemple.invalid",), is_self_service=by_oneself)
     Decision.objects.bulk_create(Decision(meeting=meeting, text=subject.emails[0], order=n) for n in range(3))
     assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == found

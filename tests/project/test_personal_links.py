@@ -86,7 +86,7 @@ def test_email_containing_token_is_confidential(template):
     email = queue_raw_email(
         kind="outbox.other", to="a@b.invalid", subject="", text=message.text, html=message.html
     )
-    assert email.secret == bool(token_url)
+    assert email.is_secret == bool(token_url)
 
 
 @pytest.fixture
@@ -102,7 +102,7 @@ def test_no_email_type_shows_personal_link_to_administrator(staff_client, link):
         email = queue_raw_email(
             kind=code, to="a@b.invalid", subject="Objet", text=link, html=f'<a href="{link}">ici</a>'
         )
-        assert email.secret, code
+        assert email.is_secret, code
     assert TOKEN not in client.get(email.get_backoffice_url()).text
     assert client.get(reverse("message:letter", args=[email.pk])).status_code == 404
 
@@ -117,10 +117,10 @@ def test_calendar_event_with_personal_link_is_confidential(link):
     file = AttachmentFile("rendez-vous.ics", "text/calendar; charset=utf-8", folded)
     assert queue_raw_email(
         kind="outbox.other", to="a@b.invalid", subject="", text="Bonjour", attachments=[file]
-    ).secret
+    ).is_secret
 
 
 @pytest.mark.django_db
 def test_email_without_personal_link_is_shown():
     text = f"Voir {settings.SITE_URL}/espace/ ou https://ailleurs.invalid/rapport/"
-    assert not queue_raw_email(kind="outbox.other", to="a@b.invalid", subject="", text=text).secret
+    assert not queue_raw_email(kind="outbox.other", to="a@b.invalid", subject="", text=text).is_secret

@@ -77,9 +77,10 @@ def forget(model):
 
 def test_every_declaration_states_content_purpose_and_retention():
     for declaration in table_policies.get_table_policies():
-        assert declaration.what and declaration.why and declaration.kept, declaration.model
+        assert declaration.description and declaration.purpose and declaration.retention, declaration.model
         assert not any(
-            text.endswith(".") for text in (declaration.what, declaration.why, declaration.kept)
+            text.endswith(".")
+            for text in (declaration.description, declaration.purpose, declaration.retention)
         ), declaration.model
         if declaration.erasure == Erasure.KEEP:
             assert declaration.reason.endswith("."), declaration.model
@@ -91,7 +92,7 @@ def test_every_declaration_names_existing_table_and_columns():
         assert set(declaration.hidden) <= columns, declaration.model
 
 
-DECLARED = {"why": "…", "kept": "…", "rows": lambda subject: None}
+DECLARED = {"purpose": "…", "retention": "…", "rows": lambda subject: None}
 
 
 @pytest.mark.parametrize("erasure", [Erasure.KEEP, Erasure.ANONYMISE])

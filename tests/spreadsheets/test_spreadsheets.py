@@ -39,11 +39,11 @@ def test_realistic_spreadsheet_imports_as_expected(sheet):
     assert batch.status == "ready", batch.error
     rows = list(batch.rows.order_by("line"))
     assert [row.line for row in rows] == list(sheet.rows)
-    for row, described in zip(rows, import_format.described(rows), strict=True):
+    for row, described in zip(rows, import_format.describe_rows(rows), strict=True):
         check(row, described, sheet.rows[row.line])
     notes = " ".join(batch.notes).replace("\u00a0", " ")
     assert all(expected_note in notes for expected_note in sheet.notes), notes
-    skippable_rows = import_format.elsewhere(batch.rows.all())
+    skippable_rows = import_format.get_out_of_scope_rows(batch.rows.all())
     assert tuple(skippable_rows.values_list("line", flat=True)) == sheet.elsewhere
     if answers := {
         (row.line, index): message["choices"][0][0]
@@ -59,7 +59,7 @@ def check(row, described, expected):
     """Compare a preview row with the expected values. « Fiche » is the record that the row refers to."""
     if isinstance(expected, str):
         assert expected in join_row_messages(row)
-        assert row.warned or row.state in ("refused", "asked")
+        assert row.has_warning or row.state in ("refused", "asked")
         return
     assert row.state == "new", join_row_messages(row)
     values = {"Fiche": row.title}

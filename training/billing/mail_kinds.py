@@ -6,11 +6,11 @@ kinds.register(
     "billing.paper",
     "Devis, convention ou facture d’une formation",
     permission="billing.view_paper",
-    instead="Renvoyez-le depuis sa fiche.",
+    resend_advice="Renvoyez-le depuis sa fiche.",
 )
 kinds.register(
     "billing.agreement_noted",
     "Accord noté sur un devis ou une convention",
     permission="billing.view_paper",
-    warning=True,
+    is_security_warning=True,
 )

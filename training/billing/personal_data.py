@@ -15,8 +15,8 @@ from training.registration.personal_data import LABOUR_CODE
 BLANK_PAYER_DETAILS = {"billed_to": "", "billing_email": "", "fund": "", "order_number": ""}
 FREE_TEXT_FIELDS = ("billed_to", "fund", "order_number")
 ACCOUNTING_RECORD_POLICY = {
-    "why": "Vendre une formation et en être payé",
-    "kept": "Dix ans",
+    "purpose": "Vendre une formation et en être payé",
+    "retention": "Dix ans",
     "erasure": Erasure.KEEP,
     "reason": "Une facture est une pièce comptable, que la loi fait garder telle quelle dix ans (Code de "
     "commerce, L123-22).",
@@ -29,7 +29,7 @@ def erase_from_fees(rows: QuerySet[Fee], subject) -> None:
     The payer details of their own registrations are cleared. On other people's fees, such as those whose
     invoices they receive, only their mentions and e-mail address are removed.
     """
-    Mentions(subject).blank(rows, *FREE_TEXT_FIELDS)
+    Mentions(subject).redact_rows(rows, *FREE_TEXT_FIELDS)
     rows.filter(registration__person__in=[subject.person_id]).update(**BLANK_PAYER_DETAILS)
     rows.filter(billing_email__in=subject.emails).update(billing_email="")
 
@@ -37,14 +37,14 @@ def erase_from_fees(rows: QuerySet[Fee], subject) -> None:
 declare_table(
     "billing.Fee",
     "Prix d’une place en formation, et qui le paie",
-    why="Vendre une formation et en être payé",
-    kept="Cinq ans",
+    purpose="Vendre une formation et en être payé",
+    retention="Cinq ans",
     erasure=Erasure.ANONYMISE,
     person=("registration__person",),
     texts=FREE_TEXT_FIELDS,
     address=("billing_email",),
     erase=erase_from_fees,
-    first=True,  # Fees are erased first, while the registration is still linked to the person.
+    erase_first=True,  # Fees are erased first, while the registration is still linked to the person.
 )
 declare_table(
     "billing.Paper",
@@ -52,8 +52,13 @@ declare_table(
     person=("person", "lines__registration__person"),
     address=("email",),
     texts=("payer", "agreed_by", "reason"),
-    describe={"Document": str, "Au nom de": "payer", "Accord donné par": "agreed_by", "Motif": "reason"},
-    on_request=("Accord donné par",),
+    export_columns={
+        "Document": str,
+        "Au nom de": "payer",
+        "Accord donné par": "agreed_by",
+        "Motif": "reason",
+    },
+    reviewed_columns=("Accord donné par",),
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(
@@ -67,7 +72,7 @@ declare_table(
     "billing.PaperPayment",
     "Paiements d’une formation dont la référence cite la personne",
     texts=("reference", "cancelled_because"),
-    describe={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "cancelled_because"},
+    export_columns={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "cancelled_because"},
     related=("invoice",),
     **ACCOUNTING_RECORD_POLICY,
 )
@@ -76,9 +81,9 @@ declare_retention(
     "billing.fees",
     "Qui paie une place en formation",
     months=60,
-    least=36,
+    minimum=36,
     basis=LABOUR_CODE,
-    due=lambda cutoff: Fee.objects.filter(registration__session__ends_at__lt=cutoff).exclude(
+    find_expired=lambda cutoff: Fee.objects.filter(registration__session__ends_at__lt=cutoff).exclude(
         **BLANK_PAYER_DETAILS
     ),
     purge=lambda rows: rows.update(**BLANK_PAYER_DETAILS),
@@ -87,9 +92,9 @@ declare_retention(
     "billing.papers",
     "Devis, conventions et factures de formation",
     months=120,
-    least=120,
+    minimum=120,
     basis="Code de commerce, art. L123-22 : pièces comptables, dix ans",
-    due=lambda cutoff: Paper.objects.filter(issued_on__lt=cutoff).exclude(
+    find_expired=lambda cutoff: Paper.objects.filter(issued_on__lt=cutoff).exclude(
         credit_notes__issued_on__gte=cutoff
     ),
     purge=purge_billing_documents,

@@ -5,8 +5,8 @@ from cms.mail import kinds
 kinds.register(
     "catalogue.alert_asked",
     "Demande d’être prévenu d’une session, à confirmer",
-    secret=True,
-    unproven=True,
-    instead="La personne peut refaire sa demande sur la page de la formation.",
+    is_secret=True,
+    has_unverified_recipient=True,
+    resend_advice="La personne peut refaire sa demande sur la page de la formation.",
 )
 kinds.register("catalogue.alert", "Inscriptions ouvertes à une formation")

@@ -11,22 +11,22 @@ RETENTION_REASON = (
 declare_table(
     "charter.FundingCharter",
     "Chartes de formation préparées, relues ou signées, et celles qui citent la personne",
-    why=PURPOSE,
-    kept="Sans limite : registre public des financements",
+    purpose=PURPOSE,
+    retention="Sans limite : registre public des financements",
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,
     account=("opened_by", "reviewed_by", "signed_by", "received_noted_by", "received_read_by"),
     texts=("content", "signatory", "budget_changes", "received_source"),
-    describe={"Formation": "course", "Année": "year", "Version": "version", "État": "state"},
+    export_columns={"Formation": "course", "Année": "year", "Version": "version", "État": "state"},
 )
 declare_table(
     "charter.ProgrammeInterest",
     "Ce qui a été fait des liens d’intérêts de la personne, formation par formation",
-    why=PURPOSE,
-    kept="Aussi longtemps que la charte, sans l’adresse après l’effacement",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que la charte, sans l’adresse après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    describe={
+    export_columns={
         "Formation": "charter__course",
         "Demandé le": "asked_at",
         "Répondu le": "answered_at",
@@ -34,13 +34,13 @@ declare_table(
         "Ce qui est fait": "mitigation",
         "Précision": "note",
     },
-    cleared={"address": "", "note": ""},
+    anonymous_values={"address": "", "note": ""},
 )
 declare_table(
     "charter.FunderSignature",
     "Signature de la charte au nom d’un financeur",
-    why=PURPOSE,
-    kept="Sans limite, avec la charte signée",
+    purpose=PURPOSE,
+    retention="Sans limite, avec la charte signée",
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,
     texts=("signatory",),
@@ -48,8 +48,8 @@ declare_table(
 declare_table(
     "charter.Funder",
     "Notes sur un financeur, qui citent la personne",
-    why="Suivre les conventions",
-    kept="Aussi longtemps que le financeur",
+    purpose="Suivre les conventions",
+    retention="Aussi longtemps que le financeur",
     erasure=Erasure.ANONYMISE,
     account=("asked_by",),
     texts=("notes", "asked_because"),

@@ -5,22 +5,22 @@ from cms.mail import kinds
 kinds.register(
     "quality.complaint_answer",
     "Réponse à une réclamation sur une formation",
-    instead="La réponse est sur la fiche de la réclamation.",
+    resend_advice="La réponse est sur la fiche de la réclamation.",
     permission="quality.view_complaint",
 )
 kinds.register(
     "quality.partner_opinion",
     "Avis demandé à un intervenant ou à un employeur",
-    instead="Demandez-lui son avis vous-même.",
+    resend_advice="Demandez-lui son avis vous-même.",
 )
 kinds.register(
     "quality.improvement_due",
     "Rappel d’une action d’amélioration",
-    instead="L’action est dans la liste des améliorations.",
+    resend_advice="L’action est dans la liste des améliorations.",
 )
 kinds.register(
     "registration.needs_answer",
     "Réponse à une demande d’aménagement",
-    instead="La personne retrouve la réponse sur la page de son inscription.",
+    resend_advice="La personne retrouve la réponse sur la page de son inscription.",
     permission="registration.view_registration",
 )

@@ -13,30 +13,30 @@ from training.quality.models import AddedProof, Complaint, NeedsAnswer, TrainerP
 declare_table(
     "quality.Complaint",
     "Réclamations sur les formations, et les réponses données",
-    why="Répondre, et faire mieux ensuite",
-    kept="Cinq ans ; sans le nom après l’effacement",
+    purpose="Répondre, et faire mieux ensuite",
+    retention="Cinq ans ; sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("subject", "details", "answer"),
     hidden=("answered_by",),
-    cleared={"person": None},
+    anonymous_values={"person": None},
 )
 declare_table(
     "quality.Improvement",
     "Actions d’amélioration des formations, qui citent la personne",
-    why="Dire qui fait quoi, et ce qui a changé",
-    kept="Sans limite, sans le nom après l’effacement",
+    purpose="Dire qui fait quoi, et ce qui a changé",
+    retention="Sans limite, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     account=("responsible",),
     texts=("action", "effect"),
     hidden=("reminded_for",),
-    cleared={"responsible": None},
+    anonymous_values={"responsible": None},
 )
 declare_table(
     "quality.NeedsAnswer",
     "Réponses aux aménagements demandés pour une formation",
-    why="Accueillir chacun",
-    kept="Un mois après la session ; il reste qu’une réponse a été donnée",
+    purpose="Accueillir chacun",
+    retention="Un mois après la session ; il reste qu’une réponse a été donnée",
     erasure=Erasure.DELETE,
     person=("registration__person",),
     hidden=("answered_by",),
@@ -44,28 +44,28 @@ declare_table(
 declare_table(
     "quality.AddedProof",
     "Preuves de la qualité des formations, qui citent la personne",
-    why="Montrer à un auditeur ce que fait le réseau",
-    kept="Aussi longtemps que la preuve vaut",
+    purpose="Montrer à un auditeur ce que fait le réseau",
+    retention="Aussi longtemps que la preuve vaut",
     erasure=Erasure.ANONYMISE,
     texts=("title", "note"),
 )
 declare_table(
     "quality.TrainerPaper",
     "CV et diplômes des intervenants",
-    why="Prouver la compétence de qui forme",
-    kept="Aussi longtemps que l’intervenant est connu",
+    purpose="Prouver la compétence de qui forme",
+    retention="Aussi longtemps que l’intervenant est connu",
     erasure=Erasure.DELETE,
     person=("trainer__person",),
 )
 declare_table(
     "quality.PartnerOpinion",
     "Avis d’intervenants et d’employeurs sur une session",
-    why="Faire mieux ensuite",
-    kept="Aussi longtemps que la session, sans le nom après l’effacement",
+    purpose="Faire mieux ensuite",
+    retention="Aussi longtemps que la session, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     texts=("comment",),
-    cleared={"person": None},
+    anonymous_values={"person": None},
 )
 connect_file_cleanup(TrainerPaper)
 connect_file_cleanup(AddedProof)
@@ -85,7 +85,9 @@ declare_retention(
     "Réponses aux demandes d’aménagement",
     days=30,
     basis="RGPD, art. 5-1 c et e : elles ne servent qu’à l’accueil",
-    due=lambda cutoff: NeedsAnswer.objects.filter(session_ended_before(cutoff)).exclude(asked="", answer=""),
+    find_expired=lambda cutoff: NeedsAnswer.objects.filter(session_ended_before(cutoff)).exclude(
+        asked="", answer=""
+    ),
     purge=lambda rows: rows.update(asked="", answer=""),
 )
 declare_retention(
@@ -93,6 +95,6 @@ declare_retention(
     "Réclamations sur les formations",
     months=60,
     basis="Code civil, art. 2224 : prescription de cinq ans",
-    due=lambda cutoff: Complaint.objects.filter(received_on__lt=cutoff, person__isnull=False),
+    find_expired=lambda cutoff: Complaint.objects.filter(received_on__lt=cutoff, person__isnull=False),
     purge=lambda rows: rows.update(person=None),
 )

@@ -36,53 +36,54 @@ class RegistrationsFormat(RecordFormat):
     )
     model = Registration
     resource_class = RegistrationResource
-    one, many, feminine = "inscription", "inscriptions", True
+    singular_noun, plural_noun = "inscription", "inscriptions"
+    is_noun_feminine = True
     icon = "tick-inverse"
 
-    held = ("session",)
+    locked_relations = ("session",)
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return RegistrationReader(RegistrationResource(), headings)
 
-    def described(self, rows):
+    def describe_rows(self, rows):
         return [[(label, "", value) for label, value in row.values.get("shown", ())] for row in rows]
 
-    def write(self, rows, trace):
-        return registration_import.write(rows, trace)
+    def write(self, rows, audit_builder):
+        return registration_import.write(rows, audit_builder)
 
-    def blockers(self, effects):
+    def get_undo_blockers(self, effects):
         return registration_import.blockers(effects)
 
-    def restore(self, effects, trace):
-        return registration_import.restore(effects, trace)
+    def restore(self, effects, audit_builder):
+        return registration_import.restore(effects, audit_builder)
 
 
 class RegistrationReader(LineReader):
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         known, sessions = RecordLookup(cells_list, self.columns), SessionLookup(cells_list)
-        for finding, cells in zip(findings, cells_list, strict=True):
-            self._read(finding, cells, known, sessions)
+        for line_result, cells in zip(line_results, cells_list, strict=True):
+            self._read(line_result, cells, known, sessions)
 
-    def _read(self, finding, cells, known, sessions):
-        person = known.person(cells, finding)
+    def _read(self, line_result, cells, known, sessions):
+        person = known.person(cells, line_result)
         has_organisation = any(cells.get(key) for key in IDENTIFIER_FIELDS)
-        organisation = known.organisation(cells, finding) if has_organisation else None
-        session = sessions.find(cells, finding)
-        finding.title = ", ".join(str(one) for one in (person, session) if one)[:250]
-        if finding.refused:
+        organisation = known.organisation(cells, line_result) if has_organisation else None
+        session = sessions.find(cells, line_result)
+        line_result.title = ", ".join(str(one) for one in (person, session) if one)[:250]
+        if line_result.is_rejected:
             return
-        finding.keys = [f"registration:{session.pk}/{person.pk}"]
+        line_result.keys = [f"registration:{session.pk}/{person.pk}"]
         existing_id = sessions.people[session.pk].get(person.pk)
         if existing_id:
-            finding.object_id, finding.state = existing_id, State.UNCHANGED
+            line_result.object_id, line_result.state = existing_id, State.UNCHANGED
             return
         status = session.status()
         past = status == SessionStatus.PAST
         if not (status.takes or past or status in OPEN_TO_STAFF_ONLY):
-            finding.refuse(CLOSED_SESSION_MESSAGES[status], SESSION_COLUMN_LABEL)
+            line_result.add_error(CLOSED_SESSION_MESSAGES[status], SESSION_COLUMN_LABEL)
             return
         needs, diet = cells.get("needs") or "", cells.get("diet") or ""
-        finding.values = {
+        line_result.values = {
             "session": session.pk,
             "person": person.pk,
             "organisation": organisation.pk if organisation else None,
@@ -98,17 +99,19 @@ class RegistrationReader(LineReader):
                 if value
             ],
         }
-        finding.state = State.NEW
+        line_result.state = State.NEW
         if status == SessionStatus.FULL:
-            finding.warn(
+            line_result.add_warning(
                 "La session est complète : la personne ira en liste d’attente. Écartez la ligne si elle "
                 "préfère une autre date.",
                 SESSION_COLUMN_LABEL,
             )
         if past:
-            finding.say(INFO, "La session a eu lieu : notez ensuite les présences.", SESSION_COLUMN_LABEL)
+            line_result.add_message(
+                INFO, "La session a eu lieu : notez ensuite les présences.", SESSION_COLUMN_LABEL
+            )
         elif person.pk not in known.reachable:
-            finding.warn(f"{person} n’a pas d’adresse e-mail : prévenez-la autrement.")
+            line_result.add_warning(f"{person} n’a pas d’adresse e-mail : prévenez-la autrement.")
 
 
 class SessionLookup:
@@ -128,14 +131,14 @@ class SessionLookup:
         for registration_id, session, person in rows.values_list("pk", "session", "person"):
             self.people[session][person] = registration_id
 
-    def find(self, cells, finding):
+    def find(self, cells, line_result):
         """Return the session of a row, or reject the row and return None if it matches none or several."""
         for name, label, message in (
             ("course", "Formation : référence", "Indiquez la formation."),
             ("session", SESSION_COLUMN_LABEL, "Indiquez le premier jour de la session."),
         ):
             if not cells.get(name):
-                finding.refuse(message, label)
+                line_result.add_error(message, label)
         if not (cells.get("course") and cells.get("session")):
             return None
         moment = datetime.fromisoformat(cells["session"])
@@ -146,7 +149,7 @@ class SessionLookup:
             ]
         if len(matches) == 1:
             return matches[0]
-        finding.refuse(
+        line_result.add_error(
             "Deux sessions commencent ce jour-là : donnez aussi l’heure."
             if matches
             else "Cette formation n’a pas de session du réseau ce jour-là, ou n’est pas en ligne.",

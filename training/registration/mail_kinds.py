@@ -24,11 +24,11 @@ for name, label in KINDS.items():
     kinds.register(
         f"registration.{name}",
         label,
-        instead="La personne retrouve sa page dans Mon espace.",
+        resend_advice="La personne retrouve sa page dans Mon espace.",
         permission="registration.view_registration",
     )
 kinds.register(
     "registration.sheet",
     "Feuille de présence d’une formation",
-    instead="Renvoyez-la depuis la fiche de la session.",
+    resend_advice="Renvoyez-la depuis la fiche de la session.",
 )

@@ -28,11 +28,11 @@ LABOUR_CODE = "Code du travail, art. L6362-3 et suivants : contrôle de la form
 declare_table(
     "registration.Registration",
     "Inscriptions aux formations, réponses données et aménagements demandés",
-    why="Réserver une place, accueillir chacun et prouver qui a été formé",
-    kept="Cinq ans ; les aménagements et le régime alimentaire, un mois après la session",
+    purpose="Réserver une place, accueillir chacun et prouver qui a été formé",
+    retention="Cinq ans ; les aménagements et le régime alimentaire, un mois après la session",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    tie=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.over()),
+    active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.over()),
     hidden=("moves", "untold", "told", "reminded_at", "priority"),
     related=("session__course",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
@@ -40,8 +40,8 @@ declare_table(
 declare_table(
     "registration.Certificate",
     "Certificats de réalisation",
-    why="Prouver qu’une personne a été formée",
-    kept="Cinq ans",
+    purpose="Prouver qu’une personne a été formée",
+    retention="Cinq ans",
     erasure=Erasure.KEEP,
     reason="L’organisme doit pouvoir prouver les formations qu’il a données (Code du travail, L6362-3).",
     person=("registration__person",),
@@ -50,8 +50,8 @@ declare_table(
 declare_table(
     "registration.SlotSignature",
     "Signature des présences d’une demi-journée",
-    why="Prouver qui a été formé",
-    kept="Aussi longtemps que la session",
+    purpose="Prouver qui a été formé",
+    retention="Aussi longtemps que la session",
     erasure=Erasure.KEEP,
     reason="Une feuille de présence sans le nom de qui la certifie ne prouve rien.",
     texts=("signatory", "copied_by"),
@@ -60,34 +60,34 @@ declare_table(
 declare_table(
     "registration.SessionPaper",
     "Feuilles de présence, conventions et questionnaires signés sur papier",
-    why="Prouver qui a été formé",
-    kept="Cinq ans",
+    purpose="Prouver qui a été formé",
+    retention="Cinq ans",
     erasure=Erasure.KEEP,
     reason="Une feuille signée nomme tous les participants, et l’organisme doit pouvoir la montrer (Code du "
     "travail, L6362-3).",
     person=("session__registrations__person",),
-    describe={"Document": str, "Ajouté le": "added_at"},
+    export_columns={"Document": str, "Ajouté le": "added_at"},
     related=("session__course",),
 )
 declare_table(
     "registration.OpinionAsked",
     "Questionnaires envoyés à la personne, et si elle y a répondu ; pas ses réponses",
-    why="Ne relancer que ceux qui n’ont pas répondu",
-    kept="Aussi longtemps que l’inscription",
+    purpose="Ne relancer que ceux qui n’ont pas répondu",
+    retention="Aussi longtemps que l’inscription",
     erasure=Erasure.DELETE,
     person=("registration__person",),
-    describe={"Session": "registration__session", "Envoyé le": "asked_at", "A répondu": "answered"},
-    first=True,
-    confidential=True,  # Read next to the answers, these rows could reveal their authors.
+    export_columns={"Session": "registration__session", "Envoyé le": "asked_at", "A répondu": "answered"},
+    erase_first=True,
+    is_confidential=True,  # Read next to the answers, these rows could reveal their authors.
 )
 declare_table(
     "registration.Opinion",
     "Avis anonymes sur une session, dont le commentaire cite la personne",
-    why="Faire mieux ensuite",
-    kept="Aussi longtemps que la session, sans le nom après l’effacement",
+    purpose="Faire mieux ensuite",
+    retention="Aussi longtemps que la session, sans le nom après l’effacement",
     erasure=Erasure.ANONYMISE,
     texts=("comment", "influence_note"),
-    describe={"Session": "session"},
+    export_columns={"Session": "session"},
     related=("session__course",),
 )
 declare_no_personal_data(
@@ -100,7 +100,9 @@ declare_retention(
     "Aménagements et régimes alimentaires des inscrits",
     days=30,
     basis="RGPD, art. 5-1 c et e : ils ne servent qu’à l’accueil",
-    due=lambda cutoff: Registration.objects.filter(session_ended_before(cutoff)).exclude(needs="", diet=""),
+    find_expired=lambda cutoff: Registration.objects.filter(session_ended_before(cutoff)).exclude(
+        needs="", diet=""
+    ),
     purge=lambda rows: rows.update(needs="", diet=""),
 )
 declare_retention(
@@ -108,32 +110,34 @@ declare_retention(
     "Fichiers d’inscriptions importés, où sont aussi les aménagements et les régimes alimentaires",
     days=30,
     basis="RGPD, art. 5-1 c et e : ils ne servent qu’à l’accueil",
-    due=lambda cutoff: find_expired_batches(cutoff).filter(format="registrations"),
+    find_expired=lambda cutoff: find_expired_batches(cutoff).filter(format="registrations"),
     purge=purge_batches,
 )
 declare_retention(
     "registration.registrations",
     "Inscriptions aux formations",
     months=60,
-    least=36,
+    minimum=36,
     basis=LABOUR_CODE,
-    due=lambda cutoff: Registration.objects.filter(session_ended_before(cutoff), person__isnull=False),
+    find_expired=lambda cutoff: Registration.objects.filter(
+        session_ended_before(cutoff), person__isnull=False
+    ),
     purge=lambda rows: rows.update(person=None, organisation=None, **BLANK_PERSONAL_FIELDS),
 )
 declare_retention(
     "registration.papers",
     "Documents signés des sessions de formation",
     months=60,
-    least=60,
+    minimum=60,
     basis=LABOUR_CODE,
-    due=lambda cutoff: SessionPaper.objects.filter(session__ends_at__lt=cutoff),
+    find_expired=lambda cutoff: SessionPaper.objects.filter(session__ends_at__lt=cutoff),
 )
 connect_file_cleanup(SessionPaper)
 declare_retention(
     "registration.certificates",
     "Certificats de formation",
     months=60,
-    least=36,
+    minimum=36,
     basis=LABOUR_CODE,
-    due=lambda cutoff: Certificate.objects.filter(registration__session__ends_at__lt=cutoff),
+    find_expired=lambda cutoff: Certificate.objects.filter(registration__session__ends_at__lt=cutoff),
 )

@@ -24,44 +24,44 @@ def render_minutes_docx(meeting: Meeting) -> bytes:
     if not data["without_quorum"]:
         _write_items(document, data)
     if data["closed"]:
-        document.text(f"La séance est levée à {data['closed']}.")
+        document.add_text(f"La séance est levée à {data['closed']}.")
     if data["approved"]:
-        document.text(f"Procès-verbal approuvé le {data['approved']}.")
+        document.add_text(f"Procès-verbal approuvé le {data['approved']}.")
     if data["signatures"]:
-        document.signatures(data["signatures"])
+        document.add_signatures(data["signatures"])
     _write_attendance(document, data)
-    document.text(f"{data['rules']}.")
-    return document.content()
+    document.add_text(f"{data['rules']}.")
+    return document.to_bytes()
 
 
 def _write_header(document: WordDocument, data: dict) -> None:
-    document.text(data["reference"])
-    document.facts(data["facts"])
+    document.add_text(data["reference"])
+    document.add_labelled_values(data["facts"])
     if data["without_quorum"]:
-        document.heading("Carence")
-        document.text(
+        document.add_heading("Carence")
+        document.add_text(
             "Le quorum n’est pas atteint : l’instance n’a pas pu délibérer, et aucune décision n’a été "
             "prise. Une seconde séance peut être convoquée sur le même ordre du jour."
         )
 
 
 def _write_quorum(document: WordDocument, data: dict) -> None:
-    document.heading("Présence et quorum")
-    document.text(
+    document.add_heading("Présence et quorum")
+    document.add_text(
         "L’arrivée et le départ de chacun ont été notés. Le tableau compte tous ceux qui sont venus ; "
         "le quorum, ceux qui étaient là à l’heure dite."
     )
     if data["colleges"]:
-        document.table(["Collège", "Membres qui votent", "Présents", "Représentés"], data["colleges"])
+        document.add_table(["Collège", "Membres qui votent", "Présents", "Représentés"], data["colleges"])
     for sentence in data["stamps"]:
-        document.bullet(sentence)
+        document.add_bullet(sentence)
 
 
 def _write_items(document: WordDocument, data: dict) -> None:
-    document.heading("Délibérations")
+    document.add_heading("Délibérations")
     for heading, items in data["items"]:
         if heading:
-            document.heading(heading, 2)
+            document.add_heading(heading, 2)
         for number, item in enumerate(items, start=1):
             _write_item(document, number, item, level=3 if heading else 2)
 
@@ -69,43 +69,43 @@ def _write_items(document: WordDocument, data: dict) -> None:
 def _write_item(document: WordDocument, number: int, item: dict, level: int) -> None:
     kind = item["kind"] and f" – {item['kind'].lower()}"
     hour = item["hour"] and f", à {item['hour']}"
-    document.heading(f"{number}. {item['title']}{kind}{hour}", level)
+    document.add_heading(f"{number}. {item['title']}{kind}{hour}", level)
     if item["confidential"]:
-        document.text("Point confidentiel : ce qui a été dit n’est pas reproduit dans ce procès-verbal.")
+        document.add_text("Point confidentiel : ce qui a été dit n’est pas reproduit dans ce procès-verbal.")
     elif item["said"] or not item["votes"]:
-        document.text(item["said"] or "Rien à consigner.")
+        document.add_text(item["said"] or "Rien à consigner.")
     if item["unannounced"]:
-        document.text(item["unannounced"])
+        document.add_text(item["unannounced"])
     for member in item["withdrawn"]:
-        document.text(f"Se retire de ce point pour un intérêt : {member}.")
+        document.add_text(f"Se retire de ce point pour un intérêt : {member}.")
     if item["quorum"]:
-        document.text(item["quorum"])
+        document.add_text(item["quorum"])
     for vote in item["votes"]:
-        document.text(vote["text"], style="Quote")
-        document.text("", bold=vote["state"])
+        document.add_text(vote["text"], style="Quote")
+        document.add_text("", bold=vote["state"])
         for ballot in vote["ballots"]:
-            document.bullet(ballot)
+            document.add_bullet(ballot)
 
 
 def _write_attendance(document: WordDocument, data: dict) -> None:
-    document.heading("Annexe : feuille de présence")
+    document.add_heading("Annexe : feuille de présence")
     if not data["present"]:
-        document.text("Personne n’a émargé.")
+        document.add_text("Personne n’a émargé.")
     for college, (headings, *rows) in data["present"]:
-        document.heading(f"{college} ({len(rows)})", 2)
-        document.table(headings, rows)
+        document.add_heading(f"{college} ({len(rows)})", 2)
+        document.add_table(headings, rows)
     _write_names(document, "Invité", data["guests"], suffix=", sans voix")
     if proxies := data["proxies"]:
-        document.heading(f"Pouvoir{_get_plural_suffix(proxies)} ({len(proxies)})", 2)
-        document.table(["Donné par", "Porté par"], proxies)
+        document.add_heading(f"Pouvoir{_get_plural_suffix(proxies)} ({len(proxies)})", 2)
+        document.add_table(["Donné par", "Porté par"], proxies)
     _write_names(document, "Excusé", data["excused"])
     _write_names(document, "Absent", data["absent"])
 
 
 def _write_names(document: WordDocument, heading: str, names: list[str], suffix: str = "") -> None:
     if names:
-        document.heading(f"{heading}{_get_plural_suffix(names)}{suffix} ({len(names)})", 2)
-        document.text(f"{', '.join(names)}.")
+        document.add_heading(f"{heading}{_get_plural_suffix(names)}{suffix} ({len(names)})", 2)
+        document.add_text(f"{', '.join(names)}.")
 
 
 def _get_plural_suffix(rows: list) -> str:

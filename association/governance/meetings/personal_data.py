@@ -18,13 +18,13 @@ if TYPE_CHECKING:
 PURPOSE = "Réunir les instances de l’association, et pouvoir prouver que leurs décisions sont régulières"
 #: The retention policy for the records of a body's decisions.
 MINUTES = {
-    "why": PURPOSE,
-    "kept": "Sans limite : archives de l’association",
+    "purpose": PURPOSE,
+    "retention": "Sans limite : archives de l’association",
     "erasure": Erasure.KEEP,
     "reason": "Le procès-verbal prouve ce qu’une instance a décidé et qui y siégeait : c’est une "
     "archive de l’association. S’il cite la personne à tort, il est corrigé à la main.",
 }
-TEXTS = {"why": PURPOSE, "kept": "Aussi longtemps que l’instance", "erasure": Erasure.ANONYMISE}
+TEXTS = {"purpose": PURPOSE, "retention": "Aussi longtemps que l’instance", "erasure": Erasure.ANONYMISE}
 
 
 def get_subject_meetings(subject: Subject) -> QuerySet[Meeting]:
@@ -46,8 +46,8 @@ declare_table(
     "Séances préparées par la personne, ou dont le procès-verbal la nomme",
     **MINUTES,
     rows=get_subject_meetings,
-    handled=True,
-    describe={
+    is_staff_work=True,
+    export_columns={
         "Instance": "body",
         "Séance": "title",
         "Le": "starts_at",
@@ -62,24 +62,30 @@ declare_table(
     "Présidence, secrétariat ou dépouillement d’une séance, au nom de la personne",
     **MINUTES,
     texts=("name",),
-    describe={"Séance": "meeting", "Rôle": "role", "Nom": "name", "Depuis": "since", "Jusqu’à": "until"},
+    export_columns={
+        "Séance": "meeting",
+        "Rôle": "role",
+        "Nom": "name",
+        "Depuis": "since",
+        "Jusqu’à": "until",
+    },
 )
 declare_table(
     "governance.AgendaItem",
     "Points d’un ordre du jour, ou d’un procès-verbal, qui citent la personne",
     **MINUTES,
     texts=("title", "said"),
-    describe={"Séance": "meeting", "Point": "title", "Dit en séance": "said"},
+    export_columns={"Séance": "meeting", "Point": "title", "Dit en séance": "said"},
 )
 declare_table(
     "governance.AgendaDocument",
     "Documents de séance déposés par la personne, ou dont le titre la cite",
-    why=PURPOSE,
-    kept="Aussi longtemps que la séance",
+    purpose=PURPOSE,
+    retention="Aussi longtemps que la séance",
     erasure=Erasure.ANONYMISE,
     account=("uploaded_by",),
     texts=("title",),
-    describe={"Séance": "item__meeting", "Titre": "title", "Joint le": "uploaded_at"},
+    export_columns={"Séance": "item__meeting", "Titre": "title", "Joint le": "uploaded_at"},
 )
 declare_table(
     "governance.Body", "Présentation d’une instance qui cite la personne", **TEXTS, texts=("mission",)

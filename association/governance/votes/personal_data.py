@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from cms.privacy.subjects import Subject
 
 
-ARCHIVE_OPTIONS = {"why": PURPOSE, "kept": MINUTES["kept"], "erasure": Erasure.ANONYMISE}
+ARCHIVE_OPTIONS = {"purpose": PURPOSE, "retention": MINUTES["retention"], "erasure": Erasure.ANONYMISE}
 
 
 def get_resolution_label(row: Candidate | Ballot) -> str:
@@ -28,7 +28,7 @@ def erase_candidacies(rows: QuerySet[Candidate], subject: Subject) -> None:
     """Remove the subject's name from candidacies. A candidate's name stays if the subject is their deputy."""
     # Two lists with the same redacted name could not be counted, so during the meeting the name is only
     # reported.
-    Mentions(subject).blank(rows.exclude(resolution__item__meeting__state="open"), "list_name")
+    Mentions(subject).redact_rows(rows.exclude(resolution__item__meeting__state="open"), "list_name")
     rows.filter(person=subject.person_id).update(entered_name="")
 
 
@@ -46,7 +46,7 @@ def get_subject_interests(subject: Subject) -> QuerySet[Interest]:
     by_staff = Q(declared_by=None) | Q(declared_by__was_staff=True)
     own = Q(declared_by=subject.user_id or 0) | (Q(Exists(attended)) & by_staff)
     named = Q(participant__person=subject.person_id or 0)
-    return Interest.objects.filter(own if subject.signed_in else own | named)
+    return Interest.objects.filter(own if subject.is_self_service else own | named)
 
 
 def erase_interests(rows: QuerySet[Interest], subject: Subject) -> None:
@@ -64,7 +64,12 @@ declare_table(
     person=("person", "deputy"),
     texts=("list_name",),
     erase=erase_candidacies,
-    describe={"Élection": get_resolution_label, "Candidat": "person", "Liste": "list_name", "Élu": "elected"},
+    export_columns={
+        "Élection": get_resolution_label,
+        "Candidat": "person",
+        "Liste": "list_name",
+        "Élu": "elected",
+    },
     related=("resolution__item",),
 )
 declare_table(
@@ -73,7 +78,7 @@ declare_table(
     **ARCHIVE_OPTIONS,
     person=("participant__person", "caster__person"),
     related=("ballot__resolution__item",),
-    describe={
+    export_columns={
         "Vote": lambda row: get_resolution_label(row.ballot),
         "A voté": "voted",
         "Avec un code de vote": "by_code",
@@ -87,9 +92,9 @@ declare_table(
     person=("participant__person", "participant__presences__person"),
     account=("declared_by",),
     rows=get_subject_interests,
-    describe={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
+    export_columns={"Point": "item", "Intérêt": "reason", "S’est retiré": "withdraws"},
     erase=erase_interests,
-    first=True,  # This runs while the roll still links the rows to the person.
+    erase_first=True,  # This runs while the roll still links the rows to the person.
 )
 declare_table(
     "governance.Resolution",
@@ -97,7 +102,7 @@ declare_table(
     **MINUTES,
     person=("owner",),
     texts=("text",),
-    describe={
+    export_columns={
         "Séance": "item__meeting",
         "Texte": lambda row: "Confidentiel" if row.item.is_confidential else row.text,
         "Pour le": "due_on",
@@ -109,7 +114,7 @@ declare_table(
     **MINUTES,
     person=("electors__participant__person", "resolution__candidates__person"),
     account=("opened_by",),
-    describe={"Vote": get_resolution_label, "Ouvert le": "opened_at", "Résultat": "outcome"},
+    export_columns={"Vote": get_resolution_label, "Ouvert le": "opened_at", "Résultat": "outcome"},
     related=("resolution__item",),
 )
 declare_table(
@@ -117,27 +122,27 @@ declare_table(
     "Procès-verbaux du registre où la personne est nommée",
     **MINUTES,
     rows=lambda subject: RegisterEntry.objects.filter(meeting__in=get_subject_meetings(subject)),
-    describe={"Numéro": str, "Séance": "meeting", "Inscrit le": "entered_at"},
+    export_columns={"Numéro": str, "Séance": "meeting", "Inscrit le": "entered_at"},
     related=("body",),
 )
 declare_table(
     "governance.VotingCode",
     "Codes remis pour voter en séance",
-    why=PURPOSE,
-    kept="Un mois après la séance",
+    purpose=PURPOSE,
+    retention="Un mois après la séance",
     erasure=Erasure.DELETE,
     person=("participant__person",),
     hidden=("digest", "telephone"),
-    confidential=True,
+    is_confidential=True,
 )
 declare_table(
     "governance.Count",
     "Dépouillements saisis par la personne",
-    why=PURPOSE,
-    kept="Jusqu’au résultat du vote",
+    purpose=PURPOSE,
+    retention="Jusqu’au résultat du vote",
     erasure=Erasure.DELETE,
     account=("entered_by",),
-    confidential=True,
+    is_confidential=True,
 )
 declare_no_personal_data("governance", SecretVote="nobody’s name leads to a secret vote")
 declare_retention(
@@ -145,5 +150,5 @@ declare_retention(
     "Codes de vote",
     months=1,
     basis="Ils n’ouvrent plus rien une fois la séance levée",
-    due=lambda cutoff: VotingCode.objects.filter(participant__meeting__ends_at__lt=cutoff),
+    find_expired=lambda cutoff: VotingCode.objects.filter(participant__meeting__ends_at__lt=cutoff),
 )

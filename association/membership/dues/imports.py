@@ -28,8 +28,8 @@ from cms.imports.widgets import (
     YES,
     ChoiceCellWidget,
     DateCellWidget,
-    Euros,
-    Number,
+    DecimalCellWidget,
+    EuroCellWidget,
     TextCellWidget,
 )
 
@@ -52,7 +52,7 @@ FULL_DATE = re.compile(r"(?<!\d)(?:\d\d? \d\d? 20\d\d|20\d\d \d\d \d\d)(?!\d)")
 DUES_HEADING = re.compile(r"\b(?:cotis|montant|appel|paye|paiement|regle|recu)|^20\d\d$")
 
 
-class PaidAmountWidget(Euros):
+class PaidAmountWidget(EuroCellWidget):
     """The widget for the amount received: a sum in euros, or « oui » for the whole amount (SETTLED)."""
 
     def clean(self, value, row=None, **kwargs):
@@ -81,10 +81,10 @@ class DueResource(resources.Resource):
     year = Column(
         "Année",
         "year",
-        widget=Number(0, FIRST_YEAR, LAST_YEAR),
-        asked=True,
-        proposed=suggest_year,
-        exact=True,  # « Année d’adhésion » is not the year of the dues.
+        widget=DecimalCellWidget(0, FIRST_YEAR, LAST_YEAR),
+        ask_if_missing=True,
+        suggest_value=suggest_year,
+        exact_heading_only=True,  # « Année d’adhésion » is not the year of the dues.
         help="Celle pour laquelle la cotisation est due.",
         example="2024",
         aliases=("année de cotisation", "exercice"),
@@ -92,7 +92,7 @@ class DueResource(resources.Resource):
     amount = Column(
         "Montant",
         "amount",
-        widget=Euros(MAX_AMOUNT_EUROS),
+        widget=EuroCellWidget(MAX_AMOUNT_EUROS),
         help="En euros. Vide : celui que paie le collège cette année-là.",
         example="250,00",
         aliases=("cotisation", "montant dû"),
@@ -132,7 +132,7 @@ class DueResource(resources.Resource):
     means = Column(
         "Moyen",
         "means",
-        widget=ChoiceCellWidget(Payment.Means, synonyms=PAYMENT_METHOD_SYNONYMS, asks=True),
+        widget=ChoiceCellWidget(Payment.Means, synonyms=PAYMENT_METHOD_SYNONYMS, ask_if_unknown=True),
         help="Virement, Chèque ou Autre.",
         aliases=("mode", "mode de paiement", "mode de règlement", "moyen de paiement"),
     )
@@ -162,23 +162,24 @@ class DuesFormat(RecordFormat):
     )
     model = Due
     resource_class = DueResource
-    exportable = True
-    one, many, feminine = "cotisation", "cotisations", True
+    is_exportable = True
+    singular_noun, plural_noun = "cotisation", "cotisations"
+    is_noun_feminine = True
     record_noun = "la cotisation"
     icon = "tag"
-    held = ("membership",)
-    related = ("membership__organisation",)
-    outside = frozenset({"received"})
-    beside = frozenset({"paid", "paid_on", "means", "payment_reference"})
-    children = (Payment,)
+    locked_relations = ("membership",)
+    prefetched_relations = ("membership__organisation",)
+    non_field_names = frozenset({"received"})
+    related_fields = frozenset({"paid", "paid_on", "means", "payment_reference"})
+    child_models = (Payment,)
 
     def can_import(self, user):
         return user.is_active and user.has_perm("membership.manage_due")
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return DueReader(DueResource(), headings)
 
-    def outlook(self, rows):
+    def get_preview_warnings(self, rows):
         """Warn about the dates that the file may lack: those of calls sent on paper, and of payments."""
         count = rows.filter(values__called_on=None, values__received="").count()
         uncalled = f"{format_count(count, 'cotisation')} {'restent' if count > 1 else 'reste'} à appeler"
@@ -196,8 +197,8 @@ class DuesFormat(RecordFormat):
         years = sorted(set(rows.values_list("values__year", flat=True)))
         return f"pour {format_list([str(year) for year in years])}" if years else ""
 
-    def write(self, rows, trace):
-        effects, entries = super().write(rows, trace)
+    def write(self, rows, audit_builder):
+        effects, entries = super().write(rows, audit_builder)
         new_payments = {
             effect.object_id: Payment(
                 due_id=effect.object_id,
@@ -205,7 +206,7 @@ class DuesFormat(RecordFormat):
                 received_on=date.fromisoformat(row.values["paid_on"]),
                 means=row.values["means"],
                 reference=row.values["payment_reference"],
-                recorded_by=trace.user,
+                recorded_by=audit_builder.user,
             )
             for row, effect in zip(rows, effects, strict=True)
             if row.values["received"]
@@ -214,7 +215,7 @@ class DuesFormat(RecordFormat):
         payment_ids = get_payment_ids_by_due(effects)
         for effect in effects:
             payment = new_payments.get(effect.object_id)
-            effect.made = {"payment": payment and payment.pk, "under": payment_ids[effect.object_id]}
+            effect.undo_data = {"payment": payment and payment.pk, "under": payment_ids[effect.object_id]}
         return effects, entries
 
     def get_related_changes(self, effects):
@@ -223,13 +224,13 @@ class DuesFormat(RecordFormat):
         return {
             effect.object_id: message
             for effect in effects
-            if effect.made["under"] != payment_ids[effect.object_id]
+            if effect.undo_data["under"] != payment_ids[effect.object_id]
         }
 
     def restore_related(self, back, effects, user):
-        Payment.objects.filter(pk__in=[effect.made["payment"] for effect in effects]).delete()
+        Payment.objects.filter(pk__in=[effect.undo_data["payment"] for effect in effects]).delete()
 
-    def exported(self):
+    def export_rows(self):
         dues = Due.objects.with_account().select_related("membership__organisation").order_by("year", "pk")
         data = DueResource().export([build_due_export_row(due) for due in dues.prefetch_related("payments")])
         return data.headers, list(data)
@@ -269,9 +270,9 @@ class DueReader(LineReader):
         self.payment_days = DuesSettings.current().payment_days
         self.rates = {(rate.college_id, rate.year): rate.amount for rate in DuesRate.objects.all()}
 
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         matcher = OrganisationMatcher(cells_list, self.columns)
-        organisations = [matcher.find(*line) for line in zip(cells_list, findings, strict=True)]
+        organisations = [matcher.find(*line) for line in zip(cells_list, line_results, strict=True)]
         memberships = defaultdict(list)
         all_memberships = Membership.objects.filter(
             organisation__in=[record for record in organisations if record]
@@ -282,35 +283,35 @@ class DueReader(LineReader):
             memberships[record.organisation_id].append(record)
         recorded = Due.objects.filter(membership__in=all_memberships.order_by()).with_account()
         dues = {(due.membership_id, due.year): due for due in recorded}
-        for finding, cells, organisation in zip(findings, cells_list, organisations, strict=True):
+        for line_result, cells, organisation in zip(line_results, cells_list, organisations, strict=True):
             if not cells.get("year"):
-                finding.refuse("Indiquez l’année.", self.columns["year"].column_name)
+                line_result.add_error("Indiquez l’année.", self.columns["year"].column_name)
             elif organisation:
-                self._read(finding, cells, organisation, memberships[organisation.pk], dues)
+                self._read(line_result, cells, organisation, memberships[organisation.pk], dues)
 
     def _read(
         self,
-        finding: LineResult,
+        line_result: LineResult,
         cells: dict,
         organisation: Organisation,
         memberships: list[Membership],
         dues: dict[tuple[int, int], Due],
     ) -> None:
         year = int(cells["year"])
-        finding.title = f"{organisation}, {year}"[:250]
+        line_result.title = f"{organisation}, {year}"[:250]
         membership = next(
             (row for row in memberships if overlaps_year(row.active_from, row.ended_on, year)), None
         )
         if membership is None:
-            finding.refuse(f"« {organisation} » n’était pas membre en {year}.")
+            line_result.add_error(f"« {organisation} » n’était pas membre en {year}.")
             return
         periods = [
             row for row in membership.college_periods.all() if overlaps_year(row.start_on, row.end_on, year)
         ]
         if not periods:
-            finding.refuse(f"« {organisation} » n’avait pas de collège en {year}.")
+            line_result.add_error(f"« {organisation} » n’avait pas de collège en {year}.")
             return
-        if finding.refused:
+        if line_result.is_rejected:
             return
         due, college = dues.get((membership.pk, year)), periods[-1].college_id
         outcome = compare_imported_due(
@@ -321,13 +322,13 @@ class DueReader(LineReader):
             today=self.today,
         )
         for reason in outcome.reasons:
-            finding.refuse(reason)
-        if not finding.refused:
-            finding.keys = [f"due:{membership.pk}/{year}"]
-            finding.values = {"membership": membership.pk, "year": year, "college": college}
-            finding.values |= {name: to_json_value(getattr(outcome, name)) for name in DUE_FIELDS}
-            finding.values |= self._get_payment_values(cells, outcome)
-            self._set_state(finding, due, outcome)
+            line_result.add_error(reason)
+        if not line_result.is_rejected:
+            line_result.keys = [f"due:{membership.pk}/{year}"]
+            line_result.values = {"membership": membership.pk, "year": year, "college": college}
+            line_result.values |= {name: to_json_value(getattr(outcome, name)) for name in DUE_FIELDS}
+            line_result.values |= self._get_payment_values(cells, outcome)
+            self._set_state(line_result, due, outcome)
 
     def _get_payment_values(self, cells: dict, outcome: DueImportResult) -> dict[str, object]:
         if not outcome.received:
@@ -340,11 +341,11 @@ class DueReader(LineReader):
             "payment_reference": cells.get("payment_reference") or "",
         }
 
-    def _set_state(self, finding: LineResult, due: Due | None, outcome: DueImportResult) -> None:
+    def _set_state(self, line_result: LineResult, due: Due | None, outcome: DueImportResult) -> None:
         if due is None:
-            finding.state = State.NEW
+            line_result.state = State.NEW
             return
-        finding.object_id = due.pk
+        line_result.object_id = due.pk
         pairs = {
             name: [to_json_value(getattr(due, name)), to_json_value(getattr(outcome, name))]
             for name in DUE_FIELDS
@@ -352,8 +353,8 @@ class DueReader(LineReader):
         if outcome.received:
             pairs["paid"] = [to_json_value(due.paid), to_json_value(due.paid + outcome.received)]
             pairs["paid_on"] = [None, to_json_value(outcome.received_on)]
-        finding.changes = {name: pair for name, pair in pairs.items() if pair[0] != pair[1]}
-        finding.state = State.CHANGED if finding.changes else State.UNCHANGED
+        line_result.changes = {name: pair for name, pair in pairs.items() if pair[0] != pair[1]}
+        line_result.state = State.CHANGED if line_result.changes else State.UNCHANGED
 
 
 def parse_imported_due(cells: dict) -> ImportedDue:

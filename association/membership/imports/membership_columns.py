@@ -99,7 +99,7 @@ class MembershipResource(resources.Resource):
     college = Column(
         "Collège",
         "college",
-        widget=LookupCellWidget(College, by=("name", "short_name", "slug"), asks=True),
+        widget=LookupCellWidget(College, by=("name", "short_name", "slug"), ask_if_unknown=True),
         required=True,
         help="Nom ou nom court.",
     )
@@ -123,7 +123,7 @@ class MembershipResource(resources.Resource):
         "Admission le",
         "admitted_on",
         widget=StartDateCellWidget(),
-        asked=True,
+        ask_if_missing=True,
         help=f"{DATE_FORMAT_HELP} Vide tant que la candidature attend.",
         example="15/03/2024",
         aliases=("adhérent depuis", "membre depuis", "date d’adhésion", "adhésion le"),

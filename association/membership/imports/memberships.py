@@ -51,12 +51,13 @@ class MembershipsFormat(RecordFormat):
     )
     model = Membership
     resource_class = MembershipResource
-    exportable = True
-    one, many, feminine = "adhésion", "adhésions", True
+    is_exportable = True
+    singular_noun, plural_noun = "adhésion", "adhésions"
+    is_noun_feminine = True
     icon = "tasks"
-    held = ("organisation",)
-    related = ("organisation",)
-    children = tuple(CHILD_MODELS.values())
+    locked_relations = ("organisation",)
+    prefetched_relations = ("organisation",)
+    child_models = tuple(CHILD_MODELS.values())
     record_noun = "l’adhésion"
 
     def can_import(self, user):
@@ -64,14 +65,14 @@ class MembershipsFormat(RecordFormat):
             ["membership.decide_membership", "membership.sign_membership"]
         )
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return MembershipReader(MembershipResource(), headings)
 
-    def described(self, rows):
+    def describe_rows(self, rows):
         required = MembershipRules.current().required_texts
-        return [self._described(row, required) for row in rows]
+        return [self._describe_row(row, required) for row in rows]
 
-    def _described(self, row: ImportRow, required: Collection[str]) -> list[tuple[str, str, str]]:
+    def _describe_row(self, row: ImportRow, required: Collection[str]) -> list[tuple[str, str, str]]:
         if not row.values:
             return []
         plan = MembershipPlan(**row.values)
@@ -98,7 +99,7 @@ class MembershipsFormat(RecordFormat):
             changes.append(("Pour être membre, il manquera", "", format_list(missing)))
         return changes
 
-    def contradiction(self, values, earlier, line):
+    def describe_conflict(self, values, earlier, line):
         """Report two rows for the same membership, or overlapping memberships of one organisation."""
         plan, earlier_plan = MembershipPlan(**values), MembershipPlan(**earlier)
         if plan.membership and plan.membership == earlier_plan.membership:
@@ -107,7 +108,7 @@ class MembershipsFormat(RecordFormat):
             return ""
         return f"À la ligne {line}, cette organisation a déjà une adhésion à ce moment-là"
 
-    def outlook(self, rows):
+    def get_preview_warnings(self, rows):
         """Warn about how many organisations will not become active members, and what they lack."""
         required = MembershipRules.current().required_texts
         missing_by_row = rows.values_list("values__missing", flat=True)
@@ -124,9 +125,9 @@ class MembershipsFormat(RecordFormat):
         hint = 'Les textes à signer se choisissent dans les <a href="{}">règles d’adhésion</a>.'
         return [*warnings, format_html(hint, rules_url)]
 
-    def write(self, rows, trace):
+    def write(self, rows, audit_builder):
         plans = [MembershipPlan(**row.values) for row in rows]
-        written = write_memberships(plans, user=trace.user)
+        written = write_memberships(plans, user=audit_builder.user)
         effects, entries = [], []
         for row, result in zip(rows, written, strict=True):
             effects.append(
@@ -134,28 +135,32 @@ class MembershipsFormat(RecordFormat):
                     row_id=row.pk,
                     object_id=result.membership.pk,
                     before=result.before,
-                    made=result.made,
+                    undo_data=result.made,
                     written_at=result.membership.updated_at,
                 )
             )
             entries += [
-                trace.entry(result.membership, action, line=row.line, changes=changes)
+                audit_builder.build_entry(result.membership, action, line=row.line, changes=changes)
                 for action, changes in result.acts
             ]
         return effects, entries
 
     def get_related_changes(self, effects):
-        return find_undo_blockers({effect.object_id: effect.made for effect in effects})
+        return find_undo_blockers({effect.object_id: effect.undo_data for effect in effects})
 
-    def restore(self, effects, trace):
-        restored = remove_additions([(effect.object_id, effect.made, effect.before) for effect in effects])
+    def restore(self, effects, audit_builder):
+        restored = remove_additions(
+            [(effect.object_id, effect.undo_data, effect.before) for effect in effects]
+        )
         lines = {effect.object_id: effect.row.line for effect in effects}
         return [
-            trace.entry(membership, "backoffice.import_restore", line=lines[pk], deleted=deleted)
+            audit_builder.build_entry(
+                membership, "backoffice.import_restore", line=lines[pk], deleted=deleted
+            )
             for pk, membership, deleted in restored
         ]
 
-    def exported(self):
+    def export_rows(self):
         data = MembershipResource().export(MembershipIndex.get_export_rows())
         return data.headers, list(data)
 
@@ -169,52 +174,58 @@ class MembershipReader(LineReader):
         self.required = MembershipRules.current().required_texts
         self.today = timezone.localdate()
 
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         matcher = OrganisationMatcher(cells_list, self.columns)
-        organisations = [matcher.find(*line) for line in zip(cells_list, findings, strict=True)]
+        organisations = [matcher.find(*line) for line in zip(cells_list, line_results, strict=True)]
         recorded = MembershipIndex([organisation for organisation in organisations if organisation])
-        for line in zip(findings, cells_list, organisations, strict=True):
+        for line in zip(line_results, cells_list, organisations, strict=True):
             self._read(*line, recorded)
 
     def _read(
-        self, finding: LineResult, cells: dict, organisation: Organisation | None, recorded: MembershipIndex
+        self,
+        line_result: LineResult,
+        cells: dict,
+        organisation: Organisation | None,
+        recorded: MembershipIndex,
     ) -> None:
-        finding.title = str(organisation or cells.get("organisation") or "")[:250]
+        line_result.title = str(organisation or cells.get("organisation") or "")[:250]
         existing = (
-            recorded.find_membership(organisation, cells.get("applied_on"), finding)
+            recorded.find_membership(organisation, cells.get("applied_on"), line_result)
             if organisation
             else RecordedMembership()
         )
         if existing.history.is_new:
-            self._check_new_membership(cells, finding)
-        claim = self._parse_history(cells, finding)
+            self._check_new_membership(cells, line_result)
+        claim = self._parse_history(cells, line_result)
         if organisation is None:
             return
-        finding.keys = [f"membership:{organisation.pk}"]
-        if finding.refused:
+        line_result.keys = [f"membership:{organisation.pk}"]
+        if line_result.is_rejected:
             return
         to_add = compute_additions(existing.history, claim, self.adopted, self.today, self.required)
         for reason in to_add.reasons:
-            finding.refuse(reason)
+            line_result.add_error(reason)
         if existing.history.is_new:
-            recorded.check_application(organisation, cells.get("applied_on"), finding)
+            recorded.check_application(organisation, cells.get("applied_on"), line_result)
         if to_add.period and not self.colleges[to_add.period.college].in_use:
-            finding.refuse("Ce collège n’est plus en vigueur.", "Collège")
-        if finding.refused:
+            line_result.add_error("Ce collège n’est plus en vigueur.", "Collège")
+        if line_result.is_rejected:
             return
-        finding.object_id = existing.membership_id
-        finding.state = State.NEW if existing.history.is_new else State.CHANGED if to_add else State.UNCHANGED
-        finding.values = vars(self._build_plan(organisation, existing, to_add, cells))
+        line_result.object_id = existing.membership_id
+        line_result.state = (
+            State.NEW if existing.history.is_new else State.CHANGED if to_add else State.UNCHANGED
+        )
+        line_result.values = vars(self._build_plan(organisation, existing, to_add, cells))
 
-    def _check_new_membership(self, cells: dict, finding: LineResult) -> None:
+    def _check_new_membership(self, cells: dict, line_result: LineResult) -> None:
         """Require a college and a date. The application date defaults to the admission date."""
         cells["applied_on"] = cells.get("applied_on") or cells.get("admitted_on")
-        if not cells["applied_on"] and not finding.has_error_in(("Candidature le",)):
-            finding.refuse("Indiquez la date d’admission, ou de candidature.", "Admission le")
+        if not cells["applied_on"] and not line_result.has_error_in(("Candidature le",)):
+            line_result.add_error("Indiquez la date d’admission, ou de candidature.", "Admission le")
         if not cells.get("college"):
-            finding.refuse("Indiquez le collège.", "Collège")
+            line_result.add_error("Indiquez le collège.", "Collège")
 
-    def _parse_history(self, cells: dict, finding: LineResult) -> MembershipRowData:
+    def _parse_history(self, cells: dict, line_result: LineResult) -> MembershipRowData:
         events = []
         for kind, day, decision, reason in (
             (EventKind.APPLICATION, "applied_on", "", ""),
@@ -224,19 +235,19 @@ class MembershipReader(LineReader):
             if kind and cells.get(day):
                 events.append(EventData(kind, cells[day], cells.get(decision) or "", cells.get(reason) or ""))
         if bool(cells.get("ending")) != bool(cells.get("ended_on")):
-            finding.refuse(
+            line_result.add_error(
                 "La fin d’une adhésion a une nature et une date : il en manque une.", "Fin : nature"
             )
         signings = [
             signing
             for name in SIGNATURE_COLUMN_TEXTS
-            if (signing := self._parse_signature(name, cells, finding))
+            if (signing := self._parse_signature(name, cells, line_result))
         ]
         return MembershipRowData(
             sort_in_lifecycle_order(events), signings, cells.get("college"), cells.get("college_since")
         )
 
-    def _parse_signature(self, name: str, cells: dict, finding: LineResult) -> SignatureData | None:
+    def _parse_signature(self, name: str, cells: dict, line_result: LineResult) -> SignatureData | None:
         """Return the row's signature of one text, or None if its cells are empty or invalid."""
         kind, label, signed = SIGNATURE_COLUMN_TEXTS[name]
         version, day, *signatory_parts = [
@@ -245,7 +256,7 @@ class MembershipReader(LineReader):
         if not any([version, day, *signatory_parts]):
             return None
         if not day:
-            finding.refuse("Une signature a une date, au moins.", f"{label} : {signed} le")
+            line_result.add_error("Une signature a une date, au moins.", f"{label} : {signed} le")
             return None
         versions = [text for (text_kind, _), text in self.texts.items() if text_kind == kind]
         text = (
@@ -255,7 +266,7 @@ class MembershipReader(LineReader):
             message = (
                 "Cette version n’est pas enregistrée." if version or not versions else "Dites quelle version."
             )
-            finding.refuse(message, f"{label} : version", version)
+            line_result.add_error(message, f"{label} : version", version)
             return None
         return SignatureData(text.pk, kind, day, *signatory_parts)
 

@@ -56,7 +56,7 @@ class MembershipIndex:
         ]
 
     def find_membership(
-        self, organisation: Organisation, applied_on: date | None, finding: LineResult
+        self, organisation: Organisation, applied_on: date | None, line_result: LineResult
     ) -> RecordedMembership:
         """Return the membership that a row refers to, or an empty RecordedMembership for a new one.
 
@@ -75,29 +75,33 @@ class MembershipIndex:
                 return open_membership or candidates[0]
         elif open_membership:
             day = open_membership.history.get_event(EventKind.APPLICATION).on
-            finding.refuse(
+            line_result.add_error(
                 f"« {organisation} » a une adhésion en cours, dont la candidature est du {day:%d/%m/%Y}.",
                 "Candidature le",
                 f"{applied_on:%d/%m/%Y}",
             )
         return RecordedMembership()
 
-    def check_application(self, organisation: Organisation, on: date | None, finding: LineResult) -> None:
+    def check_application(self, organisation: Organisation, on: date | None, line_result: LineResult) -> None:
         """Reject the row if the application breaks a rule that the back office also enforces."""
         if on is None:
             return
         if organisation.parent_id:
-            finding.refuse(
+            line_result.add_error(
                 f"C’est un site : c’est son entité juridique, « {organisation.parent} », qui adhère."
             )
         if organisation.closed_on and organisation.closed_on <= on:
-            finding.refuse(f"Cette organisation est fermée depuis le {organisation.closed_on:%d/%m/%Y}.")
+            line_result.add_error(
+                f"Cette organisation est fermée depuis le {organisation.closed_on:%d/%m/%Y}."
+            )
         ends = [membership.history.ended_on for membership in self.lives[organisation.pk]]
         if ends and on < max(ends):
-            finding.refuse(f"La précédente adhésion court jusqu’au {max(ends):%d/%m/%Y}.", "Candidature le")
+            line_result.add_error(
+                f"La précédente adhésion court jusqu’au {max(ends):%d/%m/%Y}.", "Candidature le"
+            )
         for partnership in self.partnerships[organisation.pk]:
             if partnership.start_on <= on and (partnership.end_on is None or on < partnership.end_on):
-                finding.refuse("C’est un partenaire du réseau : terminez d’abord le partenariat.")
+                line_result.add_error("C’est un partenaire du réseau : terminez d’abord le partenariat.")
                 break
 
 

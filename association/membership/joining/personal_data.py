@@ -10,7 +10,7 @@ from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_table
 
 PROCESSING_PURPOSE = "Étudier les demandes d’adhésion et tenir le registre des adhérents"
-KEPT_RECORD_OPTIONS = ASSOCIATION_RECORD_POLICY | {"why": PROCESSING_PURPOSE}
+KEPT_RECORD_OPTIONS = ASSOCIATION_RECORD_POLICY | {"purpose": PROCESSING_PURPOSE}
 #: The three people that an application names. Each role is the prefix of that person's columns.
 ROLES = ("contact", "holder", "deputy")
 IDENTITY_FIELDS_BY_ROLE = {
@@ -29,14 +29,14 @@ def erase_from_applications(rows, subject):
         if role != "deputy":
             emptied[f"{role}_email"] = ERASED_CONTACT_EMAIL
         mentions.rows(rows, *names).update(**emptied)
-    mentions.blank(rows, "message", "answer")
+    mentions.redact_rows(rows, "message", "answer")
 
 
 declare_table(
     "membership.Application",
     "Demandes d’adhésion qui vous nomment, comme contact ou futur représentant",
-    why=PROCESSING_PURPOSE,
-    kept="Un mois sans confirmation, deux ans après un refus, sinon autant que l’adhésion",
+    purpose=PROCESSING_PURPOSE,
+    retention="Un mois sans confirmation, deux ans après un refus, sinon autant que l’adhésion",
     erasure=Erasure.ANONYMISE,
     texts=(
         *IDENTITY_FIELDS_BY_ROLE["contact"],
@@ -50,20 +50,24 @@ declare_table(
 declare_table(
     "membership.SigningLink",
     "Liens envoyés pour signer au nom d’une organisation",
-    why=PROCESSING_PURPOSE,
-    kept="Aussi longtemps que l’adhésion",
+    purpose=PROCESSING_PURPOSE,
+    retention="Aussi longtemps que l’adhésion",
     erasure=Erasure.ANONYMISE,
     person=("person",),
     address=("address",),
-    describe={"Organisation": "membership__organisation", "Adresse": "address", "Envoyé le": "sent_at"},
+    export_columns={"Organisation": "membership__organisation", "Adresse": "address", "Envoyé le": "sent_at"},
     # The e-mails remain in the person's mailbox, so the links in them are revoked.
-    cleared={"person": None, "address": ERASED_CONTACT_EMAIL, "revoked_at": Coalesce("revoked_at", Now())},
+    anonymous_values={
+        "person": None,
+        "address": ERASED_CONTACT_EMAIL,
+        "revoked_at": Coalesce("revoked_at", Now()),
+    },
 )
 declare_table(
     "membership.SignatureCampaign",
     "Mot d’accompagnement d’une campagne de signature qui cite la personne",
-    why=PROCESSING_PURPOSE,
-    kept=ASSOCIATION_RECORD_POLICY["kept"],
+    purpose=PROCESSING_PURPOSE,
+    retention=ASSOCIATION_RECORD_POLICY["retention"],
     erasure=Erasure.ANONYMISE,
     texts=("message",),
 )
@@ -73,7 +77,7 @@ declare_table(
     **KEPT_RECORD_OPTIONS,
     account=("user",),
     address=("address",),
-    describe={
+    export_columns={
         "Signature": "signature",
         "Lien envoyé à": "address",
         "Le": "at",
@@ -86,7 +90,7 @@ declare_table(
     "Démissions signées au nom d’une organisation",
     **KEPT_RECORD_OPTIONS,
     texts=("signatory",),
-    describe={
+    export_columns={
         "Organisation": "membership__organisation",
         "Lettre du": "letter_on",
         "Signataire": "signatory",
@@ -99,9 +103,9 @@ declare_table(
     "Procédures de radiation d’une organisation qui citent la personne",
     **KEPT_RECORD_OPTIONS,
     account=("opened_by",),
-    handled=True,
+    is_staff_work=True,
     texts=("reason", "account", "closing_reason", "decision"),
-    describe={
+    export_columns={
         "Organisation": "membership__organisation",
         "Ouverte le": "opened_on",
         "Motif": "reason",
@@ -113,14 +117,14 @@ declare_retention(
     "Demandes d’adhésion jamais confirmées",
     months=1,
     basis="Un mois : personne n’a prouvé les avoir écrites",
-    due=lambda cutoff: Application.objects.filter(state=State.UNCONFIRMED, created_at__lt=cutoff),
+    find_expired=lambda cutoff: Application.objects.filter(state=State.UNCONFIRMED, created_at__lt=cutoff),
 )
 declare_retention(
     "membership.applications_over",
     "Demandes d’adhésion refusées ou retirées",
     months=24,
     basis="Deux ans : durée utile si l’organisation présente une autre demande",
-    due=lambda cutoff: Application.objects.filter(
+    find_expired=lambda cutoff: Application.objects.filter(
         state__in=(State.REFUSED, State.WITHDRAWN), updated_at__lt=cutoff
     ),
 )

@@ -22,7 +22,7 @@ class RepresentativeResource(resources.Resource):
     kind = Column(
         "Qualité",
         "kind",
-        widget=ChoiceCellWidget(Representative.Kind, asks=True),
+        widget=ChoiceCellWidget(Representative.Kind, ask_if_unknown=True),
         required=True,
         help="Titulaire ou Suppléant.",
         example="Titulaire",
@@ -49,35 +49,38 @@ class RepresentativesFormat(TermFormat):
     )
     model, terms = Representative, representatives
     resource_class = RepresentativeResource
-    one, many, feminine = "représentant", "représentants", False
+    singular_noun, plural_noun = "représentant", "représentants"
+    is_noun_feminine = False
     record_noun = "le représentant"
     icon = "user"
-    related = ("organisation", "person")
+    prefetched_relations = ("organisation", "person")
     found_by = ("organisation", "person", "start_on")
     changing = ("kind", "start_on", "end_on", "decision")
     needed = {"start_on": "Indiquez depuis quand.", "kind": "Indiquez la qualité : titulaire ou suppléant."}
 
-    def understand(self, cells, finding, known):
-        organisation = known.organisation(cells, finding)
-        person = known.person(cells, finding, organisation)
+    def get_field_values(self, cells, line_result, known):
+        organisation = known.organisation(cells, line_result)
+        person = known.person(cells, line_result, organisation)
         values = {"organisation": organisation and organisation.pk, "person": person and person.pk}
         return values | {name: cells[name] for name in self.changing if name in cells}
 
-    def warn(self, record, known, finding):
+    def warn(self, record, known, line_result):
         if (record.person_id, record.organisation_id) not in known.works:
-            finding.warn(f"{record.person} n’a pas d’affiliation à cette organisation : vérifiez-le.")
-        super().warn(record, known, finding)
+            line_result.add_warning(
+                f"{record.person} n’a pas d’affiliation à cette organisation : vérifiez-le."
+            )
+        super().warn(record, known, line_result)
 
-    def write(self, rows, trace):
+    def write(self, rows, audit_builder):
         organisations = {row.values["organisation"] for row in rows}
         with notify_holders_of_changes(organisations):
-            written = super().write(rows, trace)
+            written = super().write(rows, audit_builder)
         revoke_stale_signing_links(organisations)
         return written
 
-    def restore(self, effects, trace):
+    def restore(self, effects, audit_builder):
         organisations = {effect.row.values["organisation"] for effect in effects}
         with notify_holders_of_changes(organisations):
-            entries = super().restore(effects, trace)
+            entries = super().restore(effects, audit_builder)
         revoke_stale_signing_links(organisations)
         return entries

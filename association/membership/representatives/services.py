@@ -183,7 +183,7 @@ def _get_recent_invitations() -> dict[int, datetime]:
     """Return the time of the last invitation of each recently invited person, by primary key."""
     since = timezone.now() - timedelta(days=MIN_DAYS_BETWEEN_INVITATIONS)
     sent = Message.objects.filter(kind=INVITATION_EMAIL_KIND, created_at__gt=since).order_by("created_at")
-    return dict(sent.values_list("recipient_id", "created_at"))
+    return {pk: sent_at for pk, sent_at in sent.values_list("recipient_id", "created_at") if pk}
 
 
 @transaction.atomic

@@ -39,7 +39,7 @@ def register_usage_check(trace: Callable[[Membership], str]) -> Callable[[Member
 
 def get_usages(membership: Membership) -> list[str]:
     """Return the French names of the records that use a membership. If there is none, it can be deleted."""
-    attached = find_referencing_models(Membership, [membership.pk], apart_from=OWNED_MODELS)
+    attached = find_referencing_models(Membership, [membership.pk], excluded_models=OWNED_MODELS)
     return [str(name) for _, name in attached] + [
         name for check in _usage_checks if (name := check(membership))
     ]

@@ -265,7 +265,7 @@ def _get_other_references(membership_ids: list[int]) -> dict[int, list[list[str]
     """
     attached = defaultdict(list)
     for pk, label, last_pk in find_latest_references(
-        Membership, membership_ids, apart_from=CHILD_MODELS.values()
+        Membership, membership_ids, excluded_models=CHILD_MODELS.values()
     ):
         attached[pk].append([label, last_pk])
     return attached

@@ -20,7 +20,7 @@ from association.records.names import normalize_for_search
 from cms.core.cleaners import clean_email, clean_phone, clean_website
 from cms.imports.columns import Column
 from cms.imports.formats import INFO, LineResult
-from cms.imports.widgets import DateCellWidget, Number, TextCellWidget, ValidatedCellWidget
+from cms.imports.widgets import DateCellWidget, DecimalCellWidget, TextCellWidget, ValidatedCellWidget
 
 
 class FacilityResource(resources.Resource):
@@ -43,8 +43,8 @@ class FacilityResource(resources.Resource):
     site_name = Column(
         "site_name", widget=TextCellWidget(200), help="Lieu ou site ; repris en complément d’adresse."
     )
-    latitude = Column("lat", widget=Number(5, -90, 90), help="Degrés WGS84.", example="48.85660")
-    longitude = Column("lon", widget=Number(5, -180, 180), help="Degrés WGS84.", example="2.34280")
+    latitude = Column("lat", widget=DecimalCellWidget(5, -90, 90), help="Degrés WGS84.", example="48.85660")
+    longitude = Column("lon", widget=DecimalCellWidget(5, -180, 180), help="Degrés WGS84.", example="2.34280")
     street = Column("street", widget=TextCellWidget(180), example="AVENUE DE L'EXEMPLE")
     house_number = Column("house_number", widget=TextCellWidget(15), help="Numéro dans la rue.", example="1")
     postcode = Column(
@@ -89,54 +89,54 @@ class FacilitiesFormat(BaseOrganisationFormat):
     icon = "site"
     resource_class = FacilityResource
     keys = {"finess": "finess"}
-    proposed = frozenset({"display_name", "kind", "type"})
-    loose = frozenset({"name", "street", "address_extra", "city"})
+    create_only_fields = frozenset({"display_name", "kind", "type"})
+    loosely_compared_fields = frozenset({"name", "street", "address_extra", "city"})
 
-    def notes(self, found, unused):
+    def get_file_notes(self, matched, unused):
         return [
-            *super().notes(found, unused),
+            *super().get_file_notes(matched, unused),
             "Le fichier ne donne que des sites : leur entité juridique n’y est pas, elle se rattache "
             "ensuite, sur la fiche de chaque site.",
         ]
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return FacilityReader(self, headings)
 
-    def understand(self, line, cells, finding, reader):
+    def get_field_values(self, line, cells, line_result, reader):
         values = {name: cells[name] for name in COPIED_COLUMNS if name in cells}
         for name in ("finess", "name"):
             heading = reader.headings[reader.columns[name].column_name]
             if not line.cells[heading]:
-                finding.refuse("Cette valeur est obligatoire.", heading)
-        self._check_padded_finess(line.cells[reader.headings["id"]], values, finding)
+                line_result.add_error("Cette valeur est obligatoire.", heading)
+        self._check_padded_finess(line.cells[reader.headings["id"]], values, line_result)
         values |= {"kind": Organisation.Kind.SITE, "source": registers.FACILITIES}
         if cells.get("site_name"):
             values["address_extra"] = cells["site_name"]
         if cells.get("street"):
             values["street"] = recase_street(f"{cells.get('house_number') or ''} {cells['street']}")
-        self._set_location(values, finding, reader)
-        self._set_classification(cells, values, finding, reader)
+        self._set_location(values, line_result, reader)
+        self._set_classification(cells, values, line_result, reader)
         return values
 
-    def _check_padded_finess(self, received: str, values: dict, finding: LineResult) -> None:
+    def _check_padded_finess(self, received: str, values: dict, line_result: LineResult) -> None:
         """Accept a FINESS number with a restored leading zero only if its prefix matches the postcode."""
         if not values.get("finess") or len(received) != 8:
             return
         restored, postcode = values["finess"], values.get("postcode") or ""
         if restored[:2] == postcode[:2]:
-            finding.say(INFO, f"Zéro de tête du n° FINESS rétabli : {restored}.", "id", received)
+            line_result.add_message(INFO, f"Zéro de tête du n° FINESS rétabli : {restored}.", "id", received)
         else:
-            finding.refuse(
+            line_result.add_error(
                 "Il manque un chiffre à ce n° FINESS, et ce n’est pas le zéro de tête.", "id", received
             )
 
-    def _set_location(self, values: dict, finding: LineResult, reader: FacilityReader) -> None:
+    def _set_location(self, values: dict, line_result: LineResult, reader: FacilityReader) -> None:
         """Derive the department from the postcode, and discard coordinates that fall outside it."""
         if not values.get("postcode"):
             return
         code = get_postcode_department(values["postcode"])
         if code not in reader.departments:
-            finding.warn(
+            line_result.add_warning(
                 f"Département {code} inconnu : écartez la ligne, ou corrigez-la.",
                 "postcode",
                 values["postcode"],
@@ -148,18 +148,18 @@ class FacilitiesFormat(BaseOrganisationFormat):
             return
         latitude, longitude = values["latitude"], values["longitude"]
         if not is_within_outline(float(longitude), float(latitude), outline):
-            reader.report_position_outside(finding, code, "lat, lon", latitude, longitude)
+            reader.report_position_outside(line_result, code, "lat, lon", latitude, longitude)
             del values["latitude"], values["longitude"]
 
     def _set_classification(
-        self, cells: dict, values: dict, finding: LineResult, reader: FacilityReader
+        self, cells: dict, values: dict, line_result: LineResult, reader: FacilityReader
     ) -> None:
         """Set the organisation type from the FINESS category, and the sector from its label."""
         category = cells.get("category")
         if category:
             is_known, organisation_type = reader.type_of(category)
             if not is_known:
-                finding.warn(
+                line_result.add_warning(
                     "Catégorie inconnue : choisissez le type sur la fiche.", "facility_type", category
                 )
             elif organisation_type:
@@ -168,16 +168,16 @@ class FacilitiesFormat(BaseOrganisationFormat):
         if sector_label and sector_label.lower() in SECTORS:
             values["sector"] = SECTORS[sector_label.lower()]
         elif sector_label:
-            finding.warn(
+            line_result.add_warning(
                 "Secteur inconnu : écrivez « public » ou « private ».", "public_private", sector_label
             )
 
-    def check_record(self, values, record, finding, reader):
+    def check_record(self, values, record, line_result, reader):
         # The file only distinguishes public from private. Staff know which private facilities are non-profit.
         if record and record.sector == Sector.NON_PROFIT and values.get("sector") == Sector.PRIVATE:
             del values["sector"]
-        skip_manual_fields(values, record, finding)
-        super().check_record(values, record, finding, reader)
+        skip_manual_fields(values, record, line_result)
+        super().check_record(values, record, line_result, reader)
 
 
 #: The columns that are copied unchanged to the field of the same name.

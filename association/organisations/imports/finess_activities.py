@@ -17,8 +17,8 @@ from association.organisations.imports.site_filter import FinessSiteFilter
 from association.organisations.models import TreatmentLicence
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_large_count
 from cms.imports.reading import FileLine
-from cms.imports.summaries import format_count_with_noun
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -68,8 +68,8 @@ class FinessActivitiesStream:
             )
         self.notes = [
             f"Fichier FINESS+{format_file_date_suffix(self._day)} : "
-            f"{format_count_with_noun(site_count, 'site lu', 'sites lus')}, "
-            f"{format_count_with_noun(len(numbers), 'autorisé', 'autorisés')} "
+            f"{format_large_count(site_count, 'site lu', 'sites lus')}, "
+            f"{format_large_count(len(numbers), 'autorisé', 'autorisés')} "
             "en cancérologie dans les départements choisis."
         ]
 

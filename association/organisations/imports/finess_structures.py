@@ -17,9 +17,9 @@ from association.organisations.imports.finess_values import (
 from association.organisations.imports.site_filter import FinessSiteFilter
 from association.organisations.rules.places import get_postcode_department
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_large_count
 from cms.imports.file_validation import MAX_ROWS
 from cms.imports.reading import FileLine
-from cms.imports.summaries import format_count_with_noun
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -60,8 +60,8 @@ class FinessStructuresStream:
             raise self._filter.build_empty_error()
         self.notes = [
             f"Fichier FINESS+{format_file_date_suffix(self._day)} : "
-            f"{format_count_with_noun(site_count, 'site lu', 'sites lus')}, "
-            f"{format_count_with_noun(self.rows, 'ligne retenue', 'lignes retenues')}.",
+            f"{format_large_count(site_count, 'site lu', 'sites lus')}, "
+            f"{format_large_count(self.rows, 'ligne retenue', 'lignes retenues')}.",
             "Un site ne se rattache pas de lui-même à son entité juridique : cela se fait sur sa fiche.",
         ]
 

@@ -45,19 +45,19 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
     extensions = (".json", ".json.gz")
     keys = {"finess": "finess"}
     icon = "site"
-    beside = frozenset({"licences"})
+    related_fields = frozenset({"licences"})
 
     def open_stream(self, file, options):
         return FinessActivitiesStream(file, options)
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return LicenceReader(self, headings)
 
     def record_columns(self):
         return OrganisationResource().fields | {"licences": Column(LICENCES_LABEL, widget=LicencesWidget())}
 
-    def understand(self, line, cells, finding, reader):
-        lines = reader.parse_licences(cells.get("licences") or "", finding)
+    def get_field_values(self, line, cells, line_result, reader):
+        lines = reader.parse_licences(cells.get("licences") or "", line_result)
         values = {"finess": cells.get("finess"), "licences": lines}
         return values | ({"cancer_status": Status.AUTHORISED} if lines else {})
 
@@ -66,18 +66,18 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
         self._attach_licence_lines(list(records_by_key["finess"].values()))
         return records_by_key
 
-    def check_record(self, values, record, finding, reader):
+    def check_record(self, values, record, line_result, reader):
         if record is None:
-            finding.refuse(
+            line_result.add_error(
                 "Ce site autorisé n’est pas enregistré : importez d’abord les structures de FINESS+, ou "
                 "saisissez-le.",
                 "N° FINESS",
             )
             return
         if not values["licences"]:
-            finding.warn("Plus aucune autorisation dans ce fichier : son statut est à revoir.")
-        skip_manual_fields(values, record, finding)
-        super().check_record(values, record, finding, reader)
+            line_result.add_warning("Plus aucune autorisation dans ce fichier : son statut est à revoir.")
+        skip_manual_fields(values, record, line_result)
+        super().check_record(values, record, line_result, reader)
 
     def _attname(self, name):
         return "licence_lines" if name == "licences" else super()._attname(name)
@@ -96,11 +96,11 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
         for record in records:
             record.licence_lines = serialise_licences(record.licences.all())
 
-    def write(self, rows, trace):
-        effects, entries = super().write(rows, trace)
+    def write(self, rows, audit_builder):
+        effects, entries = super().write(rows, audit_builder)
         organisations = self._locked([row.object_id for row in rows])
         file_date = DateCellWidget().clean(
-            trace.batch.rows.values_list("raw", flat=True).first()["Date du fichier"]
+            audit_builder.batch.rows.values_list("raw", flat=True).first()["Date du fichier"]
         )
         undo_data = sync_licences(
             {
@@ -110,12 +110,12 @@ class LicencesFormat(StreamedFormat, BaseOrganisationFormat):
             }
         )
         for effect in effects:
-            effect.made = undo_data.get(effect.object_id, {})
+            effect.undo_data = undo_data.get(effect.object_id, {})
         return effects, entries
 
-    def restore(self, effects, trace):
-        undo_licence_sync([effect.made for effect in effects])
-        return super().restore(effects, trace)
+    def restore(self, effects, audit_builder):
+        undo_licence_sync([effect.undo_data for effect in effects])
+        return super().restore(effects, audit_builder)
 
 
 class LicenceReader(KeyedReader):
@@ -123,7 +123,7 @@ class LicenceReader(KeyedReader):
         super().__init__(record_format, headings)
         self.activities = dict(CancerActivity.objects.values_list("code", "pk"))
 
-    def parse_licences(self, text: str, finding: LineResult) -> list[list]:
+    def parse_licences(self, text: str, line_result: LineResult) -> list[list]:
         """Parse a cell into a sorted list of [activity id, licence number, start date, end date].
 
         An unknown activity code is skipped with a warning. An invalid date rejects the line, because it is
@@ -134,13 +134,13 @@ class LicenceReader(KeyedReader):
             code, number, start, end = [*(part.strip() for part in entry.split(",")), "", "", ""][:4]
             for day in filter(None, (start, end)):
                 if parse_plausible_date(day) is None:
-                    finding.refuse(
+                    line_result.add_error(
                         "Cette date n’existe pas, ou n’est pas entre 1901 et 2200.", LICENCES_LABEL, day
                     )
             if code in self.activities:
                 lines[code, number] = [self.activities[code], number, start, end]
             else:
-                finding.warn(
+                line_result.add_warning(
                     "Activité hors de notre vocabulaire : ajoutez-la, puis déposez à nouveau le fichier.",
                     "",
                     code,

@@ -4,7 +4,7 @@ from association.organisations.models import Organisation
 from cms.imports.formats import INFO, LineResult
 
 
-def skip_manual_fields(values: dict, record: Organisation | None, finding: LineResult) -> None:
+def skip_manual_fields(values: dict, record: Organisation | None, line_result: LineResult) -> None:
     """Remove the hand-maintained fields from a line's values, and report those that differ."""
     if record is None or not record.held_fields:
         return
@@ -16,7 +16,7 @@ def skip_manual_fields(values: dict, record: Organisation | None, finding: LineR
         for name in skipped:
             del values[name]
         if differing:
-            finding.say(INFO, f"Tenu à la main sur la fiche, laissé : {group.label.lower()}.")
+            line_result.add_message(INFO, f"Tenu à la main sur la fiche, laissé : {group.label.lower()}.")
 
 
 def _differs(value: object, record: Organisation, name: str) -> bool:

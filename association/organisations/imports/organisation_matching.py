@@ -69,10 +69,10 @@ class OrganisationMatcher:
         records = ORGANISATIONS.in_bulk(set(pks.values()) - {None})
         self._found = {name_and_town: records[pk] for name_and_town, pk in pks.items() if pk in records}
 
-    def find(self, cells: dict, finding: LineResult) -> Organisation | None:
+    def find(self, cells: dict, line_result: LineResult) -> Organisation | None:
         """Return the organisation of a line, or None after adding an error or a question to its result."""
         if self._has_only_name(cells):
-            return self._find_by_name(*_get_name_and_town(cells), finding)
+            return self._find_by_name(*_get_name_and_town(cells), line_result)
         organisation = None
         for key in IDENTIFIER_FIELDS:
             if not cells.get(key):
@@ -82,22 +82,22 @@ class OrganisationMatcher:
                 identifier = (
                     OrganisationReferenceWidget().render(cells[key]) if key == "reference" else cells[key]
                 )
-                finding.refuse(
+                line_result.add_error(
                     "Aucune organisation enregistrée ne porte ce numéro.", self._headings[key], identifier
                 )
             elif organisation and organisation.pk != record.pk:
-                finding.refuse(
+                line_result.add_error(
                     f"Ce numéro est celui d’une autre organisation : « {record} ».", self._headings[key]
                 )
             organisation = organisation or record
-        if not organisation and not finding.has_error_in(self._headings.values()):
-            finding.refuse(
+        if not organisation and not line_result.has_error_in(self._headings.values()):
+            line_result.add_error(
                 "Indiquez l’organisation : son nom et sa commune, ou l’un de ses numéros.",
                 self._headings["reference"],
             )
         return organisation
 
-    def _find_by_name(self, name: str, town: str, finding: LineResult) -> Organisation | None:
+    def _find_by_name(self, name: str, town: str, line_result: LineResult) -> Organisation | None:
         label = ", ".join(filter(None, (name, town)))
         record = self._found.get((name, town))
         if record and (name, town) not in self._answers:
@@ -105,7 +105,7 @@ class OrganisationMatcher:
                 normalise_organisation_name(record.name),
                 normalise_organisation_name(record.display_name),
             ):
-                finding.say(INFO, f"Trouvée par son nom : « {label} ».")
+                line_result.add_message(INFO, f"Trouvée par son nom : « {label} ».")
             return record
         features = build_features_from_input(name=name, city=town)
         similar = self._known.find_similar(features, MIN_SUGGESTION_SCORE)
@@ -113,17 +113,17 @@ class OrganisationMatcher:
         if record:
             pks = [record.pk, *(pk for pk in pks if pk != record.pk)]
         if pks:
-            finding.ask(
+            line_result.add_question(
                 "Réponse donnée à un import précédent." if record else "De quelle organisation s’agit-il ?",
                 self._headings["reference"],
                 self._known.choices(pks),
                 value=label,
-                likely=bool(record or similar),
+                is_likely=bool(record or similar),
                 remember=get_organisation_answer_key(name, town),
                 level=INFO if record else QUESTION,
             )
         else:
-            finding.refuse(
+            line_result.add_error(
                 "Aucune organisation enregistrée n’a ce nom : enregistrez-la d’abord, ou corrigez-le.",
                 self._headings["organisation"],
                 label,

@@ -43,9 +43,9 @@ from cms.imports.widgets import (
     AmbiguousCellError,
     ChoiceCellWidget,
     DateCellWidget,
+    DecimalCellWidget,
     LookupCellWidget,
     MultilineTextCellWidget,
-    Number,
     TextCellWidget,
     ValidatedCellWidget,
     YesNoCellWidget,
@@ -123,8 +123,8 @@ class OrganisationResource(resources.Resource):
     kind = Column(
         "Nature",
         "kind",
-        widget=ChoiceCellWidget(Organisation.Kind, synonyms=KIND_SYNONYMS, asks=True),
-        asked=True,
+        widget=ChoiceCellWidget(Organisation.Kind, synonyms=KIND_SYNONYMS, ask_if_unknown=True),
+        ask_if_missing=True,
         help="Entité juridique : un établissement, une association. Site géographique : l’une des "
         "adresses d’un établissement. Autre (de fait) : un collectif sans statuts. Vide, elle est "
         "déduite du nom s’il la dit ; sinon, elle est demandée.",
@@ -133,7 +133,7 @@ class OrganisationResource(resources.Resource):
     type = Column(
         "Type",
         "type_id",
-        widget=LookupCellWidget(OrganisationType, by=("label", "code"), asks=True),
+        widget=LookupCellWidget(OrganisationType, by=("label", "code"), ask_if_unknown=True),
         help="Un libellé ou un code du vocabulaire « Types d’organisation ».",
     )
     parent = Column(
@@ -175,8 +175,8 @@ class OrganisationResource(resources.Resource):
         widget=DepartmentWidget(),
         help="Nom ou numéro ; vide, il est déduit du code postal ou de la commune.",
     )
-    latitude = Column("Latitude", "latitude", widget=Number(5, -90, 90), help=POSITION_HELP)
-    longitude = Column("Longitude", "longitude", widget=Number(5, -180, 180), help=POSITION_HELP)
+    latitude = Column("Latitude", "latitude", widget=DecimalCellWidget(5, -90, 90), help=POSITION_HELP)
+    longitude = Column("Longitude", "longitude", widget=DecimalCellWidget(5, -180, 180), help=POSITION_HELP)
     locals().update({detail.name: build_contact_column(detail) for detail in CONTACT_DETAILS})
     closed_on = Column("Fermé le", "closed_on", widget=DateCellWidget(), help="jj/mm/aaaa.")
     source = Column("Source", "source", widget=TextCellWidget(200), help="D’où vient l’information.")
@@ -194,16 +194,17 @@ class BaseOrganisationFormat(KeyedFormat):
 
     model = Organisation
     record_resource_class = OrganisationResource
-    one, many, feminine = "organisation", "organisations", True
+    singular_noun, plural_noun = "organisation", "organisations"
+    is_noun_feminine = True
     icon = "group"
-    derived = ("display_name", "search_text")
+    derived_fields = ("display_name", "search_text")
     out_of_scope_label = "hors de votre région"
 
     def title(self, values, record):
         name = values.get("display_name") or values.get("name")
         return str(record) if record else recase_facility_name(name or "")
 
-    def elsewhere(self, rows):
+    def get_out_of_scope_rows(self, rows):
         located = rows.filter(state=State.NEW, values__department__isnull=False).exclude(
             values__department=None
         )
@@ -216,14 +217,14 @@ class BaseOrganisationFormat(KeyedFormat):
     def prepare(self, record):
         record.prepare_for_save()
 
-    def check_record(self, values, record, finding, reader):
+    def check_record(self, values, record, line_result, reader):
         if record is None and not values.get("display_name") and values.get("name"):
             values["display_name"] = recase_facility_name(values["name"])
         latitude, longitude = (
             values.get(name, getattr(record, name, None)) for name in ("latitude", "longitude")
         )
         if (latitude is None) != (longitude is None):
-            finding.refuse("Latitude et longitude vont ensemble : il en manque une.")
+            line_result.add_error("Latitude et longitude vont ensemble : il en manque une.")
 
 
 class LocatedLineReader(KeyedReader):
@@ -234,9 +235,11 @@ class LocatedLineReader(KeyedReader):
         self.departments = {record.code: str(record) for record in Department.objects.all()}
         self.outlines = get_department_outlines()
 
-    def report_position_outside(self, finding: LineResult, code: str, column: str, *position: object) -> None:
+    def report_position_outside(
+        self, line_result: LineResult, code: str, column: str, *position: object
+    ) -> None:
         """Add a message that the coordinates are ignored because they are outside the department."""
-        finding.say(
+        line_result.add_message(
             INFO,
             f"Position hors du département ({self.departments[code]}) : elle n’est pas reprise.",
             column,
@@ -252,10 +255,10 @@ class OrganisationsFormat(BaseOrganisationFormat):
         "sinon le FINESS, le SIRET ou le RNA, sinon par le nom et la commune."
     )
     resource_class = OrganisationResource
-    exportable = True
+    is_exportable = True
     keys = {"reference": "pk", "finess": "finess", "siret": "siret", "rna": "rna", "namesake": "name"}
 
-    def understand(self, line, cells, finding, reader):
+    def get_field_values(self, line, cells, line_result, reader):
         values = dict(cells)
         if len(values.get("postcode") or "") == 2:
             department = reader.departments.find(values.pop("postcode"))
@@ -265,7 +268,7 @@ class OrganisationsFormat(BaseOrganisationFormat):
             values["namesake"] = get_namesake_key(_build_features(values))
         return values
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return OrganisationReader(self, headings)
 
     def find_records_by_key(self, values_list):
@@ -287,27 +290,27 @@ class OrganisationsFormat(BaseOrganisationFormat):
         }
         return super().find_records_by_key(identified) | {"namesake": namesakes, "names": names}
 
-    def check_record(self, values, record, finding, reader):
+    def check_record(self, values, record, line_result, reader):
         if values.get("reference") and (record is None or record.pk != values["reference"]):
-            finding.refuse(
+            line_result.add_error(
                 "Aucune organisation ne porte cette référence.", "Référence", f"O{values['reference']:05d}"
             )
         if record is None:
-            self._deduce_kind(values, finding, reader)
+            self._deduce_kind(values, line_result, reader)
             if not values.get("name"):
-                finding.refuse("À remplir pour une organisation nouvelle.", "Nom reçu")
-        self._check_parent(values, record, finding)
-        self._deduce_department(values, record, finding, reader)
-        super().check_record(values, record, finding, reader)
+                line_result.add_error("À remplir pour une organisation nouvelle.", "Nom reçu")
+        self._check_parent(values, record, line_result)
+        self._deduce_department(values, record, line_result, reader)
+        super().check_record(values, record, line_result, reader)
         town = [values.get(name) or "" for name in ("postcode", "city", "department")]
         if record is None and town[1] and not values.get("latitude") and find_town(*town) is None:
-            finding.warn(
+            line_result.add_warning(
                 "Elle ne sera pas sur la carte : corrigez la commune, ou son code postal.",
                 "Commune",
                 town[1],
             )
 
-    def _deduce_kind(self, values: dict, finding: LineResult, reader: OrganisationReader) -> None:
+    def _deduce_kind(self, values: dict, line_result: LineResult, reader: OrganisationReader) -> None:
         """Infer a missing kind: a line with a parent is a site, and some names indicate a legal entity.
 
         Otherwise the user is asked, and the answer applies to this organisation only.
@@ -318,16 +321,16 @@ class OrganisationsFormat(BaseOrganisationFormat):
             values["kind"] = Kind.SITE.value
         elif is_legal_entity_name(values.get("name") or ""):
             values["kind"] = Kind.LEGAL_ENTITY.value
-            finding.say(INFO, "Nature déduite du nom : entité juridique.", "Nature")
-        elif not finding.has_error_in(("Référence", "Nature")):
+            line_result.add_message(INFO, "Nature déduite du nom : entité juridique.", "Nature")
+        elif not line_result.has_error_in(("Référence", "Nature")):
             ambiguity = AmbiguousCellError(
-                "Quelle est sa nature ? Son nom ne la dit pas.", Kind.labels, likely=False
+                "Quelle est sa nature ? Son nom ne la dit pas.", Kind.labels, is_likely=False
             )
             subject = ", ".join(filter(None, _get_name_and_town(values))) if values.get("name") else ""
-            values.update(reader.meant("kind", subject, ambiguity, finding))
+            values.update(reader.resolve_ambiguous_cell("kind", subject, ambiguity, line_result))
 
     def _deduce_department(
-        self, values: dict, record: Organisation | None, finding: LineResult, reader: OrganisationReader
+        self, values: dict, record: Organisation | None, line_result: LineResult, reader: OrganisationReader
     ) -> None:
         """Infer a missing department from a new postcode or, if there is no postcode, from the town."""
         postcode = values.get("postcode")
@@ -338,39 +341,43 @@ class OrganisationsFormat(BaseOrganisationFormat):
             town = values.get("city")
             if town and not has_location and (code := find_department_for_town(town, reader.region)):
                 values["department"] = code
-                finding.say(INFO, f"Département déduit de la commune : {code}.", "Commune", town)
+                line_result.add_message(INFO, f"Département déduit de la commune : {code}.", "Commune", town)
             return
         code = get_postcode_department(postcode)
         if department := reader.departments.find(code):
             values["department"] = department
-            finding.say(INFO, f"Département déduit du code postal : {code}.", "Code postal", postcode)
+            line_result.add_message(
+                INFO, f"Département déduit du code postal : {code}.", "Code postal", postcode
+            )
         else:
-            finding.warn(f"Aucun département ne commence par {code} : corrigez-le.", "Code postal", postcode)
+            line_result.add_warning(
+                f"Aucun département ne commence par {code} : corrigez-le.", "Code postal", postcode
+            )
 
-    def _check_parent(self, values: dict, record: Organisation | None, finding: LineResult) -> None:
+    def _check_parent(self, values: dict, record: Organisation | None, line_result: LineResult) -> None:
         parent = values.get("parent", record.parent_id if record else None)
         kind = values.get("kind", record.kind if record else None)
         if not parent:
             return
         if kind and kind != Kind.SITE:
-            finding.refuse("Seul un site dépend d’une entité juridique.", "Entité juridique")
+            line_result.add_error("Seul un site dépend d’une entité juridique.", "Entité juridique")
         if record and parent == record.pk:
-            finding.refuse("Une organisation ne dépend pas d’elle-même.", "Entité juridique")
+            line_result.add_error("Une organisation ne dépend pas d’elle-même.", "Entité juridique")
 
-    def compare_namesakes(self, finding, earlier, line):
-        if finding.object_id or "reference" in finding.values:
+    def compare_namesakes(self, line_result, earlier, line):
+        if line_result.object_id or "reference" in line_result.values:
             return
-        if can_be_same_organisation(_build_features(finding.values), _build_features(earlier)):
-            finding.ask(
+        if can_be_same_organisation(_build_features(line_result.values), _build_features(earlier)):
+            line_result.add_question(
                 f"C’est sans doute l’organisation de la ligne {line} : une seule est créée, si vous ne "
                 "répondez rien.",
                 "Référence",
                 [(NEW_ORGANISATION_ANSWER, "Non : ce sont deux organisations")],
-                value=", ".join(filter(None, _get_name_and_town(finding.values))),
-                likely=False,
+                value=", ".join(filter(None, _get_name_and_town(line_result.values))),
+                is_likely=False,
             )
 
-    def exported(self):
+    def export_rows(self):
         data = OrganisationResource().export(Organisation.objects.order_by("pk"))
         return data.headers, list(data)
 
@@ -381,16 +388,16 @@ class OrganisationReader(KeyedReader):
         self.departments = self.resource.fields["department"].widget
         self.region = department_codes()
 
-    def _match(self, finding, values, records_by_key):
+    def _match(self, line_result, values, records_by_key):
         """Match a line to its record. If there is none, ask whether a similar organisation is meant."""
-        record = super()._match(finding, values, records_by_key)
+        record = super()._match(line_result, values, records_by_key)
         if record and "namesake" in values:
             del values["name"]  # It is only another spelling of the stored name.
         is_new = record is None and "reference" not in values and values.get("name")
         if is_new and "namesake" not in values:
-            finding.keys.append(f"{NAMESAKE_KEY_PREFIX}:{get_namesake_key(_build_features(values))}")
+            line_result.keys.append(f"{NAMESAKE_KEY_PREFIX}:{get_namesake_key(_build_features(values))}")
         if is_new and (similar := records_by_key["names"].find_similar(_build_features(values))):
-            finding.ask(
+            line_result.add_question(
                 "Est-ce une organisation déjà enregistrée ?",
                 self.columns["reference"].column_name,
                 [*records_by_key["names"].choices(similar), (NEW_ORGANISATION_ANSWER, "Non : en créer une")],

@@ -21,13 +21,13 @@ from association.organisations.rules.display_names import recase_street, recase_
 from association.organisations.rules.places import get_postcode_department, is_within_outline
 from cms.imports.formats import ERROR, INFO, WARNING, LineResult
 from cms.imports.streams import StreamedFormat
-from cms.imports.widgets import Number
+from cms.imports.widgets import DecimalCellWidget
 
 Kind = Organisation.Kind
 #: The columns that are copied unchanged to the field of the same name.
 COPIED_COLUMNS = ("finess", "siret", "name", "phone", "email", "closed_on", "source", "source_date")
 ESSENTIAL_HEADINGS = ("N° FINESS", "Nom")
-COORDINATE_WIDGETS = {"latitude": Number(5, -90, 90), "longitude": Number(5, -180, 180)}
+COORDINATE_WIDGETS = {"latitude": DecimalCellWidget(5, -90, 90), "longitude": DecimalCellWidget(5, -180, 180)}
 
 
 class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
@@ -42,31 +42,33 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
     resource_class = FinessStructuresResource
     upload_form_class = SitesUploadForm
     keys = {"finess": "finess", "siret": "siret"}
-    proposed = frozenset({"display_name", "kind", "type"})
-    loose = frozenset({"name", "street", "city"})
+    create_only_fields = frozenset({"display_name", "kind", "type"})
+    loosely_compared_fields = frozenset({"name", "street", "city"})
     icon = "site"
 
     def open_stream(self, file, options):
         return FinessStructuresStream(file, options)
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return FinessStructuresReader(self, headings)
 
-    def understand(self, line, cells, finding, reader):
+    def get_field_values(self, line, cells, line_result, reader):
         values = {name: cells[name] for name in COPIED_COLUMNS if cells.get(name)}
         values["kind"] = Kind.LEGAL_ENTITY if cells.get("nature") == LEGAL_ENTITY_CELL else Kind.SITE
         if not cells.get("name"):
-            finding.refuse("Cette valeur est obligatoire.", "Nom")
+            line_result.add_error("Cette valeur est obligatoire.", "Nom")
         if cells.get("shared") and values.pop("siret", None):
-            finding.say(INFO, "Plusieurs sites portent ce n° SIRET : il n’est pas repris.", "N° SIRET")
+            line_result.add_message(
+                INFO, "Plusieurs sites portent ce n° SIRET : il n’est pas repris.", "N° SIRET"
+            )
         if cells.get("state") == INACTIVE_CELL and "closed_on" not in values:
-            finding.warn(
+            line_result.add_warning(
                 "Inactif dans le fichier, sans date de fermeture : écartez la ligne s’il est fermé.", "État"
             )
         if values["kind"] == Kind.SITE:
             self._set_address(cells, values)
-            self._set_location(cells, values, finding, reader)
-            self._set_classification(cells, values, finding, reader)
+            self._set_location(cells, values, line_result, reader)
+            self._set_classification(cells, values, line_result, reader)
         return values
 
     def _set_address(self, cells: dict, values: dict) -> None:
@@ -80,14 +82,14 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
             values |= {"postcode": postcode, "city": recase_town(town)[:100]}
 
     def _set_location(
-        self, cells: dict, values: dict, finding: LineResult, reader: FinessStructuresReader
+        self, cells: dict, values: dict, line_result: LineResult, reader: FinessStructuresReader
     ) -> None:
         """Set the department and the coordinates, which are discarded if they fall outside it."""
         code = cells.get("department") or (
             get_postcode_department(values["postcode"]) if "postcode" in values else ""
         )
         if code not in reader.departments:
-            finding.warn(
+            line_result.add_warning(
                 f"Le département {code} n’existe pas ici : écartez la ligne, ou corrigez-la.", "Département"
             )
             return
@@ -98,33 +100,35 @@ class FinessPlusFormat(StreamedFormat, BaseOrganisationFormat):
         position = resolve_coordinates(x or 0, y or 0)
         outline = reader.outlines.get(code)
         if position is None:
-            finding.say(INFO, "Position illisible : elle n’est pas reprise.", "X", f"{x} ; {y}")
+            line_result.add_message(INFO, "Position illisible : elle n’est pas reprise.", "X", f"{x} ; {y}")
         elif outline and not is_within_outline(position[1], position[0], outline):
-            reader.report_position_outside(finding, code, "X", cells.get("x"), cells.get("y"))
+            reader.report_position_outside(line_result, code, "X", cells.get("x"), cells.get("y"))
         else:
             for (name, widget), degrees in zip(COORDINATE_WIDGETS.items(), position, strict=True):
                 values[name] = widget.clean(f"{degrees:.7f}")
 
     def _set_classification(
-        self, cells: dict, values: dict, finding: LineResult, reader: FinessStructuresReader
+        self, cells: dict, values: dict, line_result: LineResult, reader: FinessStructuresReader
     ) -> None:
         """Set the organisation type from the FINESS category."""
         category = cells.get("category")
         if category and category not in reader.types:
-            finding.warn("Catégorie inconnue : choisissez le type sur la fiche.", "Catégorie", category)
+            line_result.add_warning(
+                "Catégorie inconnue : choisissez le type sur la fiche.", "Catégorie", category
+            )
         elif category and reader.types[category]:
             values["type"] = reader.types[category]
 
-    def check_record(self, values, record, finding, reader):
+    def check_record(self, values, record, line_result, reader):
         if record and record.closed_on and values.get("name") and not values.get("closed_on"):
-            finding.warn(
+            line_result.add_warning(
                 "Ouvert dans le fichier, mais notre fiche le dit fermé : vérifiez lequel dit vrai.",
                 "Fermé le",
             )
         if record and record.closed_on and values.get("closed_on"):
             del values["closed_on"]  # The closing date entered by staff takes precedence.
-        skip_manual_fields(values, record, finding)
-        super().check_record(values, record, finding, reader)
+        skip_manual_fields(values, record, line_result)
+        super().check_record(values, record, line_result, reader)
 
 
 class FinessStructuresReader(LocatedLineReader):
@@ -134,10 +138,10 @@ class FinessStructuresReader(LocatedLineReader):
         super().__init__(record_format, headings)
         self.types = dict(FinessCategory.objects.values_list("code", "default_type_id"))
 
-    def clean(self, line, finding):
+    def clean(self, line, line_result):
         """Skip invalid cells with a warning. Only an invalid FINESS number or name rejects the line."""
-        values = super().clean(line, finding)
-        for message in finding.messages:
+        values = super().clean(line, line_result)
+        for message in line_result.messages:
             if message["level"] == ERROR and message["column"] not in ESSENTIAL_HEADINGS:
                 message |= {"level": WARNING, "text": f"{message['text']} Cette valeur n’est pas reprise."}
         return values
@@ -147,7 +151,7 @@ class FinessStructuresReader(LocatedLineReader):
         changes = super()._changes(values, record)
         return changes if changes.keys() - {"source", "source_date"} else {}
 
-    def _match(self, finding, values, records_by_key):
+    def _match(self, line_result, values, records_by_key):
         """Match by FINESS number, then by SIRET, which may only match a site that has no FINESS number.
 
         A legal entity has the SIRET of its head office, so a site with the same SIRET is not that entity.
@@ -158,12 +162,12 @@ class FinessStructuresReader(LocatedLineReader):
             siret_match.kind == Kind.LEGAL_ENTITY or siret_match.finess or finess_match
         )
         if siret_is_taken and (finess_match is None or siret_match.pk != finess_match.pk):
-            finding.say(
+            line_result.add_message(
                 INFO, f"Ce n° SIRET est celui de « {siret_match} » : il n’est pas repris.", "N° SIRET"
             )
             del values["siret"]
-            finding.keys = [key for key in finding.keys if not key.startswith("siret:")]
-        return super()._match(finding, values, records_by_key)
+            line_result.keys = [key for key in line_result.keys if not key.startswith("siret:")]
+        return super()._match(line_result, values, records_by_key)
 
 
 def _parse_coordinate(text: str | None) -> float:

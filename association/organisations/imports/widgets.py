@@ -55,7 +55,7 @@ class LegalEntityWidget(LookupCellWidget):
         entities = Organisation.objects.filter(kind=Organisation.Kind.LEGAL_ENTITY)
         for pk, finess, siret, name in entities.values_list("pk", "finess", "siret", "display_name"):
             self._labels[pk] = f"O{pk:05d} – {name}"
-            self._found |= {key: pk for key in (pk, finess, siret) if key}
+            self._pks_by_text |= {key: pk for key in (pk, finess, siret) if key}
 
     def clean(self, value, row=None, **kwargs):
         if not value:
@@ -63,7 +63,7 @@ class LegalEntityWidget(LookupCellWidget):
         self._load()
         match = REFERENCE_PATTERN.fullmatch(value)
         key = int(match[1]) if match else compact_number(value)
-        if (pk := self._found.get(key)) is None:
+        if (pk := self._pks_by_text.get(key)) is None:
             raise ValueError(
                 "Aucune entité juridique ne porte cette référence (O00012), ce FINESS ou ce SIRET."
             )

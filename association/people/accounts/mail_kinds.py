@@ -5,38 +5,43 @@ from cms.mail import kinds
 kinds.register(
     "people.confirm_address",
     "Confirmation d’une adresse",
-    secret=True,
-    unproven=True,
-    instead="La personne en demande un autre en se connectant.",
+    is_secret=True,
+    has_unverified_recipient=True,
+    resend_advice="La personne en demande un autre en se connectant.",
 )
 # This kind has its own quota. Any account can add any address, and could otherwise use up the confirmation
 # e-mails that the real owner needs for their own account.
 kinds.register(
     "people.confirm_added_address",
     "Confirmation d’une adresse ajoutée à un compte",
-    secret=True,
-    unproven=True,
-    instead="La personne en demande un autre depuis la page de ses adresses.",
+    is_secret=True,
+    has_unverified_recipient=True,
+    resend_advice="La personne en demande un autre depuis la page de ses adresses.",
 )
 kinds.register(
     "people.reset_password",
     "Mot de passe oublié",
-    secret=True,
-    unproven=True,
-    instead="La personne en demande un autre depuis la page de connexion, « Mot de passe oublié ».",
+    is_secret=True,
+    has_unverified_recipient=True,
+    resend_advice="La personne en demande un autre depuis la page de connexion, « Mot de passe oublié ».",
 )
 # This is secret like the password reset e-mail, or its text would show staff who has an account.
-kinds.register("people.no_new_account", "Mot de passe ou compte demandé en vain", secret=True, unproven=True)
+kinds.register(
+    "people.no_new_account",
+    "Mot de passe ou compte demandé en vain",
+    is_secret=True,
+    has_unverified_recipient=True,
+)
 kinds.register(
     "people.prove_presence",
     "Code pour confirmer que c’est vous",
-    secret=True,
-    instead="La personne en demande un autre depuis la page où elle était.",
+    is_secret=True,
+    resend_advice="La personne en demande un autre depuis la page où elle était.",
 )
 kinds.register(
     "people.invitation",
     "Invitation de l’équipe",
-    secret=True,
-    instead="Renvoyez l’invitation depuis l’écran de l’équipe.",
+    is_secret=True,
+    resend_advice="Renvoyez l’invitation depuis l’écran de l’équipe.",
 )
-kinds.register("people.account_notice", "Changement d’un compte", warning=True)
+kinds.register("people.account_notice", "Changement d’un compte", is_security_warning=True)

@@ -18,11 +18,11 @@ if TYPE_CHECKING:
 
 
 SIGN_IN_POLICY = {
-    "why": "Permettre à la personne, et à elle seule, d’entrer dans son compte",
-    "kept": "Aussi longtemps que le compte",
+    "purpose": "Permettre à la personne, et à elle seule, d’entrer dans son compte",
+    "retention": "Aussi longtemps que le compte",
     "erasure": Erasure.DELETE,
 }
-SESSION_POLICY = SIGN_IN_POLICY | {"kept": "Trente jours"}
+SESSION_POLICY = SIGN_IN_POLICY | {"retention": "Trente jours"}
 SESSION_RETENTION_BASIS = "ASVS 5.0, 7.3 : une session dure trente jours au plus"
 
 
@@ -50,35 +50,35 @@ declare_table(
     **SIGN_IN_POLICY,
     account=("pk",),
     hidden=("password",),
-    last=True,
+    erase_last=True,
 )
 declare_table(
     "account.EmailAddress",
     "Adresses e-mail du compte",
     **SIGN_IN_POLICY,
     account=("user",),
-    describe={"Adresse": "email", "Confirmée": "verified", "Principale": "primary"},
+    export_columns={"Adresse": "email", "Confirmée": "verified", "Principale": "primary"},
 )
 declare_table(
     "account.EmailConfirmation",
     "Confirmations d’adresse en attente",
     **SIGN_IN_POLICY,
     account=("email_address__user",),
-    describe={"Envoyée le": "sent"},
+    export_columns={"Envoyée le": "sent"},
 )
 declare_table(
     "mfa.Authenticator",
     "Seconds facteurs",
     **SIGN_IN_POLICY,
     account=("user",),
-    describe={"Genre": "type", "Ajouté le": "created_at", "Utilisé le": "last_used_at"},
+    export_columns={"Genre": "type", "Ajouté le": "created_at", "Utilisé le": "last_used_at"},
 )
 declare_table(
     "socialaccount.SocialAccount",
     "Liens avec Pro Santé Connect",
     **SIGN_IN_POLICY,
     account=("user",),
-    describe={
+    export_columns={
         "Fournisseur": "provider",
         "Identifiant": "uid",
         "Relié le": "date_joined",
@@ -90,7 +90,7 @@ declare_table(
     "Jetons d’un fournisseur d’identité",
     **SIGN_IN_POLICY,
     account=("account__user",),
-    describe={"Valable jusqu’au": "expires_at"},
+    export_columns={"Valable jusqu’au": "expires_at"},
 )
 declare_no_personal_data("socialaccount", SocialApp="the settings of a provider")
 declare_table(
@@ -98,7 +98,7 @@ declare_table(
     "Sessions ouvertes : adresse IP, navigateur, dates",
     **SESSION_POLICY,
     account=("user",),
-    describe={
+    export_columns={
         "Adresse IP": "ip",
         "Navigateur": "user_agent",
         "Ouverte le": "created_at",
@@ -110,22 +110,22 @@ declare_table(
     "Contenu technique des sessions",
     **SESSION_POLICY,
     rows=get_subject_sessions,
-    describe={"Expire le": "expire_date"},
+    export_columns={"Expire le": "expire_date"},
     erase=erase_sessions,
 )
 declare_table(
     "people.RoleHolding",
     "Rôles confiés dans l’équipe du réseau",
-    why="Donner à chacun les droits de sa fonction, et eux seuls",
-    kept=SIGN_IN_POLICY["kept"],
+    purpose="Donner à chacun les droits de sa fonction, et eux seuls",
+    retention=SIGN_IN_POLICY["retention"],
     erasure=Erasure.DELETE,
     account=("user",),
 )
 declare_table(
     "people.Invitation",
     "Invitations à rejoindre l’équipe",
-    why="Ouvrir le compte d’un collègue",
-    kept="Six mois",
+    purpose="Ouvrir le compte d’un collègue",
+    retention="Six mois",
     erasure=Erasure.DELETE,
     account=("accepted_by",),
     address=("email",),
@@ -136,19 +136,19 @@ declare_retention(
     "Invitations à rejoindre l’équipe",
     months=6,
     basis="Durée utile pour savoir qui a invité qui",
-    due=lambda cutoff: Invitation.objects.filter(invited_at__lt=cutoff),
+    find_expired=lambda cutoff: Invitation.objects.filter(invited_at__lt=cutoff),
 )
 declare_retention(
     "sessions.sessions",
     "Sessions expirées",
     days=1,
     basis=SESSION_RETENTION_BASIS,
-    due=lambda cutoff: Session.objects.filter(expire_date__lt=cutoff),
+    find_expired=lambda cutoff: Session.objects.filter(expire_date__lt=cutoff),
 )
 declare_retention(
     "sessions.visits",
     "Liste des sessions : adresse IP, navigateur",
     days=30,
     basis=SESSION_RETENTION_BASIS,
-    due=lambda cutoff: UserSession.objects.filter(last_seen_at__lt=cutoff),
+    find_expired=lambda cutoff: UserSession.objects.filter(last_seen_at__lt=cutoff),
 )

@@ -21,7 +21,7 @@ from association.people.tasks import read_rpps_file
 from cms.backoffice.views.inspection import TableSection
 from cms.core.cleaners import normalize_text
 from cms.core.errors import BusinessRuleError
-from cms.imports.summaries import format_count_with_noun
+from cms.core.french import format_large_count
 
 if TYPE_CHECKING:
     from django.core.files.uploadedfile import UploadedFile
@@ -33,7 +33,7 @@ MAX_SYNCHRONOUS_FILE_BYTES = 2 * 1024 * 1024
 
 
 def format_professional_count(number: int) -> str:
-    return format_count_with_noun(number, "professionnel", "professionnels")
+    return format_large_count(number, "professionnel", "professionnels")
 
 
 class UploadForm(forms.Form):

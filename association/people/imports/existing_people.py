@@ -56,7 +56,7 @@ class ExistingPeople:
         return cls(list(people), addresses)
 
     def person(
-        self, cells: dict, organisation: Organisation | None, finding: LineResult, *, placed: bool = True
+        self, cells: dict, organisation: Organisation | None, line_result: LineResult, *, placed: bool = True
     ) -> Person | None:
         """Return the person that a line refers to, or None for a new one. An ambiguous line is rejected.
 
@@ -68,21 +68,23 @@ class ExistingPeople:
         if reference := cells.get("person_reference"):
             person = self.by_pk.get(reference)
             if person is None:
-                finding.refuse("Aucune personne ne porte cette référence.", "Référence", f"P{reference:05d}")
+                line_result.add_error(
+                    "Aucune personne ne porte cette référence.", "Référence", f"P{reference:05d}"
+                )
             elif rpps_owner and rpps_owner != person:
-                finding.refuse(
+                line_result.add_error(
                     f"Ce n° RPPS est celui de « {rpps_owner} » ({rpps_owner.reference}).", "N° RPPS"
                 )
             return person
         if rpps_owner:
-            reject_untrusted_rpps(rpps_owner, cells, finding)
+            reject_untrusted_rpps(rpps_owner, cells, line_result)
             return rpps_owner
-        email_owner = self._by_address(cells, finding)
-        if email_owner or not placed or finding.has_error_in((EMAILS_COLUMN,)):
+        email_owner = self._by_address(cells, line_result)
+        if email_owner or not placed or line_result.has_error_in((EMAILS_COLUMN,)):
             return email_owner
-        return self._find_by_name(cells, organisation, finding)
+        return self._find_by_name(cells, organisation, line_result)
 
-    def _by_address(self, cells: dict, finding: LineResult) -> Person | None:
+    def _by_address(self, cells: dict, line_result: LineResult) -> Person | None:
         """Return the person who has one of the addresses and also the name, since addresses can be shared."""
         owners = {person for address in cells.get("emails") or () for person in self.with_address[address]}
         namesakes = [
@@ -91,7 +93,7 @@ class ExistingPeople:
             if person.name_key == _get_name_key(cells) and not _has_other_rpps(person, cells)
         ]
         if len(namesakes) > 1:
-            finding.refuse(
+            line_result.add_error(
                 f"Ce nom et cette adresse sont ceux de {_format_people(namesakes)} "
                 ": indiquez la référence de la "
                 "personne.",
@@ -101,7 +103,7 @@ class ExistingPeople:
         return next(iter(namesakes), None)
 
     def _find_by_name(
-        self, cells: dict, organisation: Organisation | None, finding: LineResult
+        self, cells: dict, organisation: Organisation | None, line_result: LineResult
     ) -> Person | None:
         namesakes = [
             person for person in self.by_name[_get_name_key(cells)] if not _has_other_rpps(person, cells)
@@ -118,14 +120,14 @@ class ExistingPeople:
                 )
             ]
         if len(candidates) > 1 or (candidates and organisation is None and candidates[0].affiliations.all()):
-            finding.refuse(
+            line_result.add_error(
                 f"Ce nom est celui de {_format_people(candidates)} : indiquez la référence de la personne"
                 + ("." if organisation else ", ou son organisation."),
                 "Nom",
             )
             return None
         if not candidates and namesakes:
-            finding.warn(
+            line_result.add_warning(
                 f"Un homonyme est déjà enregistré, {_format_people(namesakes)} "
                 ": si c’est la même personne, indiquez "
                 "sa référence.",
@@ -138,7 +140,7 @@ class ExistingPeople:
             reason = "a un compte, et aucune de ces adresses"
         else:
             return candidates[0] if candidates else None
-        finding.refuse(
+        line_result.add_error(
             f"{_format_people(candidates)} {reason} : indiquez la référence si c’est bien cette personne.",
             EMAILS_COLUMN,
         )

@@ -47,21 +47,22 @@ class PeopleFormat(RecordFormat):
     )
     model = Person
     resource_class = PersonResource
-    exportable = True
-    dated = True
-    one, many, feminine = "personne ou affiliation", "personnes ou affiliations", True
+    is_exportable = True
+    can_export_as_of_date = True
+    singular_noun, plural_noun = "personne ou affiliation", "personnes ou affiliations"
+    is_noun_feminine = True
     icon = "user"
 
-    children = (PersonEmail, Affiliation)
+    child_models = (PersonEmail, Affiliation)
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return PersonReader(PersonResource(), headings)
 
-    def described(self, rows):
+    def describe_rows(self, rows):
         columns = PersonResource().fields
-        return [self._described(row, columns) for row in rows]
+        return [self._describe_row(row, columns) for row in rows]
 
-    def _described(self, row, columns):
+    def _describe_row(self, row, columns):
         if not row.values:
             return []
         plan = PersonPlan(**row.values)
@@ -72,16 +73,16 @@ class PeopleFormat(RecordFormat):
             lines += _describe_affiliation(plan.post, columns)
         return lines
 
-    def stale(self, batch, rows):
+    def find_stale_rows(self, batch, rows):
         """Return the rows whose person changed since the preview, ignoring what this import itself wrote."""
         touched = set(ImportEffect.objects.filter(row__batch=batch).values_list("object_id", flat=True))
         created = get_created_person_ids(batch).keys() - {""}
         written_by_batch = [row.object_id in touched or row.values["identity"] in created for row in rows]
-        return super().stale(
+        return super().find_stale_rows(
             batch, [row for row, is_written in zip(rows, written_by_batch, strict=True) if not is_written]
         )
 
-    def contradiction(self, values, earlier, line):
+    def describe_conflict(self, values, earlier, line):
         """Require lines about the same person to give different affiliations and agree on all else."""
         plan, earlier_plan = PersonPlan(**values), PersonPlan(**earlier)
         if plan.person != earlier_plan.person or not (
@@ -111,14 +112,14 @@ class PeopleFormat(RecordFormat):
             )
         return "" if plan.person or plan.post or earlier_plan.post else f"Même personne qu’à la ligne {line}"
 
-    def write(self, rows, trace):
+    def write(self, rows, audit_builder):
         plans = [PersonPlan(**row.values) for row in rows]
-        created = get_created_person_ids(trace.batch)
+        created = get_created_person_ids(audit_builder.batch)
         people = Person.objects.in_bulk(created.values())
         created_people = {identity: people[pk] for identity, pk in created.items() if identity}
         written = write_people(plans, created_people)
         related = snapshot_related_records({result.person.pk for result in written})
-        _refresh_earlier_effects(trace.batch, written, related)
+        _refresh_earlier_effects(audit_builder.batch, written, related)
         effects, entries = [], []
         columns = PersonResource().fields
         for row, plan, result in zip(rows, plans, written, strict=True):
@@ -127,17 +128,21 @@ class PeopleFormat(RecordFormat):
                     row_id=row.pk,
                     object_id=result.person.pk,
                     before=result.before,
-                    made=result.made | {"under": related[result.person.pk]},
+                    undo_data=result.made | {"under": related[result.person.pk]},
                     written_at=result.person.updated_at,
                 )
             )
             if result.before is None:
-                entries.append(trace.entry(result.person, CREATE, line=row.line))
+                entries.append(audit_builder.build_entry(result.person, CREATE, line=row.line))
             else:
                 changes = format_changes_for_display(plan.fields | plan.lists, columns) if plan.person else {}
                 changes |= {"emails": [None, ", ".join(plan.emails)]} if plan.emails else {}
                 posts = {"affiliations": result.made["posts"]}
-                entries.append(trace.entry(result.person, CHANGE, line=row.line, changes=changes, data=posts))
+                entries.append(
+                    audit_builder.build_entry(
+                        result.person, CHANGE, line=row.line, changes=changes, data=posts
+                    )
+                )
         return effects, entries
 
     def get_related_changes(self, effects):
@@ -146,17 +151,19 @@ class PeopleFormat(RecordFormat):
         return {
             changed_effect.object_id: message
             for changed_effect in effects
-            if changed_effect.made["under"] != related[changed_effect.object_id]
+            if changed_effect.undo_data["under"] != related[changed_effect.object_id]
         }
 
-    def restore(self, effects, trace):
-        restored = undo_people_import([(effect.object_id, effect.made, effect.before) for effect in effects])
+    def restore(self, effects, audit_builder):
+        restored = undo_people_import(
+            [(effect.object_id, effect.undo_data, effect.before) for effect in effects]
+        )
         return [
-            trace.entry(person, RESTORE, line=effect.row.line, deleted=deleted)
+            audit_builder.build_entry(person, RESTORE, line=effect.row.line, deleted=deleted)
             for effect, (_, person, deleted) in zip(effects, restored, strict=True)
         ]
 
-    def exported(self, on=None):
+    def export_rows(self, on=None):
         """Return (headings, rows). With a date, export only the people and affiliations as of that day."""
         data = PersonResource().export(get_people_export_rows(on))
         return data.headers, list(data)
@@ -174,17 +181,17 @@ def _refresh_earlier_effects(batch: ImportBatch, written: list, related: Mapping
     earlier = list(ImportEffect.objects.filter(row__batch=batch, object_id__in=updated_at))
     for effect in earlier:
         effect.written_at = updated_at[effect.object_id]
-        effect.made["under"] = related[effect.object_id]
-    ImportEffect.objects.bulk_update(earlier, ["written_at", "made"], batch_size=100)
+        effect.undo_data["under"] = related[effect.object_id]
+    ImportEffect.objects.bulk_update(earlier, ["written_at", "undo_data"], batch_size=100)
 
 
 class PersonReader(LineReader):
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         cells_list = [self._split_name_cell(cells) for cells in cells_list]
         recorded = ExistingPeople.of(cells_list)
         named = OrganisationMatcher(cells_list, self.columns)
-        for finding, cells in zip(findings, cells_list, strict=True):
-            self._read(finding, cells, recorded, named)
+        for line_result, cells in zip(line_results, cells_list, strict=True):
+            self._read(line_result, cells, recorded, named)
 
     def _split_name_cell(self, cells: dict) -> dict:
         """Split a last name cell that holds a full name, such as "Dr LE GOFF Yann", into separate values."""
@@ -199,47 +206,51 @@ class PersonReader(LineReader):
         return cells | name_parts
 
     def _read(
-        self, finding: LineResult, cells: dict, recorded: ExistingPeople, organisations: OrganisationMatcher
+        self,
+        line_result: LineResult,
+        cells: dict,
+        recorded: ExistingPeople,
+        organisations: OrganisationMatcher,
     ) -> None:
         cells = {
             name: "" if value is None and name in TEXT_FIELDS else value for name, value in cells.items()
         }
-        finding.title = f"{cells.get('first_name') or ''} {cells.get('last_name') or ''}".strip()[:250]
+        line_result.title = f"{cells.get('first_name') or ''} {cells.get('last_name') or ''}".strip()[:250]
         organisation = (
-            organisations.find(cells, finding) if any(map(cells.get, ORGANISATION_FIELDS)) else None
+            organisations.find(cells, line_result) if any(map(cells.get, ORGANISATION_FIELDS)) else None
         )
         organisation_resolved = organisation or not any(map(cells.get, ORGANISATION_FIELDS))
-        person = recorded.person(cells, organisation, finding, placed=organisation_resolved)
-        if person and not is_lookalike_name(person, Person(last_name=finding.title)):
-            finding.title = f"{finding.title} (fiche de {person})".strip()[-250:]
+        person = recorded.person(cells, organisation, line_result, placed=organisation_resolved)
+        if person and not is_lookalike_name(person, Person(last_name=line_result.title)):
+            line_result.title = f"{line_result.title} (fiche de {person})".strip()[-250:]
         if person and organisation and person.has_departed(cells.get("end_on")):
-            finding.refuse(person.departure_message)
+            line_result.add_error(person.departure_message)
         if person and person.is_erased:
-            finding.refuse("Cette fiche est effacée : elle ne se modifie plus.")
+            line_result.add_error("Cette fiche est effacée : elle ne se modifie plus.")
         elif cells.get("source") == Person.ERASED:
-            finding.refuse(Person.RESERVED_SOURCE_MESSAGE, "Source")
+            line_result.add_error(Person.RESERVED_SOURCE_MESSAGE, "Source")
         identities = _get_identities(cells)
         plan = PersonPlan(person=person and person.pk, identity=next(iter(identities), ""))
-        finding.keys = [
+        line_result.keys = [
             f"person:{key}" for key in _get_conflict_keys(cells, person, organisation, identities)
         ]
-        self._compare_fields(plan, cells, person, finding)
-        self._compare_emails(plan, cells, person, recorded, finding)
-        self._compare_affiliation(plan, cells, person, organisation, recorded, finding)
-        if finding.refused:
+        self._compare_fields(plan, cells, person, line_result)
+        self._compare_emails(plan, cells, person, recorded, line_result)
+        self._compare_affiliation(plan, cells, person, organisation, recorded, line_result)
+        if line_result.is_rejected:
             return
-        finding.object_id = plan.person
+        line_result.object_id = plan.person
         has_changes = plan.fields or plan.lists or plan.emails or plan.post
-        finding.state = State.NEW if person is None else State.CHANGED if has_changes else State.UNCHANGED
-        finding.values = vars(plan)
+        line_result.state = State.NEW if person is None else State.CHANGED if has_changes else State.UNCHANGED
+        line_result.values = vars(plan)
 
     def _compare_fields(
-        self, plan: PersonPlan, cells: dict, person: Person | None, finding: LineResult
+        self, plan: PersonPlan, cells: dict, person: Person | None, line_result: LineResult
     ) -> None:
         if not cells.get("last_name") and (person is None or "last_name" in cells):
-            finding.refuse("Une personne a un nom.", "Nom")
+            line_result.add_error("Une personne a un nom.", "Nom")
         elif person is None and not cells.get("first_name"):
-            finding.warn("Sans prénom : est-ce son seul nom ?", "Prénom")
+            line_result.add_warning("Sans prénom : est-ce son seul nom ?", "Prénom")
         for name in (*TEXT_FIELDS, "palliative_care"):
             current = getattr(person, name, None)
             if name in cells and not _is_same_value(name, cells[name], current):
@@ -248,7 +259,7 @@ class PersonReader(LineReader):
             if person is None or person.rpps is None:
                 plan.fields["rpps"] = [None, rpps]
             elif person.rpps != rpps:
-                finding.refuse(
+                line_result.add_error(
                     f"La fiche de « {person} » ({person.reference}) a un autre n° RPPS : il se corrige là.",
                     "N° RPPS",
                     rpps,
@@ -264,7 +275,7 @@ class PersonReader(LineReader):
         cells: dict,
         person: Person | None,
         recorded: ExistingPeople,
-        finding: LineResult,
+        line_result: LineResult,
     ) -> None:
         existing = {email.address for email in person.emails.all()} if person else set()
         plan.emails = [address for address in cells.get("emails") or () if address not in existing]
@@ -274,14 +285,14 @@ class PersonReader(LineReader):
             and person.preferred_contact
             and person.preferred_contact.is_unverified_third_party
         ):
-            finding.warn(
+            line_result.add_warning(
                 f"Le réseau ne lui écrira plus à {person.preferred_email}, que seul un adhérent ou un "
                 "candidat a donnée : un message l’y dira.",
                 "Adresses e-mail",
             )
         for address in plan.emails:
             if others := [owner for owner in recorded.with_address[address] if owner != person]:
-                finding.warn(
+                line_result.add_warning(
                     f"Cette adresse est aussi celle de « {others[0]} » ({others[0].reference}) : si c’est la "
                     "même personne, indiquez sa référence.",
                     "Adresses e-mail",
@@ -295,18 +306,18 @@ class PersonReader(LineReader):
         person: Person | None,
         organisation: Organisation | None,
         recorded: ExistingPeople,
-        finding: LineResult,
+        line_result: LineResult,
     ) -> None:
         if organisation is None:
             if not any(map(cells.get, ORGANISATION_FIELDS)) and any(
                 map(cells.get, (*AFFILIATION_FIELDS, "start_on", "end_on"))
             ):
-                finding.refuse(
+                line_result.add_error(
                     "Indiquez l’organisation de ce poste : son nom, ou l’un de ses numéros.",
                     ORGANISATION_REFERENCE_COLUMN,
                 )
             return
-        if finding.has_error_in([self.columns[name].column_name for name in ("start_on", "end_on")]):
+        if line_result.has_error_in([self.columns[name].column_name for name in ("start_on", "end_on")]):
             return
         imported = AffiliationData(
             organisation.pk,
@@ -318,7 +329,7 @@ class PersonReader(LineReader):
         )
         outcome = compare_affiliation(recorded.posts(person), imported)
         for reason in outcome.reasons:
-            finding.refuse(reason)
+            line_result.add_error(reason)
         if outcome.begun or outcome.changes:
             affiliation = outcome.target or outcome.begun
             plan.post = _serialize_dates(vars(affiliation)) | {

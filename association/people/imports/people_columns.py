@@ -106,7 +106,7 @@ class PersonResource(resources.Resource):
     professions = Column(
         "Professions",
         "professions",
-        widget=MultipleLookupCellWidget(Profession, by=("code", "label"), asks=True),
+        widget=MultipleLookupCellWidget(Profession, by=("code", "label"), ask_if_unknown=True),
         help="Libellés ou codes, séparés par des points-virgules ; remplacent ceux de la fiche.",
         example="Médecin",
         aliases=("profession",),
@@ -114,7 +114,7 @@ class PersonResource(resources.Resource):
     specialties = Column(
         "Spécialités",
         "specialties",
-        widget=MultipleLookupCellWidget(Specialty, by=("code", "label"), asks=True),
+        widget=MultipleLookupCellWidget(Specialty, by=("code", "label"), ask_if_unknown=True),
         help="Libellés ou codes (SM36), séparés par des points-virgules ; remplacent ceux de la fiche.",
         aliases=("spécialité",),
     )

@@ -63,11 +63,11 @@ class RecordLookup:
             }
 
     def person(
-        self, cells: dict, finding: LineResult, organisation: Organisation | None = None
+        self, cells: dict, line_result: LineResult, organisation: Organisation | None = None
     ) -> Person | None:
         """Return the person that a line refers to, by its identifiers or else by name.
 
-        If there is no certain match, an error or a question is added to `finding`. An identifier that
+        If there is no certain match, an error or a question is added to `line_result`. An identifier that
         somebody typed for themselves and never verified matches nobody: it may be that of a colleague, whose
         place they would take.
 
@@ -84,7 +84,9 @@ class RecordLookup:
             people = self.by_email.get(cells["email"].lower(), {})
             people = {key: person for key, person in people.items() if person.name_key == name} or people
             if len(people) > 1 and not identifiers:
-                finding.refuse("Plusieurs personnes ont cette adresse : indiquez la référence.", EMAIL_COLUMN)
+                line_result.add_error(
+                    "Plusieurs personnes ont cette adresse : indiquez la référence.", EMAIL_COLUMN
+                )
                 return None
             agreed = next((match for _, match, _ in identifiers if match and match.pk in people), None)
             match = agreed or next(iter(people.values()), None)
@@ -92,13 +94,15 @@ class RecordLookup:
             if match or not (identifiers or name):
                 identifiers.append((EMAIL_COLUMN, match, cells["email"]))
         if not identifiers and name:
-            return self._find_by_name(name, cells, finding, organisation)
-        if not identifiers and not finding.has_error_in((REFERENCE_COLUMN, RPPS_COLUMN, EMAIL_COLUMN)):
-            finding.refuse("Indiquez la personne : son nom, son adresse ou un numéro.", REFERENCE_COLUMN)
-        return _reconcile_identifiers(identifiers, cells, finding)
+            return self._find_by_name(name, cells, line_result, organisation)
+        if not identifiers and not line_result.has_error_in((REFERENCE_COLUMN, RPPS_COLUMN, EMAIL_COLUMN)):
+            line_result.add_error(
+                "Indiquez la personne : son nom, son adresse ou un numéro.", REFERENCE_COLUMN
+            )
+        return _reconcile_identifiers(identifiers, cells, line_result)
 
     def _find_by_name(
-        self, name: str, cells: dict, finding: LineResult, organisation: Organisation | None
+        self, name: str, cells: dict, line_result: LineResult, organisation: Organisation | None
     ) -> Person | None:
         """Return the only person of that name who works at the organisation, or else ask or reject the line.
 
@@ -116,15 +120,15 @@ class RecordLookup:
         ):
             return working_there[0]
         if people := working_there or people:
-            finding.ask(
+            line_result.add_question(
                 "De qui s’agit-il ?",
                 REFERENCE_COLUMN,
                 [(f"{person.reference} – {person}", _describe_candidate(person)) for person in people],
                 value=_get_full_name(cells),
-                likely=len(people) == 1 and not people[0].has_unverified_identity,
+                is_likely=len(people) == 1 and not people[0].has_unverified_identity,
             )
         else:
-            finding.refuse(
+            line_result.add_error(
                 "Aucune personne enregistrée n’a ce nom : enregistrez-la d’abord, ou corrigez-le.",
                 value=_get_full_name(cells),
             )
@@ -132,7 +136,7 @@ class RecordLookup:
 
 
 def _reconcile_identifiers(
-    identifiers: list[tuple[str, Person | None, str]], cells: dict, finding: LineResult
+    identifiers: list[tuple[str, Person | None, str]], cells: dict, line_result: LineResult
 ) -> Person | None:
     """Return the first person matched, and reject the line unless every identifier matches that person.
 
@@ -142,19 +146,21 @@ def _reconcile_identifiers(
     first = None
     for label, record, shown in identifiers:
         if record is None:
-            finding.refuse("Aucune personne enregistrée ne porte cet identifiant.", label, shown)
+            line_result.add_error("Aucune personne enregistrée ne porte cet identifiant.", label, shown)
         elif first and record.pk != first.pk:
-            finding.refuse(f"Cet identifiant est celui d’une autre fiche : « {record} ».", label, shown)
+            line_result.add_error(
+                f"Cet identifiant est celui d’une autre fiche : « {record} ».", label, shown
+            )
         first = first or record
     if first and [label for label, *_ in identifiers] == [RPPS_COLUMN]:
-        reject_untrusted_rpps(first, cells, finding)
+        reject_untrusted_rpps(first, cells, line_result)
     return first
 
 
-def reject_untrusted_rpps(person: Person, cells: dict, finding: LineResult) -> None:
+def reject_untrusted_rpps(person: Person, cells: dict, line_result: LineResult) -> None:
     """Reject a line that identifies a person by an RPPS number that only they themselves typed."""
     if not is_rpps_trusted(person):
-        finding.refuse(
+        line_result.add_error(
             f"« {person} » ({person.reference}) a tapé ce numéro dans son espace, et rien ne le prouve : "
             "indiquez sa référence si c’est bien cette personne.",
             RPPS_COLUMN,

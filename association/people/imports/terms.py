@@ -35,8 +35,8 @@ class TermFormat(RecordFormat):
         needed: The fields required for a new term, each with the error message for an empty cell.
     """
 
-    exportable = True
-    outside = frozenset({"ends"})
+    is_exportable = True
+    non_field_names = frozenset({"ends"})
     deletes_first = True
     terms = None
     found_by = ()
@@ -47,22 +47,22 @@ class TermFormat(RecordFormat):
     def held(self):
         return (self.terms.within,)
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return TermReader(self, headings)
 
-    def understand(self, cells: dict, finding: LineResult, known: RecordLookup) -> dict[str, Any]:
+    def get_field_values(self, cells: dict, line_result: LineResult, known: RecordLookup) -> dict[str, Any]:
         """Return {field: value} for a line, with records as primary keys. Unknown records reject it."""
         raise NotImplementedError
 
-    def warn(self, record: Model, known: RecordLookup, finding: LineResult) -> None:
-        """Add warnings about a new term to `finding`."""
+    def warn(self, record: Model, known: RecordLookup, line_result: LineResult) -> None:
+        """Add warnings about a new term to `line_result`."""
         if record.person_id not in known.reachable:
-            finding.warn(f"{record.person} n’a pas d’adresse e-mail : ajoutez-la sur sa fiche.")
+            line_result.add_warning(f"{record.person} n’a pas d’adresse e-mail : ajoutez-la sur sa fiche.")
 
     def recorded(self, keys: Collection[int]) -> dict[int, list[Model]]:
         """Return the existing terms of these organisations or groups, by primary key."""
         rows = list(self.model.objects.filter(**{f"{self.terms.within}__in": keys}))
-        prefetch_related_objects(rows, *self.related)
+        prefetch_related_objects(rows, *self.prefetched_relations)
         terms_by_parent = defaultdict(list)
         for row in rows:
             terms_by_parent[self.place(row)].append(row)
@@ -72,7 +72,7 @@ class TermFormat(RecordFormat):
         """Return the primary key of the organisation or group that a term belongs to."""
         return getattr(record, f"{self.terms.within}_id")
 
-    def described(self, rows):
+    def describe_rows(self, rows):
         """Return each row's changes and the people it replaces. The holder is already in the row's title."""
         columns = {name: column for name, column in self.record_columns().items() if name not in TITLE_FIELDS}
         if "organisation" in self.changing:
@@ -82,13 +82,13 @@ class TermFormat(RecordFormat):
                 for key in [row.values.get("organisation"), *row.changes.get("organisation", ())]
             }
             columns["organisation"] = Column("Au titre de", widget=OrganisationNames(keys))
-        return [self._described(row, columns) for row in rows]
+        return [self._describe_row(row, columns) for row in rows]
 
-    def _described(self, row, columns):
+    def _describe_row(self, row, columns):
         ends = row.values.get("ends", {}).values()
-        return super()._described(row, columns) + [("Prend fin ce jour-là", "", name) for name in ends]
+        return super()._describe_row(row, columns) + [("Prend fin ce jour-là", "", name) for name in ends]
 
-    def contradiction(self, values, earlier, line):
+    def describe_conflict(self, values, earlier, line):
         conflict = find_term_conflict([self._term(earlier)], self._term(values), self.terms.clashes)
         return f"À la ligne {line}, {conflict[0].label}" if conflict else ""
 
@@ -113,31 +113,31 @@ class TermFormat(RecordFormat):
             for other in (terms_by_id[int(key)] for key in result.row.values["ends"]):
                 if other.end_on is None or other.end_on > result.record.start_on:
                     other.end_on = result.record.start_on
-                    result.also[other] = previous_values[other.pk]
+                    result.other_records[other] = previous_values[other.pk]
 
     def update(self, records, fields):
         """Save ending terms before the ones that replace them, since a constraint forbids both at once."""
         for record in sorted(records, key=_get_end_sort_key):
             record.save()
 
-    def rewrite(self, records, fields):
+    def save_restored(self, records, fields):
         for record in sorted(records, key=_get_end_sort_key):
             values = {name: getattr(record, self._attname(name)) for name in fields}
             self.model.objects.filter(pk=record.pk).update(**values)
 
-    def entries(self, one, columns, trace):
+    def entries(self, one, columns, audit_builder):
         """Yield the same audit entries as the equivalent back-office actions."""
         terms, row = self.terms, one.row
         if one.before is None:
             changes = {name: [None, row.values[name]] for name in (terms.role, "start_on")}
-            yield trace.entry(one.record, terms.designated, line=row.line, changes=changes)
+            yield audit_builder.build_entry(one.record, terms.designated, line=row.line, changes=changes)
         else:
-            yield trace.entry(one.record, terms.corrected, line=row.line, changes=row.changes)
-        for other, before in one.also.items():
+            yield audit_builder.build_entry(one.record, terms.corrected, line=row.line, changes=row.changes)
+        for other, before in one.other_records.items():
             changes = {"end_on": [before["end_on"], row.values["start_on"]]}
-            yield trace.entry(other, terms.ended, line=row.line, changes=changes)
+            yield audit_builder.build_entry(other, terms.ended, line=row.line, changes=changes)
 
-    def exported(self):
+    def export_rows(self):
         rows = self.model.objects.select_related(self.terms.within, "person", "organisation")
         rows = rows.prefetch_related("person__emails").order_by(f"{self.terms.within}_id", "start_on", "pk")
         data = self.resource_class().export(list(rows))
@@ -160,21 +160,23 @@ class TermReader(LineReader):
         super().__init__(term_format.resource_class(), headings)
         self.format = term_format
 
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         lookup = RecordLookup(cells_list, self.columns)
-        lines = [self.format.understand(*item, lookup) for item in zip(cells_list, findings, strict=True)]
+        lines = [
+            self.format.get_field_values(*item, lookup) for item in zip(cells_list, line_results, strict=True)
+        ]
         recorded = self.format.recorded({values[self.format.terms.within] for values in lines} - {None})
         existing_terms = [self._find(values, recorded) for values in lines]
         records = [self._record(*item) for item in zip(lines, existing_terms, strict=True)]
-        prefetch_related_objects(records, *self.format.related)
-        for finding, record, row in zip(findings, records, existing_terms, strict=True):
+        prefetch_related_objects(records, *self.format.prefetched_relations)
+        for line_result, record, row in zip(line_results, records, existing_terms, strict=True):
             title_parts = (getattr(record, name, None) for name in ("person", self.format.terms.within))
-            finding.title = ", ".join(str(item) for item in title_parts if item)[:250]
-            self._reject_missing_values(finding, record)
-            if not finding.refused:
-                self._validate_and_compare(finding, record, row, recorded[self.format.place(record)])
-            if finding.state == State.NEW:
-                self.format.warn(record, lookup, finding)
+            line_result.title = ", ".join(str(item) for item in title_parts if item)[:250]
+            self._reject_missing_values(line_result, record)
+            if not line_result.is_rejected:
+                self._validate_and_compare(line_result, record, row, recorded[self.format.place(record)])
+            if line_result.state == State.NEW:
+                self.format.warn(record, lookup, line_result)
 
     def _find(self, values: dict, recorded: Mapping[int, list[Model]]) -> Model | None:
         """Return the existing term that a line refers to, or None."""
@@ -192,20 +194,20 @@ class TermReader(LineReader):
             setattr(record, field.attname, "" if value is None and field.empty_strings_allowed else value)
         return record
 
-    def _reject_missing_values(self, finding: LineResult, record: Model) -> None:
+    def _reject_missing_values(self, line_result: LineResult, record: Model) -> None:
         for name, text in self.format.needed.items():
             if not getattr(record, self.format._attname(name)):
-                finding.refuse(text, self.columns[name].column_name)
+                line_result.add_error(text, self.columns[name].column_name)
 
     def _validate_and_compare(
-        self, finding: LineResult, record: Model, row: Model | None, recorded: list[Model]
+        self, line_result: LineResult, record: Model, row: Model | None, recorded: list[Model]
     ) -> None:
         """Validate a line against the term rules, then compare it with `row`, the existing term if any."""
         values = {
             name: to_json_value(getattr(record, self.format._attname(name)))
             for name in dict.fromkeys([*self.format.found_by, *self.format.changing])
         }
-        finding.keys = [f"{self.format.name}:{self.format.place(record)}"]
+        line_result.keys = [f"{self.format.name}:{self.format.place(record)}"]
         others = [other for other in recorded if other is not row]
         ending = (
             self.format.terms.get_superseded_terms(record, others)
@@ -213,18 +215,20 @@ class TermReader(LineReader):
             else []
         )
         if error := self.format.terms.objection(record, [other for other in others if other not in ending]):
-            finding.refuse(error)
+            line_result.add_error(error)
             return
-        finding.values = values | {"ends": {str(other.pk): str(other.person) for other in ending}}
+        line_result.values = values | {"ends": {str(other.pk): str(other.person) for other in ending}}
         if row:
-            finding.object_id = row.pk
+            line_result.object_id = row.pk
             current = {
                 name: to_json_value(getattr(row, self.format._attname(name))) for name in self.format.changing
             }
-            finding.changes = {
+            line_result.changes = {
                 name: [old, values[name]] for name, old in current.items() if old != values[name]
             }
-        finding.state = State.NEW if row is None else State.CHANGED if finding.changes else State.UNCHANGED
+        line_result.state = (
+            State.NEW if row is None else State.CHANGED if line_result.changes else State.UNCHANGED
+        )
 
 
 def _get_end_sort_key(record: Model) -> date:

@@ -80,7 +80,7 @@ def record_consent(
         queue_email(
             kind="people.consent_noted",
             to=contact.address,
-            unproven=contact.is_unverified_third_party,
+            has_unverified_recipient=contact.is_unverified_third_party,
             template="people/consent_noted",
             context={"person": person, "by": str(user), "purpose": ConsentPurpose(purpose).label},
             recipient=person,

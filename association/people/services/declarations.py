@@ -75,7 +75,7 @@ def declare_interests(
         queue_email(
             kind="people.declared_for_you",
             to=contact.address,
-            unproven=contact.is_unverified_third_party,
+            has_unverified_recipient=contact.is_unverified_third_party,
             template="people/declared_for_you",
             context={"person": person, "by": str(user), "declared_on": on},
             recipient=person,

@@ -131,7 +131,7 @@ class RequestInspectView(RecordInspectView):
             TableSection(
                 heading,
                 headings,
-                [[line.handling.what, line.number, line.handling.reason] for line in lines],
+                [[line.handling.description, line.number, line.handling.reason] for line in lines],
             )
             for heading, lines in plan.groups
         ]

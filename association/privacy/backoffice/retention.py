@@ -70,7 +70,7 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
         form.fields["length"].label = f"Durée, en {'mois' if self.rule.months else 'jours'}"
-        default_period = self.rule.describe_choice(self.rule.default)
+        default_period = self.rule.format_period(self.rule.default)
         form.fields["length"].help_text = f"Par défaut : {default_period}. {self.rule.basis}."
         return form
 

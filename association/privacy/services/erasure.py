@@ -98,14 +98,14 @@ def erase_subject(subject: Subject) -> dict[str, list]:
 
 
 def _erase_rows(subject: Subject) -> dict[str, list]:
-    policies = sorted(get_table_policies(), key=lambda policy: (not policy.first, policy.last))
+    policies = sorted(get_table_policies(), key=lambda policy: (not policy.erase_first, policy.erase_last))
     # All rows are selected before any is erased, because some can only be found through others.
     keys_by_policy = [
-        (policy, list(policy.rows_of(subject).values_list("pk", flat=True))) for policy in policies
+        (policy, list(policy.get_rows(subject).values_list("pk", flat=True))) for policy in policies
     ]
     outcome = {}
     for policy, keys in keys_by_policy:
-        policy.carry_out(policy.table.filter(pk__in=keys), subject)
+        policy.erase_rows(policy.table.filter(pk__in=keys), subject)
         if keys:
             outcome[policy.model] = [Erasure(policy.erasure).value, len(keys)]
     return outcome

@@ -64,22 +64,22 @@ def _export_rows(policy: TablePolicy, subject: Subject) -> Iterator[dict]:
     Their own rows are complete, and rows that they only worked on are reduced to dates. A row that merely
     mentions them is replaced by a notice, because a text such as meeting minutes concerns other people too.
     """
-    columns = policy.describe or _get_default_columns(policy)
-    if subject.signed_in:
-        columns = columns | dict.fromkeys(policy.on_request, lambda row: ON_REQUEST_MESSAGE)
+    columns = policy.export_columns or _get_default_columns(policy)
+    if subject.is_self_service:
+        columns = columns | dict.fromkeys(policy.reviewed_columns, lambda row: ON_REQUEST_MESSAGE)
     related = {*policy.related, *_iter_select_related_paths(policy.model_class, columns.values())}
-    rows = policy.rows_of(subject).select_related(*(related or [None]))
+    rows = policy.get_rows(subject).select_related(*(related or [None]))
     # Related records are only named, so their long texts are deferred. Otherwise thousands of decisions could
     # each load the minutes of their meeting.
     rows = rows.defer(*set(_iter_text_field_paths(policy.model_class, related)) - set(columns.values()))
-    exported_rows, is_truncated = _read_rows(rows, columns, bounded=subject.signed_in)
+    exported_rows, is_truncated = _read_rows(rows, columns, bounded=subject.is_self_service)
     if is_truncated:
         yield {
             "Trop de lignes": f"En voici {len(exported_rows)} : le réseau vous envoie les autres sur demande."
         }
     handled = policy.is_handled_by(subject)
-    owner = replace(subject, quoted=False, user_id=None if handled else subject.user_id)
-    own_keys = exported_rows and set(policy.rows_of(owner).values_list("pk", flat=True))
+    owner = replace(subject, include_mentions=False, user_id=None if handled else subject.user_id)
+    own_keys = exported_rows and set(policy.get_rows(owner).values_list("pk", flat=True))
     for key, values in exported_rows:
         if key in own_keys:
             yield values
@@ -107,7 +107,7 @@ def count_rows_by_table(subject: Subject) -> list[tuple[TablePolicy, int]]:
     """Return (policy, number of rows) for each table that holds data about the subject."""
     subjects = get_linked_subjects(subject)
     counts = [
-        (policy, sum(policy.rows_of(linked).count() for linked in subjects))
+        (policy, sum(policy.get_rows(linked).count() for linked in subjects))
         for policy in get_table_policies()
     ]
     return [(policy, number) for policy, number in counts if number]
@@ -122,9 +122,9 @@ def as_json(subject: Subject) -> dict:
         "tables": [
             {
                 "table": section.handling.model,
-                "what": section.handling.what,
-                "why": section.handling.why,
-                "kept": section.handling.kept,
+                "what": section.handling.description,
+                "why": section.handling.purpose,
+                "kept": section.handling.retention,
                 "erasure": section.handling.erasure,
                 "reason": section.handling.reason,
                 "rows": section.rows,

@@ -17,8 +17,10 @@ def get_former_contacts(cutoff: datetime) -> QuerySet[Person]:
     """Return the people without an account whose record and last link with the network predate the cutoff."""
     people = Person.objects.not_erased().filter(user=None, created_at__lt=cutoff, updated_at__lt=cutoff)
     for policy in get_table_policies():
-        for path in policy.person if policy.tie else ():
-            active_links = policy.model_class.objects.filter(policy.tie(cutoff), **{f"{path}__isnull": False})
+        for path in policy.person if policy.active_filter else ():
+            active_links = policy.model_class.objects.filter(
+                policy.active_filter(cutoff), **{f"{path}__isnull": False}
+            )
             people = people.exclude(pk__in=active_links.values(path))
     return people
 

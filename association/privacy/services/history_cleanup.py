@@ -75,13 +75,13 @@ def clear_histories(
     mentions = Mentions(subject)
     acquire_erasure_lock()
     for policy in get_table_policies():
-        if policy.history:
-            keys = list(policy.rows_of(subject).values_list("pk", flat=True))
-            policy.carry_out(policy.table.filter(pk__in=keys), subject)
+        if policy.is_history:
+            keys = list(policy.get_rows(subject).values_list("pk", flat=True))
+            policy.erase_rows(policy.table.filter(pk__in=keys), subject)
     mentions.rows(Redirect.objects.all(), "old_path").delete()
     for revision in mentions.rows(Revision.objects.all(), "content"):
         stale = {
-            name: mentions.blanked(revision.content[name])
+            name: mentions.redact_value(revision.content[name])
             for name in STALE_REVISION_FIELDS
             if name in revision.content
         }

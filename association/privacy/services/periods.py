@@ -43,8 +43,8 @@ def set_retention_period(*, code: str, length: int, by: User | None) -> Retentio
         BusinessRuleError: The period is below the rule's minimum or above MAX_PERIOD_LENGTH.
     """
     rule = get_retention_rule(code)
-    if not rule.least <= length <= MAX_PERIOD_LENGTH:
-        raise BusinessRuleError(f"La durée va de {rule.least} à 1 200.")
+    if not rule.minimum <= length <= MAX_PERIOD_LENGTH:
+        raise BusinessRuleError(f"La durée va de {rule.minimum} à 1 200.")
     period, _ = RetentionPeriod.objects.select_for_update().get_or_create(
         code=code, defaults={"length": rule.default}
     )

@@ -27,11 +27,11 @@ class ExpiredRows:
 
     @property
     def period(self) -> str:
-        return self.rule.describe_choice(self.length)
+        return self.rule.format_period(self.length)
 
     @property
     def default(self) -> str:
-        return self.rule.describe_choice(self.rule.default)
+        return self.rule.format_period(self.rule.default)
 
     @property
     def changed(self) -> bool:
@@ -46,7 +46,7 @@ def get_expired_rows() -> list[ExpiredRows]:
     """Return the expired rows of each retention rule, without changing anything."""
     now, periods = timezone.now(), get_period_lengths()
     return [
-        ExpiredRows(rule, periods[rule.code], rule.due(rule.cutoff(now, periods[rule.code])))
+        ExpiredRows(rule, periods[rule.code], rule.find_expired(rule.cutoff(now, periods[rule.code])))
         for rule in retention.get_retention_rules()
     ]
 
@@ -66,7 +66,7 @@ def purge(*, by: User | None = None) -> Purge | None:
     for expired in get_expired_rows():
         try:
             with transaction.atomic():
-                if number := expired.rule.carry_out(expired.rows):
+                if number := expired.rule.purge_rows(expired.rows):
                     counts[expired.rule.code] = number
         except Exception as failure:  # noqa: BLE001 (raised below)
             failures.append(failure)

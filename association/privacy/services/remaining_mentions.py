@@ -100,7 +100,7 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
         {model label: {"fields": field names, "number": row count, "keys": the first primary keys}}. It does
         not contain the name, so it can be stored on the request. `load_remaining_mentions` reads it.
     """
-    mentions, results = Mentions(replace(subject, phones=numbers), only_searched=True), {}
+    mentions, results = Mentions(replace(subject, phones=numbers), is_search_only=True), {}
     if mentions.pattern is None:
         return results
     for model in apps.get_models():
@@ -108,7 +108,7 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
             continue
         keys, matching_fields = [], set()
         for key, *texts in _iter_candidate_rows(model, fields, mentions):
-            if mentions.occurs_in(*texts, apart=True):
+            if mentions.occurs_in(*texts, match_split_names=True):
                 keys.append(key)
                 # The first and last names may be in two columns, so every column that contains a part is
                 # reported.
@@ -167,7 +167,7 @@ def _get_text_expression(field: Field) -> Expression:
     """Cast a column to text. The content of a secret e-mail, which holds a link until it is sent, is NULL."""
     text = Cast(field.name, TextField())
     if field.model is Message and field.name in ("text", "html", "headers"):
-        return Case(When(secret=False, then=text))
+        return Case(When(is_secret=False, then=text))
     return text
 
 

@@ -145,7 +145,11 @@ def describe_erasure_outcome(outcome: dict[str, list]) -> list[tuple[Erasure, li
     return [
         (
             erasure,
-            [(policy.what, number, policy.reason) for policy, effect, number in lines if effect == erasure],
+            [
+                (policy.description, number, policy.reason)
+                for policy, effect, number in lines
+                if effect == erasure
+            ],
         )
         for erasure in Erasure
         if any(effect == erasure for _, effect, _ in lines)

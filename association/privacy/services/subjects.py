@@ -57,7 +57,7 @@ def build_self_service_subject(user: User) -> Subject:
     subject = build_subject(user=user)
     verified = get_all_verified_addresses(user)
     emails = tuple(email for email in subject.emails if email in verified)
-    return replace(subject, names=(), emails=emails, signed_in=True, was_staff=user.was_staff)
+    return replace(subject, names=(), emails=emails, is_self_service=True, was_staff=user.was_staff)
 
 
 def get_linked_subjects(subject: Subject) -> list[Subject]:
@@ -65,7 +65,7 @@ def get_linked_subjects(subject: Subject) -> list[Subject]:
 
     A self-service subject is returned alone.
     """
-    if subject.signed_in:
+    if subject.is_self_service:
         return [subject]
     closed = User.objects.filter(
         pk__in=get_former_account_ids(subject.person_id), is_active=False, person=None

@@ -46,7 +46,7 @@ class ResendView(MessageActionView):
 
     @classmethod
     def possible(cls, record):
-        return super().possible(record) and not record.forgotten
+        return super().possible(record) and not record.is_body_erased
 
     def consequences(self):
         if self.object.state == State.UNCERTAIN:
@@ -141,6 +141,6 @@ class MessagePreviewView(PermissionCheckedMixin, View):
 
     def get(self, request, pk):
         message = get_object_or_404(Message, pk=pk)
-        if message.secret or not message.html:
+        if message.is_secret or not message.html:
             raise Http404
         return preview.make_preview_response(message)

@@ -15,7 +15,7 @@ from cms.mail.models import Message, State, get_reference
 def with_email_state(records: QuerySet) -> QuerySet:
     """Annotate records with `email_state`, the state of the latest e-mail about each one."""
     reference = Concat(Value(f"{records.model._meta.label_lower}:"), Cast(OuterRef("pk"), CharField()))
-    latest = Message.objects.filter(about=reference).order_by("-pk").values("state")[:1]
+    latest = Message.objects.filter(related_record=reference).order_by("-pk").values("state")[:1]
     return records.annotate(email_state=Subquery(latest))
 
 
@@ -41,7 +41,12 @@ class UndeliveredStatusColumn(StatusTagColumn):
 
 def get_undelivered_notices(record: Model) -> list[Notice]:
     """Return a warning for the detail page of a record if its latest e-mail was not delivered."""
-    message = Message.objects.filter(about=get_reference(record)).defer("text", "html").order_by("pk").last()
+    message = (
+        Message.objects.filter(related_record=get_reference(record))
+        .defer("text", "html")
+        .order_by("pk")
+        .last()
+    )
     if message is None or message.state != State.REJECTED:
         return []
     return [

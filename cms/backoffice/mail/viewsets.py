@@ -92,7 +92,7 @@ class MessageInspectView(RecordInspectView):
                 "L’envoi a été coupé au moment où le serveur allait répondre : le message est peut-être "
                 "arrivé, peut-être pas. Il n’est jamais renvoyé de lui-même."
             )
-        if message.state in (State.UNCERTAIN, State.REJECTED) and message.forgotten:
+        if message.state in (State.UNCERTAIN, State.REJECTED) and message.is_body_erased:
             texts.append(
                 "Le texte de ce message confidentiel a été effacé : il ne peut pas être renvoyé. "
                 + kinds.get_resend_advice(message.kind)
@@ -136,10 +136,10 @@ class MessageInspectView(RecordInspectView):
         events = self.object.events.select_related("user").order_by("-at", "-pk")
         return [
             TimelineEvent(
-                on=timezone.localdate(event.at),
+                on=timezone.localdate(event.created_at),
                 label=event.get_kind_display(),
                 details=[event.detail] if event.detail else [],
-                recorded=f"{timezone.localtime(event.at):%d/%m/%Y %H:%M}"
+                recorded=f"{timezone.localtime(event.created_at):%d/%m/%Y %H:%M}"
                 + (f" par {event.user}" if event.user else ""),
                 tone=TONES.get(event.kind, ""),
             )
@@ -149,7 +149,7 @@ class MessageInspectView(RecordInspectView):
     def get_body_sections(self) -> list[FieldsSection | Letter]:
         """Return the sections that show the body, or a placeholder if the message is confidential."""
         message = self.object
-        if message.secret:
+        if message.is_secret:
             return [FieldsSection("Texte", [("Texte", "Texte confidentiel : il n’est pas montré.")])]
         text = FieldsSection("En texte simple", [("Texte", message.text)] if message.text else [])
         if not message.html:

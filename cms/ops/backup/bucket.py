@@ -18,7 +18,7 @@ MAX_VERSION_RETENTION_DAYS = 31
 #: The name of the private file that records which database the bucket belongs to.
 OWNER_MARKER_NAME = "database"
 HINT = "See “Files in an object store” in docs/operations.md."
-KEPT_TOO_LONG = (
+VERSIONS_RETAINED_TOO_LONG = (
     f"The bucket keeps removed files, erased ones included, for more than {MAX_VERSION_RETENTION_DAYS} days."
 )
 NO_VERSIONS = "The bucket keeps no versions: its files have no backup."
@@ -79,7 +79,7 @@ def _find_problems(bucket) -> Iterator[str]:
         yield NO_VERSIONS
     rules = _get_lifecycle_rules(bucket)
     if not has_version_expiry_rule(rules):
-        yield KEPT_TOO_LONG
+        yield VERSIONS_RETAINED_TOO_LONG
     if any(
         rule["Status"] == "Enabled" and {"Days", "Date"} & set(rule.get("Expiration", ())) for rule in rules
     ):

@@ -22,11 +22,11 @@ MIN_ORPHAN_AGE = timedelta(days=1)
 IMAGE_FOLDERS = ("images", "original_images")
 TOO_MANY_ORPHANS_MESSAGE = (
     "La plupart des fichiers sont inconnus de cette base : est-ce la bonne ? Rien n’est supprimé. "
-    "Voyez « manage.py stray_files »."
+    "Voyez « manage.py orphan_files »."
 )
 OTHER_DATABASE_MESSAGE = (
     "Ces fichiers sont ceux d’une autre base : rien n’est supprimé. Si le site a changé de base, voyez "
-    "« manage.py stray_files »."
+    "« manage.py orphan_files »."
 )
 
 _protected_file_providers = []

@@ -48,7 +48,7 @@ class BackupSummary:
 
     Attributes:
         size: The size of the archive, in bytes.
-        elsewhere: The aliases of the storages that are not on this machine, and so not in the archive.
+        remote_storages: The aliases of the storages that are not on this machine, and so not in the archive.
     """
 
     path: Path
@@ -56,7 +56,7 @@ class BackupSummary:
     tables: int
     rows: int
     files: int
-    elsewhere: tuple
+    remote_storages: tuple
     made_at: str
 
     def __str__(self) -> str:
@@ -64,15 +64,15 @@ class BackupSummary:
         text = (
             f"{self.tables} tables, {self.rows} lignes, {self.files} fichier(s), {filesizeformat(self.size)}."
         )
-        if self.elsewhere:
+        if self.remote_storages:
             text += (
                 f"\nHors de l’archive, dans un entrepôt distant qui a ses propres copies : "
-                f"{', '.join(self.elsewhere)}."
+                f"{', '.join(self.remote_storages)}."
             )
         return text
 
 
-def engine() -> ModuleType:
+def get_engine() -> ModuleType:
     """Return the module that dumps and restores the current database: `sqlite` or `postgresql`."""
     engines = {"sqlite": sqlite, "postgresql": postgresql}
     if connection.vendor not in engines:
@@ -97,7 +97,7 @@ def back_up(*, to: Path | str) -> BackupSummary:
             f"{to} est parmi les fichiers à sauvegarder ({aliases[0]}) : choisissez un autre dossier."
         )
     to.mkdir(mode=0o700, parents=True, exist_ok=True)
-    database = engine()
+    database = get_engine()
     now = timezone.localtime()
     encrypted = bool(settings.BACKUP_PUBLIC_KEY)
     target = to / f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}{SUFFIX}{encryption.SUFFIX if encrypted else ''}"
@@ -146,7 +146,7 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
             empty, or the database rejected the restore.
     """
     archive = Path(archive)
-    database = engine()
+    database = get_engine()
     with encryption.open_decrypted(archive, key) as file:
         verify_archive_signature(file)
         reader = ArchiveReader(file)
@@ -257,7 +257,7 @@ def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
         tables=len(manifest.tables),
         rows=sum(rows for rows, _ in manifest.tables.values()),
         files=sum(name.startswith(f"{FILES_FOLDER}/") for name in manifest.members),
-        elsewhere=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
+        remote_storages=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
         made_at=manifest.made_at,
     )
 

@@ -22,12 +22,12 @@ EXPORT_RETENTION = timedelta(days=1)
 class FullExport(models.Model):
     """An export that a user requested. It is in progress until it has a size (ready) or an error (failed)."""
 
-    asked_by = models.OneToOneField(
+    requested_by = models.OneToOneField(
         settings.AUTH_USER_MODEL, models.CASCADE, related_name="+", verbose_name="demandé par"
     )
-    asked_at = models.DateTimeField("demandé le", default=timezone.now)
-    done = models.PositiveIntegerField("parties écrites", default=0)
-    total = models.PositiveIntegerField("parties", default=0)
+    requested_at = models.DateTimeField("demandé le", default=timezone.now)
+    parts_done = models.PositiveIntegerField("parties écrites", default=0)
+    parts_total = models.PositiveIntegerField("parties", default=0)
     size = models.PositiveBigIntegerField("taille", null=True)
     error = models.CharField("erreur", max_length=250, blank=True)
 
@@ -37,7 +37,7 @@ class FullExport(models.Model):
         default_permissions = ("add",)
 
     def __str__(self):
-        return f"Export du {timezone.localtime(self.asked_at):%d/%m/%Y}"
+        return f"Export du {timezone.localtime(self.requested_at):%d/%m/%Y}"
 
     @property
     def is_being_built(self) -> bool:
@@ -45,7 +45,7 @@ class FullExport(models.Model):
 
     @property
     def expires_at(self) -> datetime:
-        return self.asked_at + EXPORT_RETENTION
+        return self.requested_at + EXPORT_RETENTION
 
     @property
     def file_name(self) -> str:

@@ -5,8 +5,8 @@ from cms.privacy.table_policies import Erasure, declare_table
 declare_table(
     "full_export.FullExport",
     "Export complet demandé par la personne",
-    why="Remettre au réseau tout ce qui est à lui",
-    kept="Un jour",
+    purpose="Remettre au réseau tout ce qui est à lui",
+    retention="Un jour",
     erasure=Erasure.DELETE,
-    account=("asked_by",),
+    account=("requested_by",),
 )

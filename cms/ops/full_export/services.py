@@ -35,12 +35,12 @@ def request_export(*, user: User) -> FullExport:
     Raises:
         BusinessRuleError: The user already has an export in progress.
     """
-    export, created = FullExport.objects.select_for_update().get_or_create(asked_by=user)
+    export, created = FullExport.objects.select_for_update().get_or_create(requested_by=user)
     if not created:
         if export.is_being_built:
             raise BusinessRuleError("Un export est déjà en préparation.")
         export.delete()
-        export = FullExport.objects.create(asked_by=user)
+        export = FullExport.objects.create(requested_by=user)
     transaction.on_commit(partial(make_export.enqueue, export.pk))
     return export
 
@@ -67,20 +67,22 @@ def build_archive(export_id: int) -> None:
 
     The export fails if the user has lost the permission since requesting it.
     """
-    export = FullExport.objects.select_related("asked_by").filter(pk=export_id, size=None, error="").first()
+    export = (
+        FullExport.objects.select_related("requested_by").filter(pk=export_id, size=None, error="").first()
+    )
     if export is None:
         return
-    if not export.asked_by.has_perm(EXPORT_PERMISSION):
+    if not export.requested_by.has_perm(EXPORT_PERMISSION):
         mark_failed(export_id, "Votre rôle ne permet plus cet export.")
         return
     export_query = FullExport.objects.filter(pk=export_id)
 
     def progress(done: int, total: int) -> None:
-        export_query.update(done=done, total=total)
+        export_query.update(parts_done=done, parts_total=total)
 
     with tempfile.TemporaryFile(dir=settings.DATA_DIR) as file:
         with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
-            write_export_archive(archive, user=export.asked_by, progress=progress)
+            write_export_archive(archive, user=export.requested_by, progress=progress)
         size = file.tell()
         storages["private"].delete(export.file_name)  # A killed worker may have left a file.
         storages["private"].save(export.file_name, File(file))

@@ -40,7 +40,7 @@ MAX_CELL_LENGTH = 32_000
 def get_exported_models() -> list[type[models.Model]]:
     """Return the models to export, in order. Pages are not included: they are exported as HTML files."""
     confidential = {
-        declaration.model.lower() for declaration in get_table_policies() if declaration.confidential
+        declaration.model.lower() for declaration in get_table_policies() if declaration.is_confidential
     }
     project_models = [
         model

@@ -26,7 +26,7 @@ class OwnExportMixin(PermissionCheckedMixin):
     def export(self) -> FullExport | None:
         """The export that the user requested in the last 24 hours, if any."""
         recent = FullExport.objects.filter(asked_at__gt=timezone.now() - EXPORT_RETENTION)
-        return recent.filter(asked_by=self.request.user).first()
+        return recent.filter(requested_by=self.request.user).first()
 
 
 class ExportView(OwnExportMixin, WagtailAdminTemplateMixin, TemplateView):
@@ -51,7 +51,7 @@ class ExportView(OwnExportMixin, WagtailAdminTemplateMixin, TemplateView):
 class ProgressView(OwnExportMixin, View):
     def get(self, request):
         export = self.export or FullExport(size=0)
-        progress = {"waiting": export.is_being_built, "done": export.done, "total": export.total}
+        progress = {"waiting": export.is_being_built, "done": export.parts_done, "total": export.parts_total}
         return JsonResponse(progress)
 
 
@@ -63,5 +63,5 @@ class DownloadView(OwnExportMixin, View):
         export = self.export
         if export is None or export.size is None:
             raise Http404
-        name = f"Tout le réseau {timezone.localtime(export.asked_at):%Y-%m-%d}.zip"
+        name = f"Tout le réseau {timezone.localtime(export.requested_at):%Y-%m-%d}.zip"
         return stored_file_response(export, name, "application/zip", **{"Cache-Control": "private, no-store"})

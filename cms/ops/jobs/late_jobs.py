@@ -17,7 +17,7 @@ STUCK_AFTER = timedelta(hours=1)
 
 def get_job_states() -> dict[str, PeriodicJob]:
     """Return the state of each registered job, by name. Jobs that were removed from the code are omitted."""
-    return PeriodicJob.objects.in_bulk([job.name for job in registry.jobs()])
+    return PeriodicJob.objects.in_bulk([job.name for job in registry.get_jobs()])
 
 
 def is_late(job_state: PeriodicJob, *, now: datetime, alive_worker_ids: Collection[UUID]) -> bool:

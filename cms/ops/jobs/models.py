@@ -21,7 +21,7 @@ class WorkerQuerySet(models.QuerySet):
     def alive(self) -> Self:
         return self.filter(stopped_at=None, seen_at__gt=Now() - HEARTBEAT_TIMEOUT)
 
-    def vanished(self) -> Self:
+    def crashed(self) -> Self:
         """Return the workers that did not stop cleanly: killed, crashed or disconnected from the database."""
         return self.filter(stopped_at=None, seen_at__lte=Now() - HEARTBEAT_TIMEOUT)
 

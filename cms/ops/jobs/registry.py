@@ -64,9 +64,9 @@ def periodic(name: str, *, label: str, cron: str) -> Callable[[Callable], Callab
 
 def split_by_frequency() -> tuple[list[Job], list[Job]]:
     """Split the jobs into those that run several times an hour and the others, which may take long."""
-    return [job for job in jobs() if job.is_frequent], [job for job in jobs() if not job.is_frequent]
+    return [job for job in get_jobs() if job.is_frequent], [job for job in get_jobs() if not job.is_frequent]
 
 
-def jobs() -> list[Job]:
+def get_jobs() -> list[Job]:
     """Return all the registered jobs, sorted by name."""
     return [_jobs[name] for name in sorted(_jobs)]

@@ -36,7 +36,7 @@ class JobsReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Template
             advice=health.get_advice(),
             jobs=get_job_rows({worker.pk for worker in alive}),
             workers=alive,
-            vanished=list(Worker.objects.vanished()),
+            crashed=list(Worker.objects.crashed()),
             waiting=DBTaskResult.objects.ready().filter(backend_name=BACKEND).count(),
             running=DBTaskResult.objects.running().filter(backend_name=BACKEND).count(),
             failed_tasks=get_failed_task_rows(),
@@ -47,7 +47,7 @@ class JobsReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Template
 def get_job_rows(alive_worker_ids: Collection[UUID]) -> list[dict]:
     """Return one table row for each registered job, sorted by label."""
     job_states, now = get_job_states(), timezone.now()
-    jobs = sorted(registry.jobs(), key=lambda job: job.label)
+    jobs = sorted(registry.get_jobs(), key=lambda job: job.label)
     return [_build_job_row(job, job_states.get(job.name), now=now, alive=alive_worker_ids) for job in jobs]
 
 

@@ -30,7 +30,7 @@ def run_due_jobs(worker: Worker, jobs: Iterable[registry.Job] | None = None) -> 
     heartbeat.record_heartbeat(worker)
     _create_missing_rows()
     run_names = []
-    for job in registry.jobs() if jobs is None else jobs:
+    for job in registry.get_jobs() if jobs is None else jobs:
         if claim(job, worker):
             _run(job, worker)
             run_names.append(job.name)
@@ -72,7 +72,7 @@ def claim(job: registry.Job, worker: Worker) -> bool:
 def _create_missing_rows() -> None:
     known = set(PeriodicJob.objects.values_list("name", flat=True))
     now = timezone.now()
-    missing = [PeriodicJob(name=job.name, due_at=now) for job in registry.jobs() if job.name not in known]
+    missing = [PeriodicJob(name=job.name, due_at=now) for job in registry.get_jobs() if job.name not in known]
     if missing:
         PeriodicJob.objects.bulk_create(missing, ignore_conflicts=True)
 

@@ -14,7 +14,7 @@ def get_network_identity() -> identity.Identity:
         settings.name,
         settings.email,
         settings.phone,
-        postal=settings.address,
-        legal=settings.legal_line(),
+        postal_address=settings.address,
+        legal_details=settings.legal_line(),
         colour=get_colour_tokens(settings.accent)["teal"],
     )

@@ -24,19 +24,19 @@ MANUAL_ERASURE_REASON = (
     "La rédaction le corrige ou le retire à la main : une publication ne change pas toute seule."
 )
 PUBLISHED_CONTENT_OPTIONS = {
-    "why": "Informer le public sur le réseau",
-    "kept": "Aussi longtemps que la publication",
+    "purpose": "Informer le public sur le réseau",
+    "retention": "Aussi longtemps que la publication",
     "erasure": Erasure.KEEP,
     "reason": MANUAL_ERASURE_REASON,
-    "describe": {"Titre": "title"},
+    "export_columns": {"Titre": "title"},
 }
 LOG_ENTRY_OPTIONS = {
-    "why": "Savoir qui a publié quoi",
-    "kept": "Aussi longtemps que la page",
+    "purpose": "Savoir qui a publié quoi",
+    "retention": "Aussi longtemps que la page",
     "erasure": Erasure.ANONYMISE,
     "texts": ("label", "data"),
-    "describe": {"Le": "timestamp", "Objet": "label", "Acte": "action", "Détail": "data"},
-    "history": True,
+    "export_columns": {"Le": "timestamp", "Objet": "label", "Acte": "action", "Détail": "data"},
+    "is_history": True,
 }
 #: Wagtail tables whose rows each belong to one account and are deleted with it.
 PER_ACCOUNT_TABLES = {
@@ -55,14 +55,16 @@ SEARCH_INDEX_REASON = "follows pages, images and documents, and is written again
 def get_form_submissions(subject: Subject) -> QuerySet[FormSubmission]:
     """Return the form submissions that concern a data subject.
 
-    If `subject.quoted` is set, these are all the submissions that mention the person. Otherwise they are
-    those in which a field equals one of the person's e-mail addresses, and a signed-in user gets none: an
-    address that the account once verified may now belong to someone else.
+    If `subject.include_mentions` is set, these are all the submissions that mention the person. Otherwise
+    they are those in which a field equals one of the person's e-mail addresses, and a signed-in user gets
+    none: an address that the account once verified may now belong to someone else.
     """
-    if subject.signed_in and not subject.quoted:
+    if subject.is_self_service and not subject.include_mentions:
         return FormSubmission.objects.none()
-    submissions = Mentions(replace(subject, quoted=True)).rows(FormSubmission.objects.all(), "form_data")
-    if subject.quoted:
+    submissions = Mentions(replace(subject, include_mentions=True)).rows(
+        FormSubmission.objects.all(), "form_data"
+    )
+    if subject.include_mentions:
         return submissions
     own_ids = [
         submission.pk
@@ -100,8 +102,8 @@ for label, what in PER_ACCOUNT_TABLES.items():
     declare_table(
         label,
         what,
-        why="Travailler dans le back-office",
-        kept="Aussi longtemps que le compte",
+        purpose="Travailler dans le back-office",
+        retention="Aussi longtemps que le compte",
         erasure=Erasure.DELETE,
         account=("user",),
         hidden=("key_hash", "prefix") if label == "wagtailcore.APIToken" else (),
@@ -127,13 +129,13 @@ declare_table(
 declare_table(
     "wagtailcore.Revision",
     "Versions antérieures de pages qui citent la personne",
-    why="Retrouver un texte, revenir en arrière",
-    kept="Aussi longtemps que la page",
+    purpose="Retrouver un texte, revenir en arrière",
+    retention="Aussi longtemps que la page",
     erasure=Erasure.ANONYMISE,
     rows=get_mentioning_revisions,
     texts=("content", "object_str"),
-    describe={"Page": "object_str", "Enregistrée le": "created_at", "Contenu": "content"},
-    history=True,
+    export_columns={"Page": "object_str", "Enregistrée le": "created_at", "Contenu": "content"},
+    is_history=True,
 )
 declare_table(
     "wagtailcore.ModelLogEntry",
@@ -148,8 +150,8 @@ declare_table(
 declare_table(
     "wagtailforms.FormSubmission",
     "Réponses à un formulaire du site",
-    why="Répondre à la personne",
-    kept="Douze mois",
+    purpose="Répondre à la personne",
+    retention="Douze mois",
     erasure=Erasure.DELETE,
     rows=get_form_submissions,
 )
@@ -158,7 +160,7 @@ declare_retention(
     "Réponses aux formulaires du site",
     months=12,
     basis="Durée utile pour répondre",
-    due=lambda cutoff: FormSubmission.objects.filter(submit_time__lt=cutoff),
+    find_expired=lambda cutoff: FormSubmission.objects.filter(submit_time__lt=cutoff),
 )
 
 declare_no_personal_data(

@@ -5,13 +5,13 @@ from import_export import resources
 from cms.imports.columns import Column, normalise_label
 from cms.imports.formats import register
 from cms.imports.keyed_records import KeyedFormat
-from cms.imports.widgets import CellWidget, ChoiceCellWidget, Number, TextCellWidget
+from cms.imports.widgets import CellWidget, ChoiceCellWidget, DecimalCellWidget, TextCellWidget
 from cms.site.traffic.models import EarlierFigure
 
 Month = EarlierFigure.Month
 
 
-class WholeNumber(Number):
+class WholeNumber(DecimalCellWidget):
     def __init__(self, minimum, maximum):
         super().__init__(0, minimum, maximum)
 
@@ -87,19 +87,20 @@ class EarlierFiguresFormat(KeyedFormat):
     icon = "history"
     model = EarlierFigure
     resource_class = EarlierFigureResource
-    exportable = True
-    one, many, feminine = "chiffre", "chiffres", False
+    is_exportable = True
+    singular_noun, plural_noun = "chiffre", "chiffres"
+    is_noun_feminine = False
     keys = {"period": "year"}
 
-    def understand(self, line, cells, finding, reader):
+    def get_field_values(self, line, cells, line_result, reader):
         values = {"month": Month.WHOLE_YEAR.value} | cells
         for name in ("measure", "year", "value", "source"):
             if values.get(name) in (None, ""):
-                finding.refuse("Cette valeur est obligatoire.", reader.columns[name].column_name)
+                line_result.add_error("Cette valeur est obligatoire.", reader.columns[name].column_name)
         if values.get("measure") and values.get("year"):
             values["period"] = f"{values['measure']}/{values['year']}/{values['month'] or 0}"
         if values.get("measure") == EarlierFigure.Measure.DOCUMENTS and values["month"]:
-            finding.refuse("Les documents proposés se comptent par année.", "Mois")
+            line_result.add_error("Les documents proposés se comptent par année.", "Mois")
         return values
 
     def find_records_by_key(self, values_list):
@@ -113,7 +114,7 @@ class EarlierFiguresFormat(KeyedFormat):
         fields = {name: values[name] for name in ("measure", "year", "month")}
         return str(EarlierFigure(**fields))
 
-    def exported(self):
+    def export_rows(self):
         data = EarlierFigureResource().export(EarlierFigure.objects.order_by("measure", "year", "month"))
         return data.headers, list(data)
 

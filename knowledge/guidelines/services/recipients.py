@@ -14,7 +14,7 @@ from association.people.models import Person
 from association.people.models.reference import GENERAL_PRACTICE_CODES
 from care.entries.models.contacts import CENTRE_TYPE_CODE
 from cms.core.dated import active_on_q
-from cms.mail import objections
+from cms.mail import opt_outs
 from cms.site.pages.models import NetworkSettings
 from knowledge.models import GuidelineDispatch, GuidelinePage
 
@@ -52,7 +52,7 @@ def dispatch_recipients(circle: str) -> dict[str, Recipient]:
         practitioners = _get_person_recipients(
             Person.objects.filter(specialties__code__in=GENERAL_PRACTICE_CODES, gone_on=None)
         )
-        opted_out = objections.get_opted_out(
+        opted_out = opt_outs.get_opted_out(
             {email: recipient.record for email, recipient in practitioners.items()}
         )
         return {email: recipient for email, recipient in practitioners.items() if email not in opted_out}

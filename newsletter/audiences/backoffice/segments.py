@@ -11,7 +11,7 @@ from cms.backoffice.display import AbsoluteDateColumn
 from cms.backoffice.search import EMAIL_SEARCH_FIELD, search_words
 from cms.backoffice.views.inspection import RecordInspectView, TableSection
 from cms.backoffice.viewsets import RecordViewSet
-from cms.imports.summaries import format_count_with_noun
+from cms.core.french import format_large_count
 from newsletter.audiences.backoffice.index_button import IndexViewWithButton
 from newsletter.audiences.backoffice.segment_views import RecipientCountView, SegmentFormView, preview_segment
 from newsletter.audiences.criteria import CRITERIA, get_criteria_labels, get_criteria_values
@@ -138,7 +138,7 @@ class SegmentIndexView(IndexViewWithButton):
 class SegmentInspectView(RecordInspectView):
     def get_summary(self):
         preview = preview_segment(self.object.lines, self.object.contacts, None)
-        count_label = format_count_with_noun(preview["number"], "destinataire", "destinataires")
+        count_label = format_large_count(preview["number"], "destinataire", "destinataires")
         return f"{count_label} aujourd’hui, sans compter les refus d’une lettre."
 
     def get_sections(self):

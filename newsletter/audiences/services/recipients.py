@@ -12,7 +12,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from association.people.models import Affiliation, Consent, Person
 from cms.core.dated import active_on_q
-from cms.imports.summaries import format_thousands
+from cms.core.french import format_thousands
 from cms.mail.rules import to_envelope_address
 from newsletter.audiences.criteria import (
     CRITERIA,

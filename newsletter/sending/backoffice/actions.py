@@ -9,7 +9,7 @@ from association.records.names import normalize_for_search
 from cms.backoffice.fields import DateTimeField
 from cms.backoffice.transitions import TransitionView
 from cms.core.errors import BusinessRuleError
-from cms.imports.summaries import format_count_with_noun
+from cms.core.french import format_large_count
 from newsletter.audiences.services.recipients import PEOPLE, describe_kinds
 from newsletter.letters.models import Letter
 from newsletter.sending.models import Campaign, Delivery
@@ -63,20 +63,19 @@ class ApproveView(CampaignActionView):
         by_kind = queued.values_list("contact__kind").annotate(Count("pk"))
         sentences = [OUTDATED_WARNING] if campaign.is_outdated else []
         sentences += [
-            f"{format_count_with_noun(number, 'personne reçoit', 'personnes reçoivent')} "
-            f"« {campaign.subject} ».",
+            f"{format_large_count(number, 'personne reçoit', 'personnes reçoivent')} « {campaign.subject} ».",
             describe_kinds({kind or PEOPLE: count for kind, count in by_kind}),
-            format_count_with_noun(counts.get(Delivery.State.EXCLUDED, 0), "est écartée", "sont écartées")
+            format_large_count(counts.get(Delivery.State.EXCLUDED, 0), "est écartée", "sont écartées")
             + " : la fiche dit pourquoi.",
         ]
         if previous_count := count_previous_recipients(campaign):
             sentences.append(
                 "Le numéro précédent était parti à "
-                f"{format_count_with_noun(previous_count, 'personne', 'personnes')}."
+                f"{format_large_count(previous_count, 'personne', 'personnes')}."
             )
         if first := campaign.deliveries.filter(first=True).count():
             sentences.append(
-                f"{format_count_with_noun(first, 'personne la reçoit', 'personnes la reçoivent')} "
+                f"{format_large_count(first, 'personne la reçoit', 'personnes la reçoivent')} "
                 "d’abord, les autres dix "
                 "minutes après : le temps de voir une erreur."
             )
@@ -207,7 +206,7 @@ class ResolveView(TransitionView):
     def consequences(self):
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)
         return [
-            f"{format_count_with_noun(number, 'message a', 'messages ont')} "
+            f"{format_large_count(number, 'message a', 'messages ont')} "
             "peut-être été reçus, peut-être non : la "
             "conversation s’est coupée, ou le site a été restauré d’une sauvegarde.",
             "Envoyés de nouveau, ils gardent leur identifiant : beaucoup de messageries n’en montrent qu’un.",

@@ -26,9 +26,8 @@ from cms.backoffice.views.inspection import (
     TableSection,
 )
 from cms.backoffice.viewsets import RecordViewSet
-from cms.core.french import format_count, french_date, french_time
+from cms.core.french import format_count, format_thousands, french_date, french_time
 from cms.documents import exports
-from cms.imports.summaries import format_thousands
 from cms.mail.preview import make_preview_response
 from newsletter.letters.email import EmailContent, personalize_with_sample
 from newsletter.letters.models import Letter

@@ -7,7 +7,7 @@ from django.urls import path
 from django.utils.functional import cached_property
 from wagtail import hooks
 
-from cms.imports.summaries import format_count_with_noun
+from cms.core.french import format_large_count
 from newsletter.audiences.models import Segment
 from newsletter.letters.backoffice import IssueActionView
 from newsletter.letters.models import Letter
@@ -73,7 +73,7 @@ class PrepareView(IssueSendingView):
             )
         elif number := count_issue_recipients(self.issue):
             warnings.append(
-                f"{format_count_with_noun(number, 'personne a', 'personnes ont')} "
+                f"{format_large_count(number, 'personne a', 'personnes ont')} "
                 "déjà ce numéro : il ne part qu’aux autres."
             )
         all_clear = [] if self.findings else ["Tout est en ordre. Rien ne part avant d’être approuvé."]

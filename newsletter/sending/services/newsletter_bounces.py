@@ -10,7 +10,7 @@ from newsletter.sending.models import Delivery, Return
 from newsletter.sending.services import safeguards
 
 SUPPRESSION_REASONS = {
-    BounceKind.GONE: Suppression.Reason.GONE,
+    BounceKind.HARD_BOUNCE: Suppression.Reason.GONE,
     BounceKind.COMPLAINT: Suppression.Reason.COMPLAINT,
 }
 

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 BATCH_SIZE = 1000
 State = Delivery.State
 #: These bounces mean that the e-mail was not received. A complaint means that it was.
-NOT_RECEIVED = (BounceKind.GONE, BounceKind.FULL, BounceKind.POLICY)
+NOT_RECEIVED = (BounceKind.HARD_BOUNCE, BounceKind.FULL, BounceKind.POLICY)
 #: The reasons for excluding somebody who already has the issue, by state of the earlier delivery.
 ALREADY_RECEIVED_REASONS = {
     State.ACCEPTED: "a déjà reçu ce numéro",

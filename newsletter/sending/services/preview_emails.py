@@ -53,14 +53,14 @@ def send_copy(*, delivery: Delivery, to: str) -> None:
     composer = get_composer(delivery.campaign_id)
     smtp = make_transport(local=LocalMailbox)
     try:
-        smtp.say_from(require_envelope_address(settings.LETTERS_RETURNS))
-        smtp.hear_from()
-        smtp.say_to(require_envelope_address(to))
-        smtp.hear_to()
-        smtp.say_data()
+        smtp.send_mail_from(require_envelope_address(settings.LETTERS_RETURNS))
+        smtp.read_mail_from_reply()
+        smtp.send_rcpt_to(require_envelope_address(to))
+        smtp.read_rcpt_to_reply()
+        smtp.send_data_command()
         smtp.send(composer.message(delivery, require_envelope_address(delivery.address), copy=True))
-        smtp.end()
-        smtp.hear_end()
+        smtp.send_final_dot()
+        smtp.read_final_reply()
     except (ServerUnreachableError, MessageRefusedError, ConnectionInterruptedError) as error:
         raise BusinessRuleError(
             "Le serveur d’envoi n’a pas pris ce message : réessayez dans un moment."

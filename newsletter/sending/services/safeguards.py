@@ -20,7 +20,7 @@ State = Delivery.State
 #: The delay gives staff time to stop the campaign after the first batch.
 FIRST_BATCH_DELAY = timedelta(minutes=10)
 #: A full mailbox is not counted, because it does not reveal a problem with the sender.
-COUNTED_BOUNCE_KINDS = (BounceKind.GONE, BounceKind.POLICY, BounceKind.COMPLAINT)
+COUNTED_BOUNCE_KINDS = (BounceKind.HARD_BOUNCE, BounceKind.POLICY, BounceKind.COMPLAINT)
 #: Matches self-registered recipients. Anybody can create accounts whose server rejects everything.
 UNVERIFIED_RECIPIENTS = (
     Q(contact__kind=Contact.Kind.READER)

@@ -8,8 +8,8 @@ from collections.abc import Iterable, Sequence
 
 from association.records.names import normalize_for_search
 from observatory.deposits.rules import headings
-from observatory.deposits.rules.headings import make_word_set
 from observatory.deposits.rules.identifiers import FIRST_YEAR, find_cell_identifier
+from observatory.deposits.rules.patient_data_words import find_forbidden_word, make_word_set
 from observatory.deposits.rules.rejections import FileRejectedError, Rule
 
 #: Words used in board names. A prefix of three letters or more is also accepted (« DIG », « URO »).
@@ -95,7 +95,7 @@ def build_rejection(text: str, rule: Rule, where: str) -> FileRejectedError:
     """Return the error that rejects a text, with a more specific reason than `rule` if one applies."""
     if hint := find_cell_identifier(text[: 5 * MAX_TEXT_LENGTH]):
         return FileRejectedError(Rule.IDENTIFIER, f"{where} : {hint}")
-    if word := headings.find_forbidden_word(text):
+    if word := find_forbidden_word(text):
         return FileRejectedError(Rule.FORBIDDEN_WORD, f"{where} : « {word} »")
     return FileRejectedError(rule, where)
 

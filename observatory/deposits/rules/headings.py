@@ -3,15 +3,10 @@
 Whole words are matched, ignoring accents and case. Every word must be on the allow-list.
 """
 
-from itertools import pairwise
-
 from django.db.models import TextChoices
 
 from association.records.names import normalize_for_search
-
-
-def make_word_set(text: str) -> frozenset[str]:
-    return frozenset(text.split())
+from observatory.deposits.rules.patient_data_words import COUNTING_WORDS, find_forbidden_word, make_word_set
 
 
 class Measure(TextChoices):
@@ -38,7 +33,6 @@ DATE, UNTIL, BOARD, PLACE, HELD, QUORUM, TOTAL, IGNORED_COLUMN = (
     "aside",
 )
 
-COUNTING_WORDS = {"nb", "nbr", "nbre", "nombre", "total", "somme", "nouveau", "nouveaux"}
 #: A heading gets the first column type that has one of its words.
 COLUMN_KEYWORDS = (
     (IGNORED_COLUMN, "heure horaire modalite visio annee mois semaine"),
@@ -70,28 +64,6 @@ WORDS = frozenset(
         *(word for _, words in COLUMN_KEYWORDS for word in words.split()),
     }
 )
-
-FORBIDDEN_WORDS = make_word_set(
-    """prenom prenoms patronyme naissance ddn ne nee age sexe civilite nir nss secu ins ipp iep nda adresse
-    domicile commune cp tel telephone mail email deces diagnostic cim10 cim adicap histologie tnm stade
-    traitement avis proposition conclusion commentaire commentaires observation observations referent identite
-    initiales
-    """
-)
-WORDS_ALLOWED_AFTER_NOM = {"rcp", "reunion", "etablissement", "site", "3c", "centre"}
-ARTICLES = {"de", "d", "du", "des", "la", "le", "l"}
-
-
-def find_forbidden_word(text: str) -> str:
-    """Return the first deny-listed word that suggests patient data in a text, or ""."""
-    words = [word for word in normalize_for_search(text).split() if word not in ARTICLES]
-    for word, after in pairwise([*words, ""]):
-        if word in FORBIDDEN_WORDS or (word == "nom" and after not in WORDS_ALLOWED_AFTER_NOM):
-            return word
-    for before, word in pairwise(["", *words]):
-        if word in ("patient", "patients") and before not in COUNTING_WORDS:
-            return word
-    return ""
 
 
 def detect_column_type(heading: str) -> str | None:

@@ -298,7 +298,7 @@ def test_conflict_of_interest_is_in_personal_data_of_actual_attendee():
     participant.presences.update(person=deputy)
     interests.declare_interest(item=resolution(meeting).item, participant=participant, reason="Mon conjoint")
     counts = [
-        get_subject_interests(Subject(person_id=key, signed_in=True)).count()
+        get_subject_interests(Subject(person_id=key, is_self_service=True)).count()
         for key in (deputy.pk, participant.person_id)
     ]
     assert counts == [1, 0]

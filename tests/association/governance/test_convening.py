@@ -349,7 +349,7 @@ def test_bounced_convocation_is_shown_beside_its_member(staff_client):
     meeting = assembly(colleges=("Experts",), each=2)
     drain(message_queue)
     message_queue.record_bounce(
-        get_meeting_messages(meeting).get(address="experts-1@membres.invalid").pk, BounceKind.GONE
+        get_meeting_messages(meeting).get(address="experts-1@membres.invalid").pk, BounceKind.HARD_BOUNCE
     )
     page = staff_client(Role.NETWORK_ADMINISTRATOR).get(meeting.get_backoffice_url()).text
     assert re.findall(r">([^<>]+)</a> <span[^>]*>Non distribué", page) == ["Experts 1"]

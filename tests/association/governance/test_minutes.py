@@ -120,7 +120,8 @@ def test_word_minutes_match_pdf_and_use_built_in_styles(secretary):
     word_text = " ".join([*(element.text for element in document.paragraphs), *cells])
     network = identity.current()
     header_and_footer = (
-        f"Page sur {network.name} {network.postal} {network.contact} {network.address} {network.legal}"
+        f"Page sur {network.name} {network.postal_address} "
+        f"{network.phone} {network.email} {network.legal_details}"
     )
     assert words_of(paper(secretary, meeting)) <= words_of(f"{word_text} {header_and_footer}")
     styles = {element.text: element.style.name for element in document.paragraphs}

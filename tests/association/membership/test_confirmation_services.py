@@ -67,7 +67,7 @@ def test_link_is_emailed_to_holder_or_else_to_contact_point(clinic):
     message = Message.objects.get(address="contact@clinique.invalid")
     link, token = re.search(r"/confirmation/(\S+)/", message.text).group(0, 1)
     assert ConfirmationLink.load(token).target == of(clinic)
-    assert message.secret
+    assert message.is_secret
     for name in ("Clinique", "Martin", "clinique"):
         assert name not in link
     assert of(unreachable).asked_on is None

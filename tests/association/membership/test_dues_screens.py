@@ -246,7 +246,7 @@ def test_bounced_call_is_shown_on_the_due_until_it_is_paid(staffer):
     pages = (reverse("due:index"), on("inspect", due))
     drain(message_queue)
     assert not any("Non distribué" in staffer.get(url).text for url in pages)
-    message_queue.record_bounce(Message.objects.get().pk, BounceKind.GONE)
+    message_queue.record_bounce(Message.objects.get().pk, BounceKind.HARD_BOUNCE)
     assert all("Non distribué" in staffer.get(url).text for url in pages)
     record_payment(due=due, amount=due.amount, received_on=factories.today(), means="transfer")
     assert not any("Non distribué" in staffer.get(url).text for url in pages)

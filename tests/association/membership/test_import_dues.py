@@ -105,7 +105,7 @@ def test_year_comes_from_the_sheet_name_and_not_from_admission_columns(clinic):
     workbook.active.append([clinic.reference, "12/03/2019", "2019"])
     workbook.save(content)
     form = ColumnMappingForm(get_format("dues"), upload("dues", content.getvalue(), name="liste.xlsx"))
-    assert {field.label: field.initial for field in form.needed}.get("Année") == "2026"
+    assert {field.label: field.initial for field in form.needed_constant_fields}.get("Année") == "2026"
 
 
 def test_preview_shows_the_year_on_the_button_and_warns_of_undated_payments(staffer, clinic):
@@ -151,7 +151,7 @@ def test_row_adds_data_and_never_overwrites(clinic):
 def test_reimporting_export_changes_nothing(clinic):
     imported("dues", line(clinic, Montant="99,50", Reçu="20", Moyen="Chèque", **{"Appelée le": "15/01/2026"}))
     owing(college=factories.CollegeFactory())
-    headings, rows = get_format("dues").exported()
+    headings, rows = get_format("dues").export_rows()
     assert states(upload("dues", [headings, *rows])) == {"unchanged": 2}
 
 

@@ -350,10 +350,10 @@ def test_reimporting_export_changes_nothing(network, staffer):
 
 def test_analysis_query_count_is_bounded(network, django_assert_max_num_queries):
     cells = [line(OrganisationFactory(), **ADMITTED, **SIGNED) for _ in range(20)]
-    reader = get_format("memberships").reader(list(cells[0]))
+    reader = get_format("memberships").get_reader(list(cells[0]))
     with django_assert_max_num_queries(8):
-        findings = reader.read([FileLine(n, row) for n, row in enumerate(cells, start=2)])
-    assert {finding.state for finding in findings} == {"new"}
+        line_results = reader.read([FileLine(n, row) for n, row in enumerate(cells, start=2)])
+    assert {line_result.state for line_result in line_results} == {"new"}
 
 
 def test_signature_of_new_text_version_is_added_to_existing_ones(network):

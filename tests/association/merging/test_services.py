@@ -287,8 +287,8 @@ def test_erasing_person_clears_organisation_merges_naming_them():
 def test_details_are_kept_twelve_months(merged):
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "merging.journals")
     now = timezone.now()
-    assert rule.purge(rule.due(now - timedelta(days=365))) == 0
-    assert rule.purge(rule.due(now + timedelta(minutes=1))) == 1
+    assert rule.purge(rule.find_expired(now - timedelta(days=365))) == 0
+    assert rule.purge(rule.find_expired(now + timedelta(minutes=1))) == 1
     assert not Merge.objects.get().journal
 
 

@@ -248,7 +248,7 @@ def test_interrupted_analysis_resumes(monkeypatch):
         raise Killed
 
     real_analyse = analysis.analyse
-    monkeypatch.setattr(analysis, "analyse", lambda pk, seconds: real_analyse(pk, between_batches=kill))
+    monkeypatch.setattr(analysis, "analyse", lambda pk, seconds: real_analyse(pk, after_each_chunk=kill))
     with pytest.raises(Killed):
         structures(pmej(1, *(ege(rank) for rank in range(1, 8))))
     batch = ImportBatch.objects.get()

@@ -153,7 +153,7 @@ def test_unknown_category_department_or_sector_only_warns():
         "public_private": "martien",
     }
     row = upload("facilities", make_single_row_file(**cells)).rows.get()
-    assert (row.state, row.warned) == ("new", True)
+    assert (row.state, row.has_warning) == ("new", True)
     assert len(texts(row)) == 3
 
 

@@ -112,7 +112,7 @@ def test_two_identifiers_of_two_organisations_are_refused():
 def test_invalid_row_is_refused_with_reason(cells, said):
     row = stage_single_row(**BASE | cells)
     assert said in texts(row)
-    assert get_format("organisations").described([row])[0], "the preview shows its cells"
+    assert get_format("organisations").describe_rows([row])[0], "the preview shows its cells"
 
 
 def test_empty_cell_changes_nothing_and_vide_keyword_clears_field():

@@ -233,7 +233,7 @@ def test_detached_account_loses_name_and_creates_no_namesake(wrong_merge):
 def test_merge_warns_of_link_revocation_if_other_record_was_detached():
     person, duplicate = factories.person(email=HERS), factories.person()
     link_sent(person)
-    Message.objects.update(secret=True)
+    Message.objects.update(is_secret=True)
     assert not list(warn_of_revoked_links(person, duplicate))
     secure_reclaimed_person(duplicate)
     duplicate.refresh_from_db()
@@ -247,7 +247,7 @@ def test_link_sent_during_second_merge_is_revoked_after_both_undos():
     first = merge(model="people.Person", kept_id=victim.pk, absorbed_id=namesake.pk, user=None)
     second = merge(model="people.Person", kept_id=duplicate.pk, absorbed_id=victim.pk, user=None)
     link_sent(Person.objects.get(pk=duplicate.pk))
-    assert Message.objects.get(secret=True, subject="Lien").address == HIS
+    assert Message.objects.get(is_secret=True, subject="Lien").address == HIS
     undo(merge=second, user=None)
     undo(merge=first, user=None)
     assert Person.objects.get(pk=victim.pk).handed_back_at

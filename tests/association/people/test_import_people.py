@@ -378,7 +378,7 @@ def test_analysis_query_count_is_constant(hospital, django_assert_max_num_querie
                 factories.person(rpps=None, first_name="Ada", last_name=f"N {rank}"), hospital
             )
         cells = [EVA | POST | {"Nom": f"N {rank}", "Prénom": "Ada", "N° RPPS": ""} for rank in range(number)]
-        reader = get_format("people").reader(list(cells[0]))
+        reader = get_format("people").get_reader(list(cells[0]))
         with django_assert_max_num_queries(10):
             reader.read([FileLine(n, row_cells) for n, row_cells in enumerate(cells, start=2)])
         Person.objects.all().delete()

@@ -86,7 +86,7 @@ def test_start_date_may_be_unknown_and_imported_later(staff_client):
     post = {"Organisation : référence": factories.OrganisationFactory().reference, "Fonction": "Infirmière"}
     undated = {"Nom": "Durand", "Prénom": "Éva"} | post
     batch = imported("people", undated)
-    assert "depuis une date inconnue" in str(get_format("people").described(batch.rows.all()))
+    assert "depuis une date inconnue" in str(get_format("people").describe_rows(batch.rows.all()))
     person = Person.objects.get()
     assert person.affiliations.active(date(2010, 1, 1)).exists()
     detail_page = staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get(person.get_backoffice_url())

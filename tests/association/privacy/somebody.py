@@ -225,7 +225,11 @@ class Rows:
             return False
         if policy.erasure != Erasure.ANONYMISE:
             return True
-        return field.name in (*policy.texts, *policy.cleared, *ERASED_BY_THE_TABLE.get(policy.model, ()))
+        return field.name in (
+            *policy.texts,
+            *policy.anonymous_values,
+            *ERASED_BY_THE_TABLE.get(policy.model, ()),
+        )
 
 
 def named_in(field):
@@ -246,7 +250,7 @@ def mark_every_text(made):
     subject = build_subject(user=made.user)
     marks, number = {}, itertools.count(100)
     for policy in get_table_policies():
-        for row in policy.rows_of(replace(subject, quoted=False)):
+        for row in policy.get_rows(replace(subject, include_mentions=False)):
             for field in text_columns(policy):
                 mark = f"{CANARY}{next(number)}"
                 marks[mark] = f"{policy.model}.{field.name}"
@@ -275,7 +279,7 @@ MACHINERY = {
 
 def text_columns(handling):
     """Yield the free-text columns of a table that has no custom description function."""
-    if handling.describe and handling.model != "people.Person":
+    if handling.export_columns and handling.model != "people.Person":
         return
     for field in handling.model_class._meta.concrete_fields:
         if not isinstance(field, TEXTS) or isinstance(field, models.FileField):

@@ -75,7 +75,7 @@ def test_history_cleanup_is_refused_before_erasure(asked):
 
 def test_name_matching_a_column_leaves_column_names_intact():
     mentions = Mentions(Subject(names=(("Last", "Name"),)))
-    assert mentions.blanked({"last_name": "Last Name"}) == {"last_name": "[effacé]"}
+    assert mentions.redact_value({"last_name": "Last Name"}) == {"last_name": "[effacé]"}
 
 
 def test_directory_history_is_cleared_and_leftovers_are_reported(site, staff_client, asked):
@@ -113,7 +113,7 @@ def test_search_reveals_no_link_or_password():
         kind="outbox.other", to="a@exemple.invalid", subject="Lien", text="/00449bb4a5401b8a/"
     )
     assert list(find_remaining_mentions(subject)) == ["outbox.Message"]
-    Message.objects.filter(pk=message.pk).update(secret=True)
+    Message.objects.filter(pk=message.pk).update(is_secret=True)
     User.objects.filter(pk=factories.UserFactory().pk).update(password="argon2$00449bb4a5401b8a")
     assert find_remaining_mentions(subject) == {}
 
@@ -149,7 +149,7 @@ def test_erasure_disables_statement_timeout(asked):
 
 def test_long_name_produces_few_patterns():
     name = ("Anne", "-".join(f"mot{character}" for character in "abcdefghijklmnop"))
-    assert len(Mentions(Subject(names=(name,)), only_searched=True).spellings) == 5
+    assert len(Mentions(Subject(names=(name,)), is_search_only=True).spellings) == 5
 
 
 def test_profile_edits_cannot_flood_audit_log(monkeypatch):

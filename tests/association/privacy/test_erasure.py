@@ -62,7 +62,7 @@ def get_retained_tables():
 
 def test_erasure_leaves_only_retained_data(known):
     subject = build_subject(user=known.user)
-    absent = [policy.model for policy in get_table_policies() if not policy.rows_of(subject).exists()]
+    absent = [policy.model for policy in get_table_policies() if not policy.get_rows(subject).exists()]
     assert absent == [], "the person was in every table"
     assert len(tables_with(CANARY)) > 20
     erase_person(person=known.person, user=known.user)

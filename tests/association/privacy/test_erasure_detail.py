@@ -109,7 +109,7 @@ def test_encoded_name_is_found(written):
 
 
 def test_redacting_name_keeps_link_markup_closed():
-    blanked = Mentions(Subject(names=(("Jean", "Dupont"),))).blanked('<a href="/Jean">Dupont</a> x')
+    blanked = Mentions(Subject(names=(("Jean", "Dupont"),))).redact_value('<a href="/Jean">Dupont</a> x')
     assert blanked == '<a href="/[effacé]"></a> x'
 
 
@@ -136,5 +136,5 @@ CODES = [
 @example("&&#123456789#" + "9" * 4400)
 @example("[" + "9" * 4400 + "]")
 def test_unusual_text_does_not_break_search(text):
-    mentions = Mentions(Subject(names=(("Zoé", "Quillévéré"),)), only_searched=True)
-    assert not mentions.occurs_in(remaining_mentions._decode_text(text), apart=True)
+    mentions = Mentions(Subject(names=(("Zoé", "Quillévéré"),)), is_search_only=True)
+    assert not mentions.occurs_in(remaining_mentions._decode_text(text), match_split_names=True)

@@ -25,7 +25,7 @@ EVA = Subject(names=(("Éva", "Durand"),))
     ],
 )
 def test_name_is_matched_across_rich_text_tags_without_breaking_them(text, left):
-    assert Mentions(Subject(names=(("Éva", "D’Arc"),))).blanked(text) == left
+    assert Mentions(Subject(names=(("Éva", "D’Arc"),))).redact_value(text) == left
 
 
 def test_hospital_address_given_for_person_is_not_erased():
@@ -36,7 +36,7 @@ def test_hospital_address_given_for_person_is_not_erased():
 
 
 def test_name_is_redacted_in_file_name():
-    assert Mentions(EVA).blanked("CV_Eva_Durand_2.pdf") == "CV_[effacé]_2.pdf"
+    assert Mentions(EVA).redact_value("CV_Eva_Durand_2.pdf") == "CV_[effacé]_2.pdf"
 
 
 @pytest.mark.parametrize(
@@ -81,14 +81,14 @@ def test_former_phone_number_is_searched():
 @pytest.mark.parametrize("name", ["Valbrun-Quillac", "Valbrun de Quillac"])
 def test_half_of_double_name_is_reported_but_not_redacted(name):
     hortense = Subject(names=(("Hortense", name),))
-    assert Mentions(hortense, only_searched=True).occurs_in("Voir Hortense Valbrun")
+    assert Mentions(hortense, is_search_only=True).occurs_in("Voir Hortense Valbrun")
     assert not Mentions(hortense).occurs_in("Voir Hortense Valbrun")
 
 
 def test_duplicate_json_key_does_not_hide_name():
     mentions, text = Mentions(Subject(names=(("Eva", "Durand"),))), r'{"a":"\u00c9va Durand","a":""}'
     assert mentions.occurs_in(text)
-    assert "Durand" not in mentions.blanked(text)
+    assert "Durand" not in mentions.redact_value(text)
 
 
 def test_self_entered_rpps_number_is_searched_but_erases_nothing():

@@ -62,7 +62,7 @@ def test_every_rule_has_reason_and_matches_nothing_in_empty_database():
 
 def test_every_required_retention_period_is_declared():
     default = {
-        rule.code: rule.describe_choice(rule.default).replace("\u00a0", " ")
+        rule.code: rule.format_period(rule.default).replace("\u00a0", " ")
         for rule in retention.get_retention_rules()
     }
     assert default["people.former_contacts"] == "36 mois"
@@ -302,18 +302,18 @@ def test_a_second_purge_finds_nothing(clock):
 def test_retention_rule_requires_exactly_one_unit():
     for lengths in ({}, {"months": 1, "days": 1}):
         with pytest.raises(ImproperlyConfigured):
-            declare_retention("x.y", "x", basis="x", due=Person.objects.filter, **lengths)
+            declare_retention("x.y", "x", basis="x", find_expired=Person.objects.filter, **lengths)
 
 
 def test_failing_rule_does_not_block_others(monkeypatch):
     first, *others = retention.get_retention_rules()
 
-    def carry_out(rule, rows):
+    def purge_rows(rule, rows):
         if rule == first:
             raise LookupError
         return 1
 
-    monkeypatch.setattr(type(first), "carry_out", carry_out)
+    monkeypatch.setattr(type(first), "purge_rows", purge_rows)
     with pytest.raises(LookupError):
         purge()
     assert len(Purge.objects.get().counts) == len(others)

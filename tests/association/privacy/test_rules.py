@@ -26,7 +26,7 @@ ZOE = Mentions(Subject(names=(("Zoé-Marie", "Le Bœuf"),), emails=("zoe@chu.inv
 )
 def test_person_is_matched_in_any_spelling(text):
     assert ZOE.occurs_in(text)
-    assert not ZOE.occurs_in(ZOE.blanked(text))
+    assert not ZOE.occurs_in(ZOE.redact_value(text))
 
 
 @pytest.mark.parametrize(
@@ -35,7 +35,7 @@ def test_person_is_matched_in_any_spelling(text):
 )
 def test_other_people_are_not_matched(text):
     assert not ZOE.occurs_in(text)
-    assert ZOE.blanked(text) == text
+    assert ZOE.redact_value(text) == text
 
 
 @pytest.mark.parametrize(
@@ -53,34 +53,34 @@ def test_similar_address_is_not_matched(mine, theirs):
 
 
 def test_redaction_keeps_surrounding_text():
-    assert ZOE.blanked("Été : Zoé-Marie Le Bœuf (CHU), œuvre.") == f"Été : {REDACTED} (CHU), œuvre."
-    assert ZOE.blanked({"à": ["zoe@chu.invalid", 3, None]}) == {"à": [REDACTED, 3, None]}
+    assert ZOE.redact_value("Été : Zoé-Marie Le Bœuf (CHU), œuvre.") == f"Été : {REDACTED} (CHU), œuvre."
+    assert ZOE.redact_value({"à": ["zoe@chu.invalid", 3, None]}) == {"à": [REDACTED, 3, None]}
 
 
 def test_name_split_across_two_cells_is_matched():
     cells = {"Nom": "LE BŒUF", "Prénom": "Zoé-Marie"}
-    assert ZOE.occurs_in(cells, apart=True)
-    assert not ZOE.occurs_in({"Nom": "LE BŒUF", "Prénom": "Anne"}, apart=True)
+    assert ZOE.occurs_in(cells, match_split_names=True)
+    assert not ZOE.occurs_in({"Nom": "LE BŒUF", "Prénom": "Anne"}, match_split_names=True)
 
 
 def test_empty_identity_matches_nothing():
     nobody = Mentions(Subject(names=(("", "Martin"),)))
     assert not nobody.occurs_in("Martin")
-    assert nobody.blanked("Martin") == "Martin"
+    assert nobody.redact_value("Martin") == "Martin"
 
 
 @given(st.text(), st.text())
 def test_redaction_removes_the_mention_and_is_idempotent(before, after):
     text = f"{before} zoe@chu.invalid {after}"
-    redacted = ZOE.blanked(text)
+    redacted = ZOE.redact_value(text)
     assert not ZOE.occurs_in(redacted)
     assert redacted.startswith(before.split("zoe@")[0][:1] or "")
-    assert ZOE.blanked(redacted) == redacted
+    assert ZOE.redact_value(redacted) == redacted
 
 
 @given(st.text())
 def test_text_without_mention_is_unchanged(text):
-    assert ZOE.occurs_in(text) or ZOE.blanked(text) == text
+    assert ZOE.occurs_in(text) or ZOE.redact_value(text) == text
 
 
 @pytest.mark.parametrize(

@@ -119,7 +119,7 @@ def test_row_creates_term(sheet, anne):
         factories.affiliation(anne, sheet.of)
     batch = sheet.staged(sheet.line(anne))
     row = batch.rows.get()
-    assert (row.state, row.title, row.warned) == ("new", f"Anne Martin, {sheet.of}", False)
+    assert (row.state, row.title, row.has_warning) == ("new", f"Anne Martin, {sheet.of}", False)
     assert not sheet.rows.exists()
     confirm(batch=batch, user=None)
     term = sheet.rows.get()
@@ -136,7 +136,7 @@ def test_reimporting_same_file_changes_nothing(sheet, anne, eva):
     lines = [sheet.line(anne), sheet.line(eva, 1, "01/05/2024", **on_behalf_cells)]
     sheet.imported(*lines)
     assert states(sheet.staged(*lines)) == {"unchanged": 2}
-    headings, rows = get_format(sheet.name).exported()
+    headings, rows = get_format(sheet.name).export_rows()
     reimport = upload(sheet.name, [headings, *[list(map(str, row)) for row in rows]])
     assert states(reimport) == {"unchanged": 2}
 
@@ -272,7 +272,7 @@ def test_new_holder_ends_term_of_current_holder(clinic, anne, eva):
         expires_on=date(2035, 1, 1),
     )  # fmt: skip
     batch = clinic.staged(clinic.line(eva, since="01/05/2025"))
-    description = get_format("representatives").described(list(batch.rows.all()))[0]
+    description = get_format("representatives").describe_rows(list(batch.rows.all()))[0]
     assert ("Prend fin ce jour-là", "", "Anne Martin") in description
     confirm(batch=batch, user=None)
     assert list(clinic.rows.order_by("start_on").values_list("person", "end_on")) == [
@@ -303,7 +303,7 @@ def test_shared_email_matches_nobody(clinic, anne):
 
 def test_preview_warns_when_representative_has_no_affiliation(clinic):
     row = clinic.staged(clinic.line(factories.PersonFactory())).rows.get()
-    assert (row.state, row.warned) == ("new", True)
+    assert (row.state, row.has_warning) == ("new", True)
     assert "n’a pas d’affiliation" in " ".join(texts(row))
 
 
@@ -338,7 +338,7 @@ def test_query_count_is_independent_of_row_count(thorax, django_assert_max_num_q
     people = [factories.person(email=f"p{index}@chu.invalid") for index in range(40)]
     for subset in (people[:2], people):
         lines = [thorax.line(person) for person in subset]
-        reader = get_format("group-roles").reader(list(lines[0]))
+        reader = get_format("group-roles").get_reader(list(lines[0]))
         with django_assert_max_num_queries(14):
             results = reader.read([FileLine(number, cells) for number, cells in enumerate(lines, start=2)])
             assert {result.state for result in results} == {"new"}

@@ -77,10 +77,10 @@ def _hex(digits):
 
 
 def _bytes(string):
-    def one(match):
+    def unescape(match):
         escaped = match[1]
         if escaped.isdigit():
             return bytes([int(escaped, 8)])
         return bytes([ESCAPES[escaped]]) if escaped in ESCAPES else escaped
 
-    return re.sub(rb"\\([0-7]{1,3}|.)", one, string, flags=re.DOTALL)
+    return re.sub(rb"\\([0-7]{1,3}|.)", unescape, string, flags=re.DOTALL)

@@ -18,16 +18,16 @@ def make(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("bound", "most", "source"),
+    ("bound", "limit", "source"),
     [
-        ("MOST_BYTES", 200_000_000, '#("a" * 400000000).len()'),
-        ("MOST_SECONDS", 1, "#for a in range(99999) { for b in range(99999) { } }"),
+        ("MAX_MEMORY_BYTES", 200_000_000, '#("a" * 400000000).len()'),
+        ("MAX_SECONDS", 1, "#for a in range(99999) { for b in range(99999) { } }"),
     ],
 )
 @pytest.mark.slow
-def test_memory_and_time_limits_stop_typesetter(make, monkeypatch, bound, most, source):
+def test_memory_and_time_limits_stop_typesetter(make, monkeypatch, bound, limit, source):
     with monkeypatch.context() as patched, pytest.raises(typesetter.TypesettingLimitError):
-        patched.setattr(typesetter, bound, most)
+        patched.setattr(typesetter, bound, limit)
         make(source)
     assert make("Bonjour").startswith(b"%PDF-")
 
@@ -51,7 +51,7 @@ def test_typesetter_exits_when_its_stdin_is_closed(make):
 
 def test_wait_for_busy_typesetter_times_out(make, monkeypatch, rf, site):
     monkeypatch.setattr(typesetter, "LOCK_TIMEOUT_SECONDS", 0.01)
-    with pdf.TYPESETTER.turn, pytest.raises(typesetter.TypesettingLimitError) as refused:
+    with pdf.TYPESETTER.lock, pytest.raises(typesetter.TypesettingLimitError) as refused:
         make("Un")
     request = rf.get("/")
     request.user = AnonymousUser()

@@ -39,14 +39,14 @@ class Case:
     """A test file with its expected errors.
 
     Attributes:
-        refusal: Part of the message that rejects the whole file. None accepts any outcome except a crash.
+        file_error: Part of the message that rejects the whole file. None accepts any outcome except a crash.
         bad: Maps a line number to (column, value, part of the error message).
     """
 
     name: str
     content: bytes
     file_name: str = "fichier.csv"
-    refusal: str = ""
+    file_error: str = ""
     bad: dict = field(default_factory=dict)
 
 
@@ -110,15 +110,19 @@ def _shapes():
     yield Case(
         "spilled", csv_bytes([HEADINGS, OTHER, [*GOOD, "reste"]]), bad={3: ("", "", extra_cells_message)}
     )
-    yield Case("alias-twice", csv_bytes([[*HEADINGS, "Nom"], [*GOOD, "X"]]), refusal="disent la même chose")
-    yield Case("no-heading", csv_bytes([GOOD, OTHER]), refusal="Il manque la colonne")
+    yield Case(
+        "alias-twice", csv_bytes([[*HEADINGS, "Nom"], [*GOOD, "X"]]), file_error="disent la même chose"
+    )
+    yield Case("no-heading", csv_bytes([GOOD, OTHER]), file_error="Il manque la colonne")
     yield Case(
         "10000-columns",
         csv_bytes([[f"c{i}" for i in range(10_000)], ["1"] * 10_000]),
-        refusal="10000 colonnes",
+        file_error="10000 colonnes",
     )
-    yield Case("10000-cells", csv_bytes([HEADINGS, ["1"] * 10_000]), refusal="10000 colonnes")
-    yield Case("too-many-rows", b"Nom re\xc3\xa7u\r\n" + b"X\r\n" * 60_100, refusal="le maximum est de 60000")
+    yield Case("10000-cells", csv_bytes([HEADINGS, ["1"] * 10_000]), file_error="10000 colonnes")
+    yield Case(
+        "too-many-rows", b"Nom re\xc3\xa7u\r\n" + b"X\r\n" * 60_100, file_error="le maximum est de 60000"
+    )
     yield Case("one-column", "Nom reçu\r\nLIGUE\r\n".encode())
     yield Case("unknown-kind", "Nom reçu\r\nX\r\n".encode(), bad={2: ("Nature", "X", "Quelle est sa nature")})
     yield Case("old-line-ends", csv_bytes([HEADINGS, OTHER]).replace(b"\r\n", b"\r"))
@@ -131,13 +135,13 @@ def _workbooks():
     # Cases are named by index, not by size: a workbook's size depends on its timestamp, and test IDs must be
     # stable.
     for number, cut in enumerate((10, 100, 1_000, len(content) // 2, len(content) - 10)):
-        yield Case(f"truncated-{number}", content[:cut], "fichier.xlsx", refusal="abîmé")
+        yield Case(f"truncated-{number}", content[:cut], "fichier.xlsx", file_error="abîmé")
     links = {
         "xl/externalLinks/externalLink1.xml": b'<externalLink><externalBook r:id="rId1"/></externalLink>'
     }
     yield Case("external-links", rezipped(content, links), "fichier.xlsx")
     garbage = rezipped(content, {"xl/worksheets/sheet1.xml": b"<worksheet><sheetData><row"})
-    yield Case("garbage-sheet", garbage, "fichier.xlsx", refusal="")
+    yield Case("garbage-sheet", garbage, "fichier.xlsx", file_error="")
     merged = Workbook()
     for row in (HEADINGS, OTHER, ["340000199", *GOOD[1:]], ["300782117", None, *GOOD[2:]]):
         merged.active.append(row)
@@ -162,7 +166,7 @@ def _mutations():
             content = bytearray(source)
             for _ in range(rng.randint(1, 12)):
                 content[rng.randrange(len(content))] = rng.randrange(256)
-            yield Case(f"mutation-{kind}-{number}", bytes(content), f"fichier.{kind}", refusal=None)
+            yield Case(f"mutation-{kind}-{number}", bytes(content), f"fichier.{kind}", file_error=None)
 
 
 def xlsx_as_text(rows):

@@ -17,7 +17,7 @@ from cms.imports.bounded_reading import (
     read_with_limits,
 )
 from cms.imports.reading import read_table
-from tests.cms.imports.test_checking import FIRST, SHEET, TEXTS, workbook_with
+from tests.cms.imports.test_checking import FIRST, TEXTS, WORKSHEET, workbook_with
 
 ROOM = ResourceLimits(unzipped=0, memory=50 * MEGABYTE, seconds=1)
 
@@ -60,10 +60,10 @@ def test_third_concurrent_file_is_asked_to_retry(monkeypatch):
 @pytest.mark.parametrize(
     "parts",
     [
-        {FIRST: SHEET % b'<row><c r="A1"><v>1</v></c><c r="CA1000000"><v>1</v></c></row>'},
+        {FIRST: WORKSHEET % b'<row><c r="A1"><v>1</v></c><c r="CA1000000"><v>1</v></c></row>'},
         {
             TEXTS: f"<sst><si><t>{'a' * 32_000}😀</t></si></sst>".encode(),
-            FIRST: SHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 100 + b"</row>") * 100),
+            FIRST: WORKSHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 100 + b"</row>") * 100),
         },
     ],
     ids=["a distant cell", "a text in every cell"],

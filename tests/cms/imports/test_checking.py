@@ -7,15 +7,15 @@ import pytest
 from cms.core.errors import BusinessRuleError
 from cms.imports.bounded_reading import LIMITS_EXCEEDED_MESSAGE, MEGABYTE, ResourceLimits
 from cms.imports.file_validation import check_file
-from cms.imports.workbooks import read_sheet
+from cms.imports.workbooks import read_first_table
 from tests import files
 from tests.cms.imports.corpus import rezipped
 from tests.cms.imports.files import xlsx_bytes
 
 FIRST, TEXTS = "xl/worksheets/sheet1.xml", "xl/sharedStrings.xml"
-SHEET = b"<worksheet><sheetData>%s</sheetData></worksheet>"
+WORKSHEET = b"<worksheet><sheetData>%s</sheetData></worksheet>"
 LAST, FAR, VAST = (b'<c r="%s"><v>1</v></c>' % place for place in (b"XFD1", b"ALL100000", b"GR60000"))
-REPEATED = SHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 100 + b"</row>") * 110)
+REPEATED = WORKSHEET % ((b"<row>" + b'<c t="s"><v>0</v></c>' * 100 + b"</row>") * 110)
 RUN = b"<r><t>" + b"x" * 20_000 + b"</t></r>"
 LITTLE = ResourceLimits(unzipped=50 * MEGABYTE, memory=30 * MEGABYTE, seconds=5)
 
@@ -38,7 +38,7 @@ def test_a_plain_workbook_and_a_plain_csv_pass():
 
 
 @pytest.mark.parametrize(
-    ("name", "content", "said"),
+    ("name", "content", "expected_message"),
     [
         ("a.csv", b"", "vide"),
         ("a.csv", b"\xef\xbb\xbf", "vide"),
@@ -54,32 +54,32 @@ def test_a_plain_workbook_and_a_plain_csv_pass():
         ("a.xlsx", xlsx_bytes([["A"], ["1"]])[:2500], "abîmé"),
     ],
 )
-def test_unsupported_file_types_are_rejected(name, content, said):
-    assert said in get_rejection_message(name, content)
+def test_unsupported_file_types_are_rejected(name, content, expected_message):
+    assert expected_message in get_rejection_message(name, content)
 
 
 @pytest.mark.parametrize(
-    ("parts", "said"),
+    ("parts", "expected_message"),
     [
         ({"xl/vbaProject.bin": b"x"}, "macros"),
         ({f"xl/x{number}.xml": b"" for number in range(200)}, "trop de parties"),
         # One cell in the far corner would make the parser allocate the whole grid.
         (
-            {FIRST: SHEET % (b'<row r="1"><c r="A1"/></row><row r="1048576">' + LAST + b"</row>")},
+            {FIRST: WORKSHEET % (b'<row r="1"><c r="A1"/></row><row r="1048576">' + LAST + b"</row>")},
             "1048576 lignes",
         ),
-        ({FIRST: SHEET % (b"<row r='1'>" + LAST + b"</row>")}, "16384 colonnes"),
-        ({FIRST: SHEET % (b"<row></row>" * 60_000 + b"<row><c><v>1</v></c></row>")}, "60001 lignes"),
-        ({FIRST: (SHEET % LAST).decode().encode("utf-16")}, "abîmé"),
+        ({FIRST: WORKSHEET % (b"<row r='1'>" + LAST + b"</row>")}, "16384 colonnes"),
+        ({FIRST: WORKSHEET % (b"<row></row>" * 60_000 + b"<row><c><v>1</v></c></row>")}, "60001 lignes"),
+        ({FIRST: (WORKSHEET % LAST).decode().encode("utf-16")}, "abîmé"),
         # The parser would read this as row 1,000,000.
-        ({FIRST: SHEET % b'<row r="A1000000"><c><v>1</v></c></row>'}, "abîmé"),
+        ({FIRST: WORKSHEET % b'<row r="A1000000"><c><v>1</v></c></row>'}, "abîmé"),
         # First, a shared string that is used too many times. Second, a text whose two runs count together.
         ({TEXTS: b"<sst><si><t>" + b"x" * 30_000 + b"</t></si></sst>", FIRST: REPEATED}, "textes trop longs"),
         ({TEXTS: b"<sst><si>" + RUN * 2 + b"</si></sst>"}, "dépasse 32767 caractères"),
     ],
 )
-def test_unsafe_file_contents_are_rejected(parts, said):
-    assert said in get_rejection_message("a.xlsx", workbook_with(parts))
+def test_unsafe_file_contents_are_rejected(parts, expected_message):
+    assert expected_message in get_rejection_message("a.xlsx", workbook_with(parts))
 
 
 def test_a_long_namespace_is_not_copied_for_each_element():
@@ -113,11 +113,11 @@ def test_zip_bomb_with_false_size_is_not_decompressed(method):
 @pytest.mark.parametrize(
     "parts",
     [
-        {FIRST: SHEET % b'<row><c x=">" r="XFD1048576"><v>1</v></c></row>'},
+        {FIRST: WORKSHEET % b'<row><c x=">" r="XFD1048576"><v>1</v></c></row>'},
         {FIRST: b'<a-b:worksheet xmlns:a-b="u"><a-b:c r="ALL100000"><a-b:v/></a-b:c></a-b:worksheet>'},
-        {"xl/data.xml": SHEET % FAR},
-        {FIRST: b"<!DOCTYPE x>" + SHEET % b""},
-        {FIRST: SHEET % VAST},
+        {"xl/data.xml": WORKSHEET % FAR},
+        {FIRST: b"<!DOCTYPE x>" + WORKSHEET % b""},
+        {FIRST: WORKSHEET % VAST},
         {FIRST: b"<c " * 16_000},
         {"xl/_rels/workbook.xml.rels": b'<Relationships><Relationship Target="data.bin"/></Relationships>'},
         {"xl/sharedStrings.xml": b"<sst><si><t>%s</t><c/></si></sst>" % (b"a" * 500_000)},
@@ -150,4 +150,4 @@ def test_polyglot_workbook_is_not_parsed_as_embedded_format():
         "content.xml": f'<r xmlns:table="t" xmlns:office="o">{table}</r>',
     }
     with pytest.raises(BusinessRuleError, match="abîmé"):
-        read_sheet(workbook_with(hidden), [])
+        read_first_table(workbook_with(hidden), [])

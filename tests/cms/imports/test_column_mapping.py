@@ -29,7 +29,7 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary):
     assert "Il manque la colonne « Collège »" in shown(page)
     assert "Clinique du Lac" in shown(page), "an example of what each column holds"
     form = page.context["form"]
-    suggested_mapping = {field.label: field.initial for field in form.theirs}
+    suggested_mapping = {field.label: field.initial for field in form.mapping_fields}
     assert suggested_mapping == {
         "Nom de l’établissement": "Organisation",
         "Localité": "Commune",
@@ -37,8 +37,8 @@ def test_column_mapping_is_suggested_submitted_and_reused(secretary):
         "Vu": "",
     }
 
-    form_data = {field.name: field.initial for field in form.theirs} | {"column_2": "Candidature le"}
-    (college_field,) = [field.name for field in form.needed if field.label == "Collège"]
+    form_data = {field.name: field.initial for field in form.mapping_fields} | {"column_2": "Candidature le"}
+    (college_field,) = [field.name for field in form.needed_constant_fields if field.label == "Collège"]
     url = reverse("imports:columns", args=[batch.pk])
     preview = shown(secretary.post(url, form_data | {college_field: "Établissements"}, follow=True))
     assert "Créer 1 adhésion" in preview
@@ -69,7 +69,7 @@ def test_header_similar_to_known_column_needs_confirmation_once(secretary):
     assert batch.error == "À vérifier : « Mail pro. » est sans doute « Adresses e-mail »."
     url = reverse("imports:columns", args=[batch.pk])
     form = secretary.get(url).context["form"]
-    response = secretary.post(url, {field.name: field.initial for field in form.theirs}, follow=True)
+    response = secretary.post(url, {field.name: field.initial for field in form.mapping_fields}, follow=True)
     assert "anne@exemple.invalid" in shown(response)
     assert staged("people", line).status == "ready", "what was said once is not asked again"
 
@@ -88,7 +88,7 @@ def test_nature_is_asked_only_when_not_inferable_from_name(secretary):
     batch = staged("organisations", {"Nom": "CH de Dieppe"}, {"Nom": "3C de l’Eure"})
     assert states(batch) == {"new": 1, "asked": 1}
     url = reverse("imports:columns", args=[batch.pk])
-    (kind,) = secretary.get(url).context["form"].needed
+    (kind,) = secretary.get(url).context["form"].needed_constant_fields
     form_data = {"column_0": "Nom reçu", kind.name: "Entité juridique"}
     assert "Créer 2 organisations" in shown(secretary.post(url, form_data, follow=True))
 

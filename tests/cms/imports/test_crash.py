@@ -28,7 +28,7 @@ from django.conf import settings
 django.setup()
 settings.DATABASES["default"]["NAME"] = sys.argv[2]
 from cms.imports.analysis import analyse
-analyse(int(sys.argv[1]), between_batches=lambda: time.sleep(0.4))
+analyse(int(sys.argv[1]), after_each_chunk=lambda: time.sleep(0.4))
 """
 
 
@@ -96,7 +96,7 @@ def test_a_duplicate_is_found_across_the_interruption(monkeypatch):
     monkeypatch.setitem(file_validation.MAX_SMALL_FILE_BYTES, "csv", 0)
     batch = create_pending_import(lines)
     with pytest.raises(KeyboardInterrupt):
-        analysis.analyse(batch.pk, between_batches=Mock(side_effect=KeyboardInterrupt))
+        analysis.analyse(batch.pk, after_each_chunk=Mock(side_effect=KeyboardInterrupt))
     analysis.analyse(batch.pk)
     last = batch.rows.get(line=8)
     assert last.state == "refused"

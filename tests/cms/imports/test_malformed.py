@@ -31,17 +31,17 @@ def test_malformed_file_is_rejected_or_only_valid_rows_are_imported(secretary, c
         analyse(batch.pk)
         batch.refresh_from_db()
     error_text = batch.error if batch else str(response.context["form"].errors)
-    if case.refusal is None:
+    if case.file_error is None:
         assert batch is None or batch.status in ("ready", "failed", "pairing")
-    elif case.refusal or error_text:
-        assert case.refusal in error_text.replace("&#x27;", "'")
+    elif case.file_error or error_text:
+        assert case.file_error in error_text.replace("&#x27;", "'")
         assert batch is None or batch.status in ("failed", "pairing")
     else:
         check_rows(case, batch)
 
 
 def check_rows(case, batch):
-    rejected_rows = {row.line: row for row in batch.rows.filter(state__in=ImportRow.UNREAD)}
+    rejected_rows = {row.line: row for row in batch.rows.filter(state__in=ImportRow.BLOCKED_STATES)}
     assert rejected_rows.keys() == case.bad.keys()
     for line, (column, value, reason) in case.bad.items():
         errors = [
@@ -51,7 +51,7 @@ def check_rows(case, batch):
             (message["column"], message["value"]) == (column, value) and reason in message["text"]
             for message in errors
         ), errors
-    valid_count = batch.rows.exclude(state__in=ImportRow.UNREAD).count()
+    valid_count = batch.rows.exclude(state__in=ImportRow.BLOCKED_STATES).count()
     if valid_count:
         confirm(batch=batch, user=None)
         second_batch = upload("organisations", case.content, name=case.file_name)

@@ -32,7 +32,7 @@ def test_lines_are_numbered_as_a_spreadsheet_shows_them():
 
 
 @pytest.mark.parametrize(
-    ("content", "said"),
+    ("content", "expected_message"),
     [
         (b'Nom;Ville\r\nA;B\r\n"C;D\r\nE;F\r\n', "Ligne 3 .* guillemet"),
         (b'Nom;Ville\r\nA;B\r\n"C"D;E\r\n', "Ligne 3 .* guillemet"),
@@ -47,8 +47,8 @@ def test_lines_are_numbered_as_a_spreadsheet_shows_them():
         (b"\xef\xbb\xbfNom re\xff\xfe", "illisibles"),
     ],
 )
-def test_unparsable_csv_is_rejected_with_reason(content, said):
-    with pytest.raises(BusinessRuleError, match=said):
+def test_unparsable_csv_is_rejected_with_reason(content, expected_message):
+    with pytest.raises(BusinessRuleError, match=expected_message):
         read_table("csv", content)
 
 

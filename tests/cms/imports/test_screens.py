@@ -65,8 +65,8 @@ def test_missing_values_are_reported_together_and_can_be_filled(secretary):
     )
     form = secretary.get(reverse("imports:correct", args=[batch.pk, 2])).context["form"]
     fields = {field.label: field.name for field in form}
-    assert "Référence" in [field.label for field in form.asked], "it is asked for"
-    assert "Admission le" in [field.label for field in form.others]
+    assert "Référence" in [field.label for field in form.main_fields], "it is asked for"
+    assert "Admission le" in [field.label for field in form.other_fields]
     cells = {"Référence": organisation.reference, "Collège": "Établissements", "Candidature le": "10/01/2024"}
     html = post_import_action(
         secretary, "correct", batch.pk, 2, **{fields[heading]: cell for heading, cell in cells.items()}

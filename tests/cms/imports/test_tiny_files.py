@@ -24,8 +24,8 @@ PEOPLE = [["Nom", "Prénom"], ["Martin", "Anne"]]
 def workbook_holding(xml, rows=PEOPLE):
     """Return a workbook with `xml` inserted before the cells of its worksheet."""
     content = xlsx_bytes(rows)
-    sheet_xml = zipfile.ZipFile(BytesIO(content)).read(FIRST)
-    return rezipped(content, {FIRST: sheet_xml.replace(b"<sheetData>", xml + b"<sheetData>")})
+    worksheet_xml = zipfile.ZipFile(BytesIO(content)).read(FIRST)
+    return rezipped(content, {FIRST: worksheet_xml.replace(b"<sheetData>", xml + b"<sheetData>")})
 
 
 def merged_down(text, last):
@@ -64,10 +64,11 @@ def test_workbook_listing_one_worksheet_many_times_is_rejected():
     workbook.active["A1"] = workbook.active["GN10000"] = "x"
     content = saved(workbook)
     workbook_xml = zipfile.ZipFile(BytesIO(content)).read("xl/workbook.xml")
-    (sheet_xml,) = re.findall(rb"<sheet .*?/>", workbook_xml)
+    (worksheet_xml,) = re.findall(rb"<sheet .*?/>", workbook_xml)
     with pytest.raises(BusinessRuleError, match="trop de feuilles"):
         read_table(
-            "xlsx", rezipped(content, {"xl/workbook.xml": workbook_xml.replace(sheet_xml, sheet_xml * 50)})
+            "xlsx",
+            rezipped(content, {"xl/workbook.xml": workbook_xml.replace(worksheet_xml, worksheet_xml * 50)}),
         )
 
 
@@ -106,7 +107,7 @@ class TestRedirections:
         )
 
     @pytest.mark.parametrize(
-        ("name", "content", "said"),
+        ("name", "content", "expected_message"),
         [
             ("liste.xlsx", one_distant_cell(), "1048576 lignes"),
             ("liste.xlsx", merged_down("x", 10_001), "trop long"),
@@ -116,8 +117,8 @@ class TestRedirections:
         ],
         ids=["a million lines", "merged", "long", "empty cells", "no workbook"],
     )
-    def test_oversized_or_invalid_file_is_rejected(self, editor, name, content, said):
-        assert said in self.send(editor, name, content).text
+    def test_oversized_or_invalid_file_is_rejected(self, editor, name, content, expected_message):
+        assert expected_message in self.send(editor, name, content).text
 
     @pytest.mark.parametrize("make", [xlsx_bytes, csv_bytes])
     def test_workbook_and_semicolon_csv_are_imported(self, editor, make):

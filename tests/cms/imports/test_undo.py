@@ -132,7 +132,7 @@ def given_a_contact(site):
 
 
 @pytest.mark.parametrize(
-    ("touch", "said"),
+    ("touch", "expected_message"),
     [
         (changed, "a été modifiée depuis"),
         (deleted, "a été supprimée depuis"),
@@ -141,12 +141,12 @@ def given_a_contact(site):
         (given_a_contact, "a reçu depuis : contact"),
     ],
 )
-def test_undo_is_refused_after_record_changes(imported, touch, said):
+def test_undo_is_refused_after_record_changes(imported, touch, expected_message):
     touch(Organisation.objects.get(name="A"))
     before = dump_organisations()
     with pytest.raises(ImportUndoBlockedError) as blocked:
         undo(batch=imported, user=None)
-    assert any("Ligne 2" in reason and said in reason for reason in blocked.value.reasons)
+    assert any("Ligne 2" in reason and expected_message in reason for reason in blocked.value.reasons)
     assert dump_organisations() == before
 
 

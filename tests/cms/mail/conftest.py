@@ -5,7 +5,7 @@ from cms.mail.services import queue_raw_email
 from tests.cms.mail.sink import listening
 
 kinds.register("tests.notice", "Avis")
-kinds.register("tests.secret", "Lien secret", secret=True, instead="Demandez un nouveau lien.")
+kinds.register("tests.secret", "Lien secret", is_secret=True, resend_advice="Demandez un nouveau lien.")
 
 
 @pytest.fixture
@@ -21,7 +21,7 @@ def sink(settings):
 
 
 @pytest.fixture
-def letter(db):
+def make_message(db):
     """Return a function that queues a message; keyword arguments override the defaults."""
 
     def make(**changes):

@@ -8,30 +8,30 @@ from contextlib import contextmanager
 
 class Conversation(socketserver.StreamRequestHandler):
     def handle(self):
-        self.say("* OK ready")
+        self.send_line("* OK ready")
         for line in self.rfile:
             tag, _, command = line.decode().strip().partition(" ")
             verb = re.sub("^UID ", "", command).split(" ")[0].lower()
             getattr(self, verb)(command)
-            self.say(f"{tag} OK done")
+            self.send_line(f"{tag} OK done")
             if verb == "logout":
                 return
 
-    def say(self, line):
+    def send_line(self, line):
         self.wfile.write(line.encode() + b"\r\n")
 
     def capability(self, asked):
-        self.say("* CAPABILITY IMAP4REV1")
+        self.send_line("* CAPABILITY IMAP4REV1")
 
     def login(self, asked):
         self.server.signed_in = asked.split(" ", 1)[1]
 
     def select(self, asked):
-        self.say(f"* {len(self.server.messages)} EXISTS")
+        self.send_line(f"* {len(self.server.messages)} EXISTS")
 
     def search(self, asked):
         unseen = [str(key) for key in self.server.messages if not self.server.flags[key]]
-        self.say(f"* SEARCH {' '.join(unseen)}".rstrip())
+        self.send_line(f"* SEARCH {' '.join(unseen)}".rstrip())
 
     def fetch(self, asked):
         key = int(asked.split(" ")[2])
@@ -47,7 +47,7 @@ class Conversation(socketserver.StreamRequestHandler):
             del self.server.messages[key], self.server.flags[key]
 
     def logout(self, asked):
-        self.say("* BYE")
+        self.send_line("* BYE")
 
 
 class Mailbox(socketserver.ThreadingTCPServer):

@@ -20,14 +20,14 @@ class Conversation(socketserver.StreamRequestHandler):
         for line in self.rfile:
             verb = line[:4].strip().upper()
             step = {b"MAIL": "mail", b"RCPT": "rcpt"}.get(verb)
-            self.server.said.append(line.decode().strip())
+            self.server.commands.append(line.decode().strip())
             if verb == b"QUIT":
-                self.say("221 bye")
+                self.send_line("221 bye")
                 return
             if verb == b"DATA":
                 if not self.take():
                     return
-            elif not (self.answer(step, "250 OK") if step else self.say("250 OK")):
+            elif not (self.answer(step, "250 OK") if step else self.send_line("250 OK")):
                 return
 
     def take(self):
@@ -35,7 +35,7 @@ class Conversation(socketserver.StreamRequestHandler):
         script = self.server.script("data")
         if script is not None:
             return self.obey(script)
-        self.say("354 go on")
+        self.send_line("354 go on")
         content = b""
         for line in self.rfile:
             if line == b".\r\n":
@@ -57,7 +57,7 @@ class Conversation(socketserver.StreamRequestHandler):
         return self.answer_with(self.server.script(step), usual)
 
     def answer_with(self, script, usual):
-        return self.say(usual) if script is None else self.obey(script)
+        return self.send_line(usual) if script is None else self.obey(script)
 
     def obey(self, script):
         if script == "drop":
@@ -65,10 +65,10 @@ class Conversation(socketserver.StreamRequestHandler):
         if script == "hang":
             self.server.released.wait(20)
             return False
-        self.say(script)
+        self.send_line(script)
         return not script.startswith("421")
 
-    def say(self, line):
+    def send_line(self, line):
         self.wfile.write(f"{line}\r\n".encode())
         return True
 
@@ -81,14 +81,14 @@ class Sink(socketserver.ThreadingTCPServer):
         super().__init__(("127.0.0.1", 0), Conversation)
         self.scripts = {}
         self.drop_in_content = False
-        self.taken, self.said, self.conversations = [], [], 0
+        self.taken, self.commands, self.conversations = [], [], 0
         self.released = threading.Event()
 
     @property
     def port(self):
         return self.server_address[1]
 
-    def says(self, step, *replies):
+    def script_replies(self, step, *replies):
         """Script the next replies at an SMTP step. Each is used once, then the default reply applies."""
         self.scripts[step] = list(replies)
 

@@ -6,19 +6,19 @@ from cms.mail import bounces, services
 from cms.mail.message_queue import message_queue
 from cms.mail.models import State
 from cms.mail.sender import drain
-from tests.cms.mail.returned import complaint, report
+from tests.cms.mail.bounce_samples import complaint, report
 
 pytestmark = pytest.mark.django_db
 
 
 def get_envelope_sender(sink):
-    return next(line for line in sink.said if line.startswith("mail ")).partition("<")[2].rstrip(">")
+    return next(line for line in sink.commands if line.startswith("mail ")).partition("<")[2].rstrip(">")
 
 
 @pytest.fixture
-def message(sink, letter, settings):
+def message(sink, make_message, settings):
     settings.LETTERS_MAILBOX = "imap://retours@reseau.invalid/INBOX"
-    message = letter()
+    message = make_message()
     drain(message_queue)
     return message
 
@@ -52,8 +52,8 @@ def test_return_address_of_one_queue_is_not_valid_for_another():
     assert bounces.find_return_address(address.replace("+letter.", "+message.")) is None
 
 
-def test_bounces_go_to_the_sender_when_the_site_reads_no_mailbox(sink, letter, settings):
+def test_bounces_go_to_the_sender_when_the_site_reads_no_mailbox(sink, make_message, settings):
     settings.DEFAULT_FROM_EMAIL = "contact@reseau.invalid"
-    letter()
+    make_message()
     drain(message_queue)
     assert get_envelope_sender(sink) == "contact@reseau.invalid"

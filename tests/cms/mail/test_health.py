@@ -17,32 +17,32 @@ LONG_AGO = timezone.now() - timedelta(minutes=16)
 
 @pytest.mark.django_db
 class TestHealth:
-    def test_healthy_when_no_message_is_overdue(self, letter):
-        letter()
-        letter(not_before=timezone.now() + timedelta(days=1))
+    def test_healthy_when_no_message_is_overdue(self, make_message):
+        make_message()
+        make_message(not_before=timezone.now() + timedelta(days=1))
         assert check_mail_queue() == {"ok": True, "waiting": 2, "late": 0, "blocked": 0, "uncertain": 0}
 
-    def test_unhealthy_when_queued_message_is_overdue(self, letter):
-        message = letter()
+    def test_unhealthy_when_queued_message_is_overdue(self, make_message):
+        message = make_message()
         Message.objects.filter(pk=message.pk).update(created_at=LONG_AGO)
         assert check_mail_queue() == {"ok": False, "waiting": 1, "late": 1, "blocked": 0, "uncertain": 0}
 
-    def test_healthy_when_retry_is_not_yet_due(self, letter):
-        message = letter()
+    def test_healthy_when_retry_is_not_yet_due(self, make_message):
+        message = make_message()
         Message.objects.filter(pk=message.pk).update(
             created_at=LONG_AGO, not_before=timezone.now() + timedelta(hours=4)
         )
         assert check_mail_queue()["ok"]
 
     @pytest.mark.parametrize("state", [State.CLAIMED, State.SENDING])
-    def test_unhealthy_when_dead_sender_messages_are_not_recovered(self, letter, state):
-        message = letter()
+    def test_unhealthy_when_dead_sender_messages_are_not_recovered(self, make_message, state):
+        message = make_message()
         Message.objects.filter(pk=message.pk).update(
             state=state, lease_owner=message.uuid, lease_until=LONG_AGO
         )
         assert check_mail_queue() == {"ok": False, "waiting": 0, "late": 1, "blocked": 0, "uncertain": 0}
 
-    def test_mail_check_is_included_in_site_health_checks(self, letter):
+    def test_mail_check_is_included_in_site_health_checks(self, make_message):
         assert run_health_checks()["checks"]["mail"]["ok"]
 
 
@@ -53,14 +53,14 @@ class TestDeployment:
         settings.OUTBOX_LOCAL_MAILBOX = settings.OUTBOX_KEEP_SECRET_BODIES = False
         settings.DEFAULT_FROM_EMAIL = "Réseau <contact@reseau.example>"
 
-    def told(self):
+    def notified(self):
         return [issue.id for issue in check_mail_settings(None)]
 
     def test_valid_mail_settings_pass_check(self):
-        assert self.told() == []
+        assert self.notified() == []
 
     @pytest.mark.parametrize(
-        ("name", "value", "said"),
+        ("name", "value", "expected_text"),
         [
             ("OUTBOX_TRANSPORT", "local", "outbox.E001"),
             ("SMTP_HOST", "", "outbox.E001"),
@@ -70,15 +70,15 @@ class TestDeployment:
             ("DEFAULT_FROM_EMAIL", "reseau@localhost", "outbox.W001"),
         ],
     )
-    def test_unusable_or_unsafe_mail_settings_fail_check(self, settings, name, value, said):
+    def test_unusable_or_unsafe_mail_settings_fail_check(self, settings, name, value, expected_text):
         setattr(settings, name, value)
-        assert self.told() == [said]
+        assert self.notified() == [expected_text]
 
 
 @pytest.mark.django_db
 class TestErasureAndRetention:
-    def test_erasure_cancels_and_blanks_queued_and_claimed_messages(self, letter):
-        queued, claimed = letter(), letter()
+    def test_erasure_cancels_and_blanks_queued_and_claimed_messages(self, make_message):
+        queued, claimed = make_message(), make_message()
         Message.objects.filter(pk=claimed.pk).update(state=State.CLAIMED, lease_owner=claimed.uuid)
         erase_message_contents(Message.objects.all())
         for message in (queued, claimed):
@@ -86,9 +86,9 @@ class TestErasureAndRetention:
             assert (message.state, message.address, message.text) == (State.CANCELLED, ERASED_ADDRESS, "")
             assert message.settled_at, "or it would be kept for ever"
 
-    def test_only_expired_final_messages_are_purged(self, letter):
+    def test_only_expired_final_messages_are_purged(self, make_message):
         (rule,) = [rule for rule in retention.get_retention_rules() if rule.code == "outbox.messages"]
-        old = letter()
-        letter()
+        old = make_message()
+        make_message()
         Message.objects.filter(pk=old.pk).update(state=State.ACCEPTED, settled_at=LONG_AGO)
-        assert list(rule.due(timezone.now())) == [old]
+        assert list(rule.find_expired(timezone.now())) == [old]

@@ -30,9 +30,9 @@ def get_only_message(address="eva@chu.invalid"):
 
 @pytest.mark.django_db
 class TestHeaders:
-    def test_headers_mark_automated_french_message(self, letter, settings):
+    def test_headers_mark_automated_french_message(self, make_message, settings):
         settings.DEFAULT_FROM_EMAIL = "contact@reseau.invalid"
-        message = letter(subject="Réunion d’été", reply_to="secretariat@reseau.invalid")
+        message = make_message(subject="Réunion d’été", reply_to="secretariat@reseau.invalid")
         parsed = compose_and_parse(message)
         assert parsed["Subject"] == "Réunion d’été"
         assert parsed["To"] == "eva@chu.invalid"
@@ -45,8 +45,8 @@ class TestHeaders:
         assert (parsed["Auto-Submitted"], parsed["Content-Language"]) == ("auto-generated", "fr")
         assert "Bcc" not in parsed
 
-    def test_output_is_seven_bit_with_short_lines(self, letter):
-        letter(
+    def test_output_is_seven_bit_with_short_lines(self, make_message):
+        make_message(
             subject="É" * 500,
             text="é" * 5_000 + "\n",
             html="<p>" + "ç" * 5_000 + "</p>",
@@ -59,73 +59,73 @@ class TestHeaders:
         assert max(map(len, lines)) < 998
         assert message_from_bytes(data, policy=policy.default)["Subject"] == "É" * 500
 
-    def test_output_is_deterministic(self, letter):
-        letter(attachments=[AttachmentFile("a.pdf", "application/pdf", b"%PDF")])
+    def test_output_is_deterministic(self, make_message):
+        make_message(attachments=[AttachmentFile("a.pdf", "application/pdf", b"%PDF")])
         assert compose_message(get_only_message()) == compose_message(get_only_message())
 
     @pytest.mark.parametrize("field", ["subject", "reply_to", "sender"])
-    def test_header_injection_is_prevented(self, letter, field):
-        letter(**{field: '"Réseau\r\nBcc: tous@chu.invalid\n\nCorps" <a@chu.invalid>'})
+    def test_header_injection_is_prevented(self, make_message, field):
+        make_message(**{field: '"Réseau\r\nBcc: tous@chu.invalid\n\nCorps" <a@chu.invalid>'})
         parsed = compose_and_parse(get_only_message())
         assert "Bcc" not in parsed
         assert parsed.get_body(("plain",)).get_content().splitlines() == ["Bonjour."]
 
-    def test_custom_header_cannot_duplicate_or_override_standard_ones(self, letter):
+    def test_custom_header_cannot_duplicate_or_override_standard_ones(self, make_message):
         given_headers = {
             "message-id": "<autre@ailleurs>", "TO": "autre@chu.invalid", "Content-Type": "text/evil",
             "X-Suivi": "un\r\nBcc: b@chu.invalid",
         }  # fmt: skip
-        parsed = compose_and_parse(letter(headers=given_headers))
+        parsed = compose_and_parse(make_message(headers=given_headers))
         assert len(parsed.get_all("Message-ID")) == len(parsed.get_all("To")) == 1
         assert parsed["To"] == "eva@chu.invalid"
         assert parsed["X-Suivi"] == "un Bcc: b@chu.invalid"
 
-    def test_invalid_header_raises_error(self, letter):
+    def test_invalid_header_raises_error(self, make_message):
         with pytest.raises(ValueError, match="header"):
-            letter(headers={"X-A: b\r\nBcc": "c"})
+            make_message(headers={"X-A: b\r\nBcc": "c"})
 
-    def test_quotes_and_backslashes_in_sender_name_are_replaced(self, letter, settings):
+    def test_quotes_and_backslashes_in_sender_name_are_replaced(self, make_message, settings):
         settings.DEFAULT_FROM_EMAIL = "contact@reseau.invalid"
         from cms.mail import identity
 
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(identity, "current", lambda: identity.Identity('Réseau "Onco", Sud\\Ouest'))
-            parsed = compose_and_parse(letter())
+            parsed = compose_and_parse(make_message())
         assert parsed["From"].addresses[0].display_name == "Réseau ’Onco’, Sud’Ouest"
         assert parsed["From"].addresses[0].addr_spec == "contact@reseau.invalid"
 
 
 @pytest.mark.django_db
 class TestParts:
-    def test_parts_are_ordered_text_html_attachments(self, letter):
-        letter(attachments=[AttachmentFile("ordre du jour.pdf", "application/pdf", b"%PDF-1.7")])
+    def test_parts_are_ordered_text_html_attachments(self, make_message):
+        make_message(attachments=[AttachmentFile("ordre du jour.pdf", "application/pdf", b"%PDF-1.7")])
         parsed = compose_and_parse(get_only_message())
         assert parsed.get_content_type() == "multipart/mixed"
         alternative, file = parsed.iter_parts()
         assert [part.get_content_type() for part in alternative.iter_parts()] == ["text/plain", "text/html"]
         assert (file.get_filename(), file.get_content()) == ("ordre du jour.pdf", b"%PDF-1.7")
 
-    def test_attachment_bytes_are_preserved_and_filename_is_cleaned(self, letter):
+    def test_attachment_bytes_are_preserved_and_filename_is_cleaned(self, make_message):
         content = "nom;prénom\r\n".encode("cp1252") + bytes(range(256))
-        letter(attachments=[AttachmentFile('liste "d’été"\r\n2.csv', "text/csv", content)])
+        make_message(attachments=[AttachmentFile('liste "d’été"\r\n2.csv', "text/csv", content)])
         (file,) = compose_and_parse(get_only_message()).iter_attachments()
         assert file.get_payload(decode=True) == content
         assert file.get_filename() == 'liste "d’été" 2.csv'
         assert file.get_content_type() == "text/csv"
 
-    def test_invalid_content_type_is_tolerated(self, letter):
-        letter(attachments=[AttachmentFile("x", "n’importe quoi", b"x")])
+    def test_invalid_content_type_is_tolerated(self, make_message):
+        make_message(attachments=[AttachmentFile("x", "n’importe quoi", b"x")])
         (file,) = compose_and_parse(get_only_message()).iter_attachments()
         assert file.get_payload(decode=True) == b"x"
 
-    def test_text_part_is_generated_for_html_only_message(self, letter):
-        letter(text="", html="<p>Bonjour <b>Éva</b></p>")
+    def test_text_part_is_generated_for_html_only_message(self, make_message):
+        make_message(text="", html="<p>Bonjour <b>Éva</b></p>")
         assert compose_and_parse(get_only_message()).get_body(("plain",)).get_content().splitlines() == [
             "Bonjour Éva"
         ]
 
-    def test_unstorable_characters_are_removed(self, letter):
-        letter(subject="a\x00b", text="ligne\x00 1\r\nligne\x07 2\rligne 3\ud800", html="<p>\x00</p>")
+    def test_unstorable_characters_are_removed(self, make_message):
+        make_message(subject="a\x00b", text="ligne\x00 1\r\nligne\x07 2\rligne 3\ud800", html="<p>\x00</p>")
         message = get_only_message()
         assert (message.subject, message.text) == ("ab", "ligne 1\nligne 2\nligne 3")
 
@@ -209,13 +209,13 @@ class TestAppointments:
         (event,) = Calendar.from_ical(file.content).walk("VEVENT")
         return event
 
-    def test_invitation_is_valid_icalendar(self, letter):
+    def test_invitation_is_valid_icalendar(self, make_message):
         start = datetime(2026, 3, 29, 1, 30, tzinfo=PARIS)  # The night of the change to summer time.
         file = make_calendar_attachment(
             uid="reunion-12@reseau", summary="Réunion; suite, fin", start=start,
             end=start.replace(hour=3), place="Toulouse", sequence=2,
         )  # fmt: skip
-        letter(attachments=[file])
+        make_message(attachments=[file])
         (part,) = compose_and_parse(get_only_message()).iter_attachments()
         assert part.get_content_type() == "text/calendar"
         assert part.get_param("method") == "PUBLISH"
@@ -246,6 +246,6 @@ class TestAppointments:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("reply_to", [f"formation@{'é' * 60}.fr", "é <<a@", "é" + "(" * 250])
-def test_invalid_reply_to_does_not_block_message(letter, reply_to):
-    letter(reply_to=reply_to)
+def test_invalid_reply_to_does_not_block_message(make_message, reply_to):
+    make_message(reply_to=reply_to)
     assert compose_and_parse(get_only_message())["To"] == "eva@chu.invalid"

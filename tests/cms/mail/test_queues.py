@@ -50,33 +50,33 @@ class Outbox(RuleBasedStateMachine):
         self.allowed = dict.fromkeys(self.taken, 1)
         self.said_delivered = set()
 
-    def free(self, who):
-        sender = self.senders[who]
+    def free(self, sender_index):
+        sender = self.senders[sender_index]
         return sender if sender not in self.wire else None
 
-    @rule(who=st.integers(0, 2), number=st.integers(1, 3))
-    def claim(self, who, number):
-        if (sender := self.free(who)) and not self.hands[sender]:
+    @rule(sender_index=st.integers(0, 2), number=st.integers(1, 3))
+    def claim(self, sender_index, number):
+        if (sender := self.free(sender_index)) and not self.hands[sender]:
             self.hands[sender] = [message.pk for message in message_queue.claim(sender, number)]
 
-    @rule(who=st.integers(0, 2), code=CODES)
-    def envelope_refused(self, who, code):
-        sender = self.free(who)
+    @rule(sender_index=st.integers(0, 2), code=CODES)
+    def envelope_refused(self, sender_index, code):
+        sender = self.free(sender_index)
         if sender and self.hands[sender]:
             message_queue.fail(sender, self.hands[sender].pop(0), code, "refused")
 
-    @rule(who=st.integers(0, 2), taken=st.booleans())
-    def content_leaves(self, who, taken):
-        sender = self.free(who)
+    @rule(sender_index=st.integers(0, 2), taken=st.booleans())
+    def content_leaves(self, sender_index, taken):
+        sender = self.free(sender_index)
         if sender and self.hands[sender]:
             pk = self.hands[sender].pop(0)
-            if message_queue.intend(sender, [pk]):
+            if message_queue.mark_sending(sender, [pk]):
                 self.taken[pk] += taken
                 self.wire[sender] = (pk, taken)
 
-    @rule(who=st.integers(0, 2), code=CODES)
-    def the_server_answers(self, who, code):
-        sender = self.senders[who]
+    @rule(sender_index=st.integers(0, 2), code=CODES)
+    def the_server_answers(self, sender_index, code):
+        sender = self.senders[sender_index]
         if sender in self.wire:
             pk, taken = self.wire.pop(sender)
             if taken:
@@ -84,22 +84,22 @@ class Outbox(RuleBasedStateMachine):
             else:
                 message_queue.fail(sender, pk, code, "refused")
 
-    @rule(who=st.integers(0, 2))
-    def the_conversation_breaks(self, who):
-        sender = self.senders[who]
+    @rule(sender_index=st.integers(0, 2))
+    def the_conversation_breaks(self, sender_index):
+        sender = self.senders[sender_index]
         if sender in self.wire:
             message_queue.mark_uncertain(sender, self.wire.pop(sender)[0], "cut")
 
-    @rule(who=st.integers(0, 2))
-    def a_sender_is_killed(self, who):
-        sender = self.senders[who]
+    @rule(sender_index=st.integers(0, 2))
+    def a_sender_is_killed(self, sender_index):
+        sender = self.senders[sender_index]
         self.wire.pop(sender, None)
-        self.senders[who] = uuid.uuid4()
-        self.hands[self.senders[who]] = []
+        self.senders[sender_index] = uuid.uuid4()
+        self.hands[self.senders[sender_index]] = []
 
-    @rule(who=st.integers(0, 2))
-    def a_sender_is_asked_to_stop(self, who):
-        if sender := self.free(who):
+    @rule(sender_index=st.integers(0, 2))
+    def a_sender_is_asked_to_stop(self, sender_index):
+        if sender := self.free(sender_index):
             message_queue.release(sender)
             self.hands[sender] = []
 
@@ -110,26 +110,26 @@ class Outbox(RuleBasedStateMachine):
         Message.objects.exclude(not_before=None).update(not_before=past)
 
     @rule()
-    def reap(self):
-        message_queue.reap()
+    def recover_abandoned(self):
+        message_queue.recover_abandoned()
 
-    @rule(which=st.integers(0, 3), act=st.sampled_from(["resend", "mark_delivered", "cancel"]))
-    def staff_decide(self, which, act):
+    @rule(which=st.integers(0, 3), action=st.sampled_from(["resend", "mark_delivered", "cancel"]))
+    def staff_decide(self, which, action):
         message = self.messages[which % len(self.messages)]
         try:
-            getattr(services, act)(message=message, user=None)
+            getattr(services, action)(message=message, user=None)
         except MessageActionError:
             return
         # A resend by staff allows one more delivery. A message that staff mark as delivered may never have
         # been received.
-        self.allowed[message.pk] += act == "resend"
-        self.said_delivered |= {message.pk} if act == "mark_delivered" else set()
+        self.allowed[message.pk] += action == "resend"
+        self.said_delivered |= {message.pk} if action == "mark_delivered" else set()
 
     def teardown(self):
         if not hasattr(self, "taken"):
             return
         self.time_passes()
-        message_queue.reap()
+        message_queue.recover_abandoned()
         for message in Message.objects.all():
             taken = self.taken[message.pk]
             assert message.state in (*SETTLED_STATES, State.QUEUED), "neither settled nor waiting"
@@ -176,18 +176,18 @@ def test_concurrent_senders_claim_each_message_once(rivals):
 
 
 @pytest.mark.django_db
-def test_dead_sender_batch_is_requeued_and_its_claim_revoked(letter):
-    message, dead_sender = letter(), uuid.uuid4()
+def test_dead_sender_batch_is_requeued_and_its_claim_revoked(make_message):
+    message, dead_sender = make_message(), uuid.uuid4()
     message_queue.claim(dead_sender, 5)
-    message_queue.reap()
+    message_queue.recover_abandoned()
     assert Message.objects.get().state == State.CLAIMED, "its lease still runs"
     Message.objects.update(lease_until=timezone.now() - timedelta(seconds=1))
-    message_queue.reap()
-    assert not message_queue.intend(dead_sender, [message.pk])
+    message_queue.recover_abandoned()
+    assert not message_queue.mark_sending(dead_sender, [message.pk])
     other_sender = uuid.uuid4()
     assert message_queue.claim(other_sender, 5) == [message]
-    assert not message_queue.intend(dead_sender, [message.pk])
-    assert message_queue.intend(other_sender, [message.pk])
+    assert not message_queue.mark_sending(dead_sender, [message.pk])
+    assert message_queue.mark_sending(other_sender, [message.pk])
 
 
 class TestRules:
@@ -215,7 +215,7 @@ class TestRules:
         ]
 
     @pytest.mark.parametrize(
-        ("address", "told"),
+        ("address", "notified"),
         [
             ("eva@chu.invalid", "eva@chu.invalid"),
             ("e.v-a+b@chu.invalid", "e.v-a+b@chu.invalid"),
@@ -237,8 +237,8 @@ class TestRules:
             ("eva@" + "x" * 64 + ".invalid", None),
         ],
     )
-    def test_envelope_address_format(self, address, told):
-        assert to_envelope_address(address) == told
+    def test_envelope_address_format(self, address, notified):
+        assert to_envelope_address(address) == notified
 
     @given(st.text())
     def test_envelope_address_is_single_line_ascii(self, text):

@@ -32,22 +32,22 @@ def in_state(message, state, **fields):
 
 
 class TestList:
-    def test_list_shows_recipient_subject_and_status(self, administrator, letter):
-        in_state(letter(subject="Convocation"), State.REJECTED)
+    def test_list_shows_recipient_subject_and_status(self, administrator, make_message):
+        in_state(make_message(subject="Convocation"), State.REJECTED)
         page = administrator.get("/admin/message/").text
         for expected in ("Convocation", "eva@chu.invalid", "Avis", "Non distribué"):
             assert expected in page
 
-    def test_list_is_searched_by_email_or_subject(self, administrator, letter):
-        letter(subject="Convocation")
-        letter(subject="Attestation", to="hugo@chu.invalid")
+    def test_list_is_searched_by_email_or_subject(self, administrator, make_message):
+        make_message(subject="Convocation")
+        make_message(subject="Attestation", to="hugo@chu.invalid")
         for query in ("eva@chu", "convocation"):
             page = administrator.get("/admin/message/", {"q": query}).text
             assert "Convocation" in page
             assert "Attestation" not in page
 
-    def test_list_is_filtered_by_state_kind_and_date(self, administrator, letter):
-        old, recent = letter(subject="Ancien"), letter(subject="Récent", kind="tests.secret")
+    def test_list_is_filtered_by_state_kind_and_date(self, administrator, make_message):
+        old, recent = make_message(subject="Ancien"), make_message(subject="Récent", kind="tests.secret")
         Message.objects.filter(pk=old.pk).update(created_at=timezone.now() - timedelta(days=40))
         in_state(recent, State.REJECTED)
         a_week_ago = f"{timezone.localdate() - timedelta(days=7):%d/%m/%Y}"
@@ -60,34 +60,34 @@ class TestList:
             assert subject in page
             assert {"Récent": "Ancien", "Ancien": "Récent"}[subject] not in page
 
-    def test_list_is_exported_as_csv(self, administrator, letter):
-        letter(subject="Convocation")
+    def test_list_is_exported_as_csv(self, administrator, make_message):
+        make_message(subject="Convocation")
         exported = administrator.get("/admin/message/?export=csv").getvalue().decode()
         assert "Convocation" in exported
         assert "Réponse du serveur" in exported
 
     @pytest.mark.parametrize("address", ["/admin/message/", "/admin/message/incertains/", "/boite-locale/"])
-    def test_query_count_is_independent_of_row_count(self, administrator, letter, address):
+    def test_query_count_is_independent_of_row_count(self, administrator, make_message, address):
         for number in range(2):
-            in_state(letter(to=f"p{number}@chu.invalid"), State.UNCERTAIN)
+            in_state(make_message(to=f"p{number}@chu.invalid"), State.UNCERTAIN)
         baseline_queries = count_page_queries(administrator, address)
         for number in range(18):
-            in_state(letter(to=f"q{number}@chu.invalid"), State.UNCERTAIN)
+            in_state(make_message(to=f"q{number}@chu.invalid"), State.UNCERTAIN)
         assert count_page_queries(administrator, address) == baseline_queries <= 25
 
 
 class TestDetailPage:
-    def test_detail_shows_history_in_local_time(self, administrator, letter, sink):
+    def test_detail_shows_history_in_local_time(self, administrator, make_message, sink):
 
-        sink.says("rcpt", "450 greylisted")
-        message = letter()
+        sink.script_replies("rcpt", "450 greylisted")
+        message = make_message()
         drain(message_queue)
         page = administrator.get(f"/admin/message/inspect/{message.pk}/").text
         assert "450 greylisted" in page
         assert f"{timezone.localtime():%d/%m/%Y %H:}" in page
 
-    def test_detail_shows_message_in_isolated_frame(self, administrator, letter):
-        message = letter(html="<html><head></head><body>Bonjour<script>alert(1)</script></body></html>")
+    def test_detail_shows_message_in_isolated_frame(self, administrator, make_message):
+        message = make_message(html="<html><head></head><body>Bonjour<script>alert(1)</script></body></html>")
         frame_url = f"/admin/message/mise-en-forme/{message.pk}/"
         page = administrator.get(f"/admin/message/inspect/{message.pk}/").text
         assert f'src="{frame_url}"' in page
@@ -100,28 +100,28 @@ class TestDetailPage:
         assert "sandbox allow-popups" in policy
         assert "script" not in policy
 
-    def test_a_confidential_text_is_never_shown(self, administrator, letter):
-        message = letter(kind="tests.secret", text="le code 123456", html="<p>le code 123456</p>")
+    def test_a_confidential_text_is_never_shown(self, administrator, make_message):
+        message = make_message(kind="tests.secret", text="le code 123456", html="<p>le code 123456</p>")
         assert "123456" not in administrator.get(f"/admin/message/inspect/{message.pk}/").text
         assert administrator.get(f"/admin/message/mise-en-forme/{message.pk}/").status_code == 404
 
-    def test_detail_and_person_page_link_to_each_other(self, administrator, letter):
+    def test_detail_and_person_page_link_to_each_other(self, administrator, make_message):
         person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-        message = letter(recipient=person)
+        message = make_message(recipient=person)
         detail_url = f"/admin/person/inspect/{person.pk}/"
         assert f'href="{detail_url}"' in administrator.get(f"/admin/message/inspect/{message.pk}/").text
         assert f'href="/admin/message/inspect/{message.pk}/"' in administrator.get(detail_url).text
 
-    def test_people_manager_sees_only_that_message_was_sent(self, staff_client, letter):
+    def test_people_manager_sees_only_that_message_was_sent(self, staff_client, make_message):
         client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
         person = factories.person(first_name="Éva", last_name="Durand", email="eva@chu.invalid")
-        letter(recipient=person, subject="Convocation")
+        make_message(recipient=person, subject="Convocation")
         page = client.get(f"/admin/person/inspect/{person.pk}/").text
         assert (get_kind_label(Message.objects.get().kind) in page, "Convocation" in page) == (True, False)
         assert "/admin/message/" not in page
 
-    def test_purged_message_cannot_be_resent_and_shows_guidance(self, administrator, letter):
-        message = in_state(letter(kind="tests.secret", html=""), State.REJECTED, text="")
+    def test_purged_message_cannot_be_resent_and_shows_guidance(self, administrator, make_message):
+        message = in_state(make_message(kind="tests.secret", html=""), State.REJECTED, text="")
         page = administrator.get(f"/admin/message/inspect/{message.pk}/").text
         assert "Demandez un nouveau lien." in page
         assert "/renvoyer/" not in page
@@ -129,7 +129,7 @@ class TestDetailPage:
 
 class TestActions:
     @pytest.mark.parametrize(
-        ("act", "before", "after"),
+        ("action", "before", "after"),
         [
             ("renvoyer", State.UNCERTAIN, State.QUEUED),
             ("renvoyer", State.REJECTED, State.QUEUED),
@@ -138,34 +138,34 @@ class TestActions:
             ("annuler", State.CLAIMED, State.CANCELLED),
         ],
     )
-    def test_staff_actions_change_message_state(self, administrator, letter, act, before, after):
-        message = in_state(letter(), before)
-        action_url = f"/admin/message/{act}/{message.pk}/"
+    def test_staff_actions_change_message_state(self, administrator, make_message, action, before, after):
+        message = in_state(make_message(), before)
+        action_url = f"/admin/message/{action}/{message.pk}/"
         assert "Ce qui va se passer" in administrator.get(action_url).text
         administrator.post(action_url)
         message.refresh_from_db()
         assert message.state == after
 
-    def test_outdated_action_shows_error(self, administrator, letter):
-        message = in_state(letter(), State.ACCEPTED)
+    def test_outdated_action_shows_error(self, administrator, make_message):
+        message = in_state(make_message(), State.ACCEPTED)
         page = administrator.post(f"/admin/message/annuler/{message.pk}/", follow=True).text
         assert "n’est pas possible" in page
 
 
 class TestUncertain:
-    def uncertain(self, letter, **fields):
-        return in_state(letter(**fields), State.UNCERTAIN)
+    def uncertain(self, make_message, **fields):
+        return in_state(make_message(**fields), State.UNCERTAIN)
 
-    def test_all_uncertain_messages_are_listed(self, administrator, letter):
+    def test_all_uncertain_messages_are_listed(self, administrator, make_message):
         for number in range(30):
-            self.uncertain(letter, to=f"p{number}@chu.invalid")
-        letter(to="autre@chu.invalid")
+            self.uncertain(make_message, to=f"p{number}@chu.invalid")
+        make_message(to="autre@chu.invalid")
         page = administrator.get("/admin/message/incertains/").text
         assert all(f">p{number}@chu.invalid<" in page for number in range(30))
         assert "autre@chu.invalid" not in page
 
-    def test_selected_messages_are_resolved_together(self, administrator, letter):
-        messages = [self.uncertain(letter, to=f"p{number}@chu.invalid") for number in range(3)]
+    def test_selected_messages_are_resolved_together(self, administrator, make_message):
+        messages = [self.uncertain(make_message, to=f"p{number}@chu.invalid") for number in range(3)]
         selected_ids = [message.pk for message in messages[:2]]
         response = administrator.post(
             "/admin/message/incertains/", {"chosen": selected_ids, "act": "marquer-remis"}, follow=True
@@ -174,30 +174,32 @@ class TestUncertain:
         states = [Message.objects.get(pk=message.pk).state for message in messages]
         assert states == [State.ACCEPTED, State.ACCEPTED, State.UNCERTAIN]
 
-    def test_failed_items_are_reported_and_others_processed(self, administrator, letter):
-        resendable = self.uncertain(letter)
-        purged = in_state(letter(kind="tests.secret", subject="Lien"), State.UNCERTAIN, text="", html="")
+    def test_failed_items_are_reported_and_others_processed(self, administrator, make_message):
+        resendable = self.uncertain(make_message)
+        purged = in_state(
+            make_message(kind="tests.secret", subject="Lien"), State.UNCERTAIN, text="", html=""
+        )
         form_data = {"chosen": [resendable.pk, purged.pk], "act": "renvoyer"}
         page = administrator.post("/admin/message/incertains/", form_data, follow=True).text
         assert "1 message repart." in page
         assert "Demandez un nouveau lien." in page
         assert Message.objects.get(pk=resendable.pk).state == State.QUEUED
 
-    def test_empty_selection_shows_message(self, administrator, letter):
-        self.uncertain(letter)
+    def test_empty_selection_shows_message(self, administrator, make_message):
+        self.uncertain(make_message)
         page = administrator.post("/admin/message/incertains/", {"act": "renvoyer"}).text
         assert "Cochez au moins un message." in page
 
-    def test_dashboard_links_to_uncertain_messages(self, administrator, letter):
-        self.uncertain(letter)
+    def test_dashboard_links_to_uncertain_messages(self, administrator, make_message):
+        self.uncertain(make_message)
         page = administrator.get("/admin/").text
         assert "Messages dont l’arrivée est incertaine" in page
         assert "/admin/message/incertains/" in page
 
 
 class TestLocalMailbox:
-    def test_local_mailbox_shows_links_text_and_attachments(self, client, letter):
-        message = letter(
+    def test_local_mailbox_shows_links_text_and_attachments(self, client, make_message):
+        message = make_message(
             text="Bonjour.\n\nOuvrir :\nhttp://testserver/compte/lien/cle/\n\nhttp://testserver\n",
             attachments=[AttachmentFile("ordre du jour.pdf", "application/pdf", b"%PDF")],
         )
@@ -212,17 +214,17 @@ class TestLocalMailbox:
         frame = client.get(f"/boite-locale/{message.uuid}/mise-en-forme/")
         assert "sandbox allow-popups" in frame.headers["Content-Security-Policy"]
 
-    def test_local_mailbox_is_searched_by_email(self, client, letter):
-        letter(subject="Pour Éva")
-        letter(subject="Pour Hugo", to="hugo@chu.invalid")
+    def test_local_mailbox_is_searched_by_email(self, client, make_message):
+        make_message(subject="Pour Éva")
+        make_message(subject="Pour Hugo", to="hugo@chu.invalid")
         page = client.get("/boite-locale/", {"a": "HUGO"}).text
         assert "Pour Hugo" in page
         assert "Pour Éva" not in page
         assert "Rien n’a été écrit" in client.get("/boite-locale/", {"a": "personne"}).text
 
-    def test_local_mailbox_returns_404_when_disabled(self, client, letter, settings):
+    def test_local_mailbox_returns_404_when_disabled(self, client, make_message, settings):
         settings.OUTBOX_LOCAL_MAILBOX = False
-        message = letter(attachments=[AttachmentFile("a", "text/plain", b"a")])
+        message = make_message(attachments=[AttachmentFile("a", "text/plain", b"a")])
         file = message.attachments.get()
         for subpath in (
             "",
@@ -233,8 +235,8 @@ class TestLocalMailbox:
             assert client.get(f"/boite-locale/{subpath}").status_code == 404
 
 
-def test_warning_is_shown_without_mail_server(administrator, letter):
-    message = in_state(letter(), State.ACCEPTED, reply=LOCAL_DELIVERY_REPLY)
+def test_warning_is_shown_without_mail_server(administrator, make_message):
+    message = in_state(make_message(), State.ACCEPTED, reply=LOCAL_DELIVERY_REPLY)
     for url in ("/admin/message/", message.get_backoffice_url()):
         html = shown(administrator.get(url))
         assert "Gardé sur cette machine" in html

@@ -128,7 +128,7 @@ class TestSecrets:
         assert self.is_forgotten(secret)
 
     def test_secret_is_purged_once_refused(self, secret, sink):
-        sink.says("rcpt", "550 unknown")
+        sink.script_replies("rcpt", "550 unknown")
         drain(message_queue)
         assert self.is_forgotten(secret)
         with pytest.raises(MessageActionError, match="effacé.*Demandez un nouveau lien"):
@@ -139,7 +139,7 @@ class TestSecrets:
         assert self.is_forgotten(secret)
 
     def test_secret_is_kept_while_uncertain_and_purged_once_resolved(self, secret, sink):
-        sink.says("dot", "drop")
+        sink.script_replies("dot", "drop")
         with pytest.raises(ServerUnreachableError):
             drain(message_queue)
         assert not self.is_forgotten(secret)
@@ -147,7 +147,7 @@ class TestSecrets:
         assert self.is_forgotten(secret)
 
     def test_uncertain_secret_is_purged_after_a_week_and_cannot_be_resent(self, secret, sink):
-        sink.says("dot", "drop")
+        sink.script_replies("dot", "drop")
         with pytest.raises(ServerUnreachableError):
             drain(message_queue)
         age(secret, days=8)
@@ -175,30 +175,30 @@ class TestSecrets:
 @pytest.mark.django_db
 class TestStaffActions:
     @pytest.mark.parametrize(
-        ("act", "possible"),
+        ("action", "possible"),
         [
             (services.resend, {State.REJECTED, State.UNCERTAIN}),
             (services.mark_delivered, {State.UNCERTAIN}),
             (services.cancel, {State.QUEUED, State.CLAIMED}),
         ],
     )
-    def test_actions_are_refused_from_other_states(self, letter, act, possible):
-        message = letter()
+    def test_actions_are_refused_from_other_states(self, make_message, action, possible):
+        message = make_message()
         for state in set(State) - possible:
             Message.objects.filter(pk=message.pk).update(state=state, lease_owner=message.uuid)
             with pytest.raises(MessageActionError, match="maintenant"):
-                act(message=message, user=None)
+                action(message=message, user=None)
 
-    def test_invalid_address_is_not_retried(self, letter):
-        message = letter(to="pas une adresse")
+    def test_invalid_address_is_not_retried(self, make_message):
+        message = make_message(to="pas une adresse")
         with pytest.raises(MessageActionError, match="pas une adresse"):
             services.resend(message=message, user=None)
 
-    def test_history_records_acting_user(self, letter, staff):
+    def test_history_records_acting_user(self, make_message, staff):
         from cms.backoffice.roles import Role
 
         user = staff(Role.NETWORK_ADMINISTRATOR)
-        message = services.cancel(message=letter(), user=user)
+        message = services.cancel(message=make_message(), user=user)
         assert [(event.kind, event.user) for event in message.events.all()] == [("cancelled", user)]
 
 
@@ -206,29 +206,29 @@ class TestStaffActions:
 class TestWithoutASender:
     """An installation that uses cron instead of a sender process."""
 
-    def test_periodic_job_sends_queued_messages(self, sink, letter):
-        letter()
+    def test_periodic_job_sends_queued_messages(self, sink, make_message):
+        make_message()
         send_messages()
         assert len(sink.taken) == 1
 
-    def test_periodic_job_sends_nothing_while_a_worker_is_running(self, sink, letter):
+    def test_periodic_job_sends_nothing_while_a_worker_is_running(self, sink, make_message):
         from cms.ops.jobs.models import Worker
 
         Worker.objects.create(kind=Worker.Kind.WORKER, host="a", pid=1)
-        letter()
+        make_message()
         send_messages()
         assert sink.taken == []
 
-    def test_drain_stops_at_its_time_limit(self, sink, letter, monkeypatch):
+    def test_drain_stops_at_its_time_limit(self, sink, make_message, monkeypatch):
         monkeypatch.setattr(message_queue, "compose", lambda *_: time.sleep(0.2) or b"Bonjour.")
         for number in range(6):
-            letter(to=f"p{number}@chu.invalid")
+            make_message(to=f"p{number}@chu.invalid")
         drain(message_queue, seconds=0.01)
         assert Message.objects.filter(state=State.QUEUED).count() >= 5
 
-    def test_unreachable_server_is_logged(self, sink, letter, caplog):
-        letter()
-        sink.says("banner", "421 busy")
+    def test_unreachable_server_is_logged(self, sink, make_message, caplog):
+        make_message()
+        sink.script_replies("banner", "421 busy")
         send_messages()
         assert "No message leaves" in caplog.text
         assert "chu.invalid" not in caplog.text

@@ -168,12 +168,12 @@ def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
         old = security_log.record(Kind.REFUSED, user=user)
     event = security_log.record(Kind.REFUSED, user=user)
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "backoffice.security_events")
-    assert list(rule.due(timezone.now() - timedelta(days=365))) == [old]
+    assert list(rule.find_expired(timezone.now() - timedelta(days=365))) == [old]
     (policy,) = (
         policy for policy in table_policies.get_table_policies() if policy.model == "backoffice.SecurityEvent"
     )
     subject = Subject(person_id=None, user_id=user.pk)
-    policy.carry_out(policy.rows_of(subject), subject)
+    policy.erase_rows(policy.get_rows(subject), subject)
     event.refresh_from_db()
     assert (event.user, event.ip) == (None, None)
 
@@ -286,7 +286,7 @@ def test_addresses_are_counted_with_any_separator():
 def test_member_exports_do_not_flood_security_log(rf, set_rate_limit):
     set_rate_limit("export_list", "1/d/user")
     handler = middleware.ExportLogMiddleware(
-        lambda request: spreadsheet_response("csv", "liste", ["Nom"], [], whole=True)
+        lambda request: spreadsheet_response("csv", "liste", ["Nom"], [], in_memory=True)
     )
     request = rf.get("/espace/liste/")
     request.user, request.session = factories.UserFactory(), {}

@@ -110,7 +110,7 @@ def test_server_rejection_raises_os_error(storage, settings):
 
 def test_deployment_check_requires_expiring_versions(storage):
     storage.save("statuts.pdf", ContentFile(b"%PDF"))
-    assert get_errors() == {bucket.NOT_ENCRYPTED, bucket.NO_VERSIONS, bucket.KEPT_TOO_LONG}
+    assert get_errors() == {bucket.NOT_ENCRYPTED, bucket.NO_VERSIONS, bucket.VERSIONS_RETAINED_TOO_LONG}
     storage.bucket.Versioning().enable()
     rule = {
         "ID": "former",

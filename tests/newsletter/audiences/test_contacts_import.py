@@ -91,7 +91,7 @@ def test_imported_opt_outs_and_bounces_are_suppressed_even_after_undo(manager):
     expected = {name: reason or None for name, _, reason in lines}
     assert {name: get_suppression_reason(f"{name}@presse.invalid") for name in expected} == expected
     assert "Adresse écartée" in shown(manager.get(known.get_backoffice_url()))
-    headings, rows = get_format("contacts").exported()
+    headings, rows = get_format("contacts").export_rows()
     assert "NPAI" in [row[headings.index("Statut")] for row in rows]
     assert "Les adresses écartées le restent" in shown(manager.get(reverse("imports:undo", args=[batch.pk])))
     undo(batch=batch, user=user)
@@ -111,7 +111,9 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, lette
     batch = staged("contacts", *lines, {"E-mail": "gone@presse.invalid", "Statut": "Désabonné"})
     url = reverse("imports:columns", args=[batch.pk])
     form = manager.get(url).context["form"]
-    assert {"Abonné à", "Source", "Connue depuis le"} == {field.label for field in form.needed}
+    assert {"Abonné à", "Source", "Connue depuis le"} == {
+        field.label for field in form.needed_constant_fields
+    }
     answers = {
         "Abonné à": letter.name,
         "Source": "Formulaire de notre ancien site",
@@ -127,7 +129,7 @@ def test_legacy_subscriber_stays_subscribed_unless_opted_out_here(manager, lette
     assert format_start_date(timezone.localtime(preference.at)) == "2019"
     assert preference.proof == {"evidence": "Formulaire de notre ancien site"}
     assert not Message.objects.exists()
-    headings, rows = get_format("contacts").exported()
+    headings, rows = get_format("contacts").export_rows()
     assert set(states(upload("contacts", [headings, *rows]))) == {"unchanged"}
     undo(batch=batch, user=None)
     assert not Wish.objects.filter(wants=True, source=Wish.Source.IMPORT).exists()
@@ -138,7 +140,7 @@ def test_opt_out_survives_contact_deletion(letter):
     record_preference(who=contact, letter=None, wants=False, source=Wish.Source.LINK)
     Wish.objects.update(at="2020-01-02T00:00Z")
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "audiences.contacts")
-    rule.carry_out(rule.due(timezone.now() - timedelta(days=365 * 3)))
+    rule.purge_rows(rule.find_expired(timezone.now() - timedelta(days=365 * 3)))
     assert not Contact.objects.exists()
     assert Suppression.objects.get().reason == "objection"
 
@@ -148,7 +150,7 @@ def test_long_standing_subscriber_is_not_purged(letter):
     record_preference(who=contact, letter=letter, wants=True, source=Wish.Source.FORM)
     Wish.objects.update(at="2020-01-02T00:00Z")
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "audiences.contacts")
-    assert not rule.due(timezone.now()).exists()
+    assert not rule.find_expired(timezone.now()).exists()
 
 
 def test_unsubscribed_contact_is_eventually_purged(letter):
@@ -158,4 +160,4 @@ def test_unsubscribed_contact_is_eventually_purged(letter):
     record_preference(who=contact, letter=None, wants=False, source=Wish.Source.LINK)
     Wish.objects.filter(wants=False).update(at="2020-02-02T00:00Z")
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "audiences.contacts")
-    assert list(rule.due(timezone.now() - timedelta(days=365 * 3))) == [contact]
+    assert list(rule.find_expired(timezone.now() - timedelta(days=365 * 3))) == [contact]

@@ -70,10 +70,10 @@ def stage_export(content, letter, name="export.csv"):
     typed = {"Abonné à": letter.name, "Source": "Ancien site", "Connue depuis le": "2019"}
     blank = ColumnMappingForm(get_format("contacts"), batch)
     data = {field.name: field.initial or "" for field in blank}
-    data |= {field.name: typed[field.label] for field in blank.needed if field.label in typed}
+    data |= {field.name: typed[field.label] for field in blank.needed_constant_fields if field.label in typed}
     form = ColumnMappingForm(get_format("contacts"), batch, data)
     assert form.is_valid()
-    columns, filled = form.chosen()
+    columns, filled = form.get_mapping()
     return save_column_mapping(batch=batch, columns=columns, filled=filled)
 
 
@@ -89,7 +89,7 @@ def get_outcome(address):
 def test_export_subscribes_only_confirmed_contacts_who_did_not_opt_out_or_bounce(letter, name):
     batch = stage_export(EXPORTS[name], letter, name)
     assert set(states(batch)) == {"new"}
-    if batch.rows.filter(included=True).exists():
+    if batch.rows.filter(is_included=True).exists():
         confirm(batch=batch, user=None)
     addresses = [row.values["address"] for row in batch.rows.all()]
     assert [get_outcome(address) for address in addresses] == [

@@ -25,7 +25,7 @@ from newsletter.sending.models import Delivery, Return
 from newsletter.sending.services.newsletter_bounces import record_delivery_bounce
 from newsletter.sending.services.preparing import prepare_campaign
 from tests.cms.mail import imap_server
-from tests.cms.mail.returned import absence, complaint, exim, microsoft_365, qmail, report, yahoo
+from tests.cms.mail.bounce_samples import absence, complaint, exim, microsoft_365, qmail, report, yahoo
 from tests.newsletter.conftest import approved, journalists
 
 pytestmark = pytest.mark.django_db
@@ -54,7 +54,7 @@ def back(letter):
 
 
 def test_message_has_its_own_return_path(sent, sink):
-    assert f"MAIL FROM:<{back(sent)}>".lower() in [line.lower() for line in sink.said]
+    assert f"MAIL FROM:<{back(sent)}>".lower() in [line.lower() for line in sink.commands]
 
 
 def test_hard_bounce_suppresses_address_and_deletes_report(sent, box, letter, press):

@@ -91,7 +91,7 @@ def test_office_hours_mailing_shows_when_it_resumes(issue, press, manager):
 
 def test_address_unknown_to_server_is_suppressed_immediately(issue, press, sink):
     approved(prepare_campaign(issue=issue, segments=[press]))
-    sink.says("rcpt", "550 5.1.1 <p@chu.invalid> unknown", "550 5.7.1 blocked")
+    sink.script_replies("rcpt", "550 5.1.1 <p@chu.invalid> unknown", "550 5.7.1 blocked")
     drain(newsletter_queue)
     assert Suppression.objects.get().reason == "gone"
 

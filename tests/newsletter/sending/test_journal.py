@@ -23,11 +23,11 @@ def dead(issue, press, settings, tmp_path):
     approved(prepare_campaign(issue=issue, segments=[press]))
     sender_journal = journal.Journal(newsletter_queue.name, "mort")
     keys = [delivery.pk for delivery in newsletter_queue.claim("mort", 6)]
-    newsletter_queue.intend("mort", keys[:4])
-    sender_journal.turn()
-    sender_journal.ending([keys[0]])
-    sender_journal.taken(keys[0])
-    sender_journal.ending([keys[1]])
+    newsletter_queue.mark_sending("mort", keys[:4])
+    sender_journal.clear_entries()
+    sender_journal.record_final_dots([keys[0]])
+    sender_journal.record_accepted(keys[0])
+    sender_journal.record_final_dots([keys[1]])
     return sender_journal, keys
 
 
@@ -40,14 +40,14 @@ def test_dead_sender_messages_are_resolved_from_its_journal(dead):
     sender_journal, keys = dead
     path = sender_journal.path
     journal.os.close(sender_journal.file)  # The OS does this when a process dies.
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["accepted", "uncertain", "queued", "queued", "queued", "queued"]
     assert not path.exists()
 
 
 def test_live_sender_is_not_recovered(dead):
     sender_journal, keys = dead
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["sending"] * 4 + ["claimed"] * 2
     sender_journal.close()
 
@@ -56,7 +56,7 @@ def test_journal_older_than_boot_is_not_trusted(dead, monkeypatch):
     sender_journal, keys = dead
     journal.os.close(sender_journal.file)
     monkeypatch.setattr(journal, "_get_boot_id", lambda: "another start")
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["sending"] * 4 + ["claimed"] * 2  # Unchanged until their leases expire.
 
 
@@ -68,9 +68,9 @@ def test_journal_is_trusted_when_sender_dies_during_rotation(dead, monkeypatch):
 
     monkeypatch.setattr(sender_journal, "_write", killed)  # The sender dies just after ftruncate.
     with suppress(SystemExit):
-        sender_journal.turn()
+        sender_journal.clear_entries()
     journal.os.close(sender_journal.file)
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["queued"] * 6
 
 
@@ -85,7 +85,7 @@ def test_journal_already_recovered_by_another_sender_is_skipped(dead, monkeypatc
         lock(*arguments)
 
     monkeypatch.setattr(journal.fcntl, "flock", late)
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["sending"] * 4 + ["claimed"] * 2  # The other sender resolves them.
 
 
@@ -93,7 +93,7 @@ def test_truncated_journal_line_is_skipped(dead):
     sender_journal, keys = dead
     journal.os.write(sender_journal.file, b"=")
     journal.os.close(sender_journal.file)
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys)[1] == "uncertain"
 
 
@@ -101,7 +101,7 @@ def test_unsent_messages_of_cancelled_mailing_are_never_sent(dead):
     sender_journal, keys = dead
     apply_campaign_action(campaign=Campaign.objects.get(), what=CampaignAction.CANCEL)
     journal.os.close(sender_journal.file)
-    newsletter_queue.reap()
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["accepted", "uncertain"] + ["cancelled"] * 4
 
 
@@ -109,16 +109,16 @@ def test_late_reply_completes_its_mailing(dead):
     sender_journal, keys = dead
     Delivery.objects.filter(pk__in=keys[1:]).update(state="accepted", lease_owner="")
     Delivery.objects.filter(pk=keys[0]).update(state="uncertain")
-    newsletter_queue.housekeep()
+    newsletter_queue.run_housekeeping()
     assert Campaign.objects.get().state == "settling"
     newsletter_queue.accept("mort", [(keys[0], 250, "at last")])
-    newsletter_queue.housekeep()
+    newsletter_queue.run_housekeeping()
     assert Campaign.objects.get().state == "sent"
     sender_journal.close()
 
 
 def test_sender_stopping_without_database_keeps_its_journal(dead):
     sender_journal, keys = dead
-    sender_journal.close(needed=True)
-    newsletter_queue.reap()
+    sender_journal.close(keep_file=True)
+    newsletter_queue.recover_abandoned()
     assert states(keys) == ["accepted", "uncertain", "queued", "queued", "queued", "queued"]

@@ -77,7 +77,7 @@ def test_rate_limit_without_domain_applies_to_any_provider(mailing):
 def test_throttling_provider_is_paused(mailing, sink, settings):
     settings.LETTERS_CONVERSATIONS = 1  # With one connection, the first message gets the first reply.
     mailing(*["orange.invalid"] * 3, "chu.invalid")
-    sink.says("rcpt", "451 4.7.1 too fast")
+    sink.script_replies("rcpt", "451 4.7.1 too fast")
     drain(newsletter_queue)
     rate_limit = Lane.objects.get(domains="orange.invalid")
     assert rate_limit.is_paused
@@ -101,7 +101,7 @@ def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, mon
     monkeypatch.setattr("newsletter.sending.rules.LARGE", 20)
     monkeypatch.setattr("newsletter.sending.rules.ONE_IN", 10)
     campaign = mailing(*["chu.invalid"] * 30)
-    sink.says("rcpt", "450 greylisted")
+    sink.script_replies("rcpt", "450 greylisted")
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.rest_at
@@ -128,7 +128,7 @@ def test_office_hours_mailing_waits_for_monday(mailing, letter):
 def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
     officer = staff(Role.NEWSLETTER_MANAGER)
     campaign = mailing(*["chu.invalid"] * 200, user=officer)
-    sink.says("rcpt", *["550 5.7.1 blocked"] * 200)
+    sink.script_replies("rcpt", *["550 5.7.1 blocked"] * 200)
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED
@@ -139,7 +139,7 @@ def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
 
 def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
     campaign = mailing(*["chu.invalid"] * 300)
-    sink.says("rcpt", *["550 5.7.1 blocked"] * 90)
+    sink.script_replies("rcpt", *["550 5.7.1 blocked"] * 90)
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED

@@ -141,7 +141,7 @@ def test_retention_rule_also_anonymizes_excluded_recipients(campaign, sink, read
     record_preference(who=readers[0], letter=letter, wants=False, source=Wish.Source.ONE_CLICK)
     send(campaign)
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "sending.deliveries")
-    rule.carry_out(rule.due(timezone.now() + timedelta(days=1)))
+    rule.purge_rows(rule.find_expired(timezone.now() + timedelta(days=1)))
     assert set(Delivery.objects.values_list("address", "address_hash", "why")) == {("", "", "")}
 
 
@@ -159,7 +159,7 @@ def test_paused_or_cancelled_mailing_sends_nothing(campaign, sink):
 def test_message_deferred_after_cancellation_stays_cancelled(campaign, sink):
     approved(campaign)
     [delivery] = newsletter_queue.claim("somebody", 1)
-    newsletter_queue.intend("somebody", [delivery.pk])
+    newsletter_queue.mark_sending("somebody", [delivery.pk])
     apply_campaign_action(campaign=campaign, what=CampaignAction.CANCEL)
     newsletter_queue.fail("somebody", delivery.pk, 451, "later")
     assert set(states(campaign).values()) == {"cancelled"}
@@ -171,7 +171,7 @@ def test_approval_is_rejected_if_content_changed(campaign):
 
 
 def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
-    sink.says("dot", "take, drop")
+    sink.script_replies("dot", "take, drop")
     send(campaign)
     by_recipient = states(campaign)
     assert list(by_recipient.values()).count("uncertain") == 1
@@ -183,7 +183,7 @@ def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
 
 def test_unresponsive_server_does_not_consume_attempts(campaign, sink):
     approved(campaign)
-    sink.says("banner", *["421 busy"] * 8)
+    sink.script_replies("banner", *["421 busy"] * 8)
     with pytest.raises(ServerUnreachableError):
         drain(newsletter_queue)
     assert set(campaign.deliveries.values_list("state", "attempts")) == {("queued", 0)}
@@ -192,7 +192,7 @@ def test_unresponsive_server_does_not_consume_attempts(campaign, sink):
 
 @pytest.mark.slow
 def test_server_hanging_after_data_leaves_one_message_uncertain(campaign, sink):
-    sink.says("dot", "hang")
+    sink.script_replies("dot", "hang")
     send(campaign)
     assert sorted(states(campaign).values()) == ["queued"] * 4 + [
         "uncertain"
@@ -213,7 +213,7 @@ def test_interrupted_smtp_session_is_not_marked_sent(campaign, sink):
 
 
 def test_deferred_message_is_requeued_and_refused_one_is_rejected(campaign, sink):
-    sink.says("rcpt", "450 later", "550 nobody")
+    sink.script_replies("rcpt", "450 later", "550 nobody")
     send(campaign)
     kinds = sorted(states(campaign).values())
     assert kinds == ["accepted"] * 3 + ["queued", "rejected"]
@@ -225,8 +225,8 @@ def test_in_flight_message_of_dead_sender_is_uncertain(campaign, settings):
     settings.OUTBOX_REPLY_TIMEOUT = -70
     approved(campaign)
     claimed = newsletter_queue.claim("elsewhere", 3)
-    assert newsletter_queue.intend("elsewhere", [claimed[0].pk]) == {claimed[0].pk}
-    newsletter_queue.reap()
+    assert newsletter_queue.mark_sending("elsewhere", [claimed[0].pk]) == {claimed[0].pk}
+    newsletter_queue.recover_abandoned()
     assert sorted(states(campaign).values()) == ["queued"] * 4 + ["uncertain"]
 
 
@@ -273,7 +273,7 @@ def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, 
 
 
 def test_staff_resolve_uncertain_messages(manager, campaign, sink):
-    sink.says("dot", "take, drop")
+    sink.script_replies("dot", "take, drop")
     send(campaign)
     manager.post(reverse("campaign:regler", args=[campaign.pk]), {"again": "non"})
     campaign.refresh_from_db()
@@ -294,7 +294,7 @@ def test_copy_is_identical_to_recipient_message(client, staff, campaign, sink):
     client.force_login(manager)
     copy_url = reverse("campaign:exemplaire", args=[campaign.pk])
     client.post(copy_url, {"reader": "noel3"})
-    assert f"RCPT TO:<{manager.email}>".lower() in [line.lower() for line in sink.said]
+    assert f"RCPT TO:<{manager.email}>".lower() in [line.lower() for line in sink.commands]
     assert "Personne de ce nom" in client.post(copy_url, {"reader": "inconnu"}).text
     send(campaign)
     copied, *sent = sink.taken
@@ -329,7 +329,7 @@ def test_addresses_are_deduplicated_case_insensitively(issue, sink):
         record_preference(who=person, letter=issue.letter, wants=True, source=Wish.Source.SPACE)
     campaign = prepare_campaign(issue=issue)
     send(campaign)
-    assert sorted(line[9:-1].lower() for line in sink.said if line.lower().startswith("rcpt")) == [
+    assert sorted(line[9:-1].lower() for line in sink.commands if line.lower().startswith("rcpt")) == [
         "a@xn--hpital-ixa.invalid",
         "anne@exemple.invalid",
     ]

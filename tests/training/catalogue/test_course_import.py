@@ -72,7 +72,7 @@ def charters():
 def test_partner_catalogue_is_imported(institute):
     batch = staged(line(Professions="Médecin ; Pharmacien"))
     row = batch.rows.get()
-    assert (row.state, row.title, row.warned) == ("new", "Annoncer une maladie grave", False)
+    assert (row.state, row.title, row.has_warning) == ("new", "Annoncer une maladie grave", False)
     assert not Course.objects.exists()
     user = UserFactory()
     confirm(batch=batch, user=user)
@@ -123,7 +123,7 @@ def test_same_title_with_other_reference_needs_manual_decision(institute):
     course = Course.objects.get()
     batch = staged(line(**{"Référence de l’organisme": "2028-ONC-12"}))
     row = batch.rows.get()
-    assert (row.state, row.included) == ("new", False)
+    assert (row.state, row.is_included) == ("new", False)
     assert f"a déjà « {course} » ({course.reference}), sous la référence « ONC-12 »" in join_row_messages(row)
     with pytest.raises(BusinessRuleError, match="rien à importer"):
         confirm(batch=batch, user=None)
@@ -161,7 +161,7 @@ def test_reimporting_export_changes_nothing(institute):
     course.objectives = "Un\r\nDeux"
     course.programme = '<h3>Matin</h3><ul><li>L’annonce &amp; <b>après</b></li></ul><p><a href="https://x.invalid">Lire</a></p>'
     course.save()
-    headings, rows = get_format("courses").exported()
+    headings, rows = get_format("courses").export_rows()
     for extension in ("csv", "xlsx"):
         batch = upload(
             "courses", write_spreadsheet(extension, headings, rows), name=f"formations.{extension}"
@@ -223,7 +223,7 @@ def test_imported_text_is_never_treated_as_html(institute):
         "Le soir</p>"
     )
     assert course.title == formula
-    assert b"'=HYPERLINK" in write_spreadsheet("csv", *get_format("courses").exported()).replace(b'"', b"")
+    assert b"'=HYPERLINK" in write_spreadsheet("csv", *get_format("courses").export_rows()).replace(b'"', b"")
 
 
 def test_programme_formatting_is_lost_only_if_text_changes(institute):
@@ -241,7 +241,7 @@ def test_programme_formatting_is_lost_only_if_text_changes(institute):
 
 def test_course_without_price_is_reported_as_free(institute):
     row = staged(line(**{"Prix par personne": ""})).rows.get()
-    assert (row.state, row.warned) == ("new", True)
+    assert (row.state, row.has_warning) == ("new", True)
     assert "sera annoncée" in join_row_messages(row)
 
 

@@ -63,7 +63,7 @@ def test_row_creates_session_with_half_days(course):
     }
     batch = staged(line(course, **cells))
     row = batch.rows.get()
-    assert (row.state, row.title, row.warned) == ("new", f"{course}, 12/03/2027", False)
+    assert (row.state, row.title, row.has_warning) == ("new", f"{course}, 12/03/2027", False)
     assert not CourseSession.objects.exists()
     confirm(batch=batch, user=None)
     session = CourseSession.objects.get()
@@ -182,7 +182,7 @@ def test_export_reimports_unchanged_and_contains_no_secret(course):
     opening = {"opens_at": paris(2027, 1, 4, 8, 30), "closes_at": paris(2027, 2, 4, 8, 30)}
     making.session(course, remote_link=secret, address="1 rue\r\nde l’Essai", **opening)
     CourseSession.objects.create(course=course, place="Salle 3")
-    headings, rows = get_format("course-sessions").exported()
+    headings, rows = get_format("course-sessions").export_rows()
     assert secret not in str(rows)
     for extension in ("csv", "xlsx"):
         batch = upload(
@@ -220,7 +220,9 @@ def test_preview_warns_of_unusual_values(course):
         (line(course, "", **{"Référence de la session": "S1"}), "est annulée, et le reste"),
     ):
         row = staged(cells).rows.get()
-        assert row.warned or "annulée" in expected_text, "nothing is asked of a session that stays cancelled"
+        assert row.has_warning or "annulée" in expected_text, (
+            "nothing is asked of a session that stays cancelled"
+        )
         assert expected_text in join_row_messages(row)
 
 
@@ -247,7 +249,7 @@ def test_import_adds_and_removes_half_days_at_other_venue(course):
     session.slots.filter(pk=session.slots.first().pk).update(
         modality="remote", remote_link="https://visio.invalid/a"
     )
-    headings, rows = get_format("course-sessions").exported()
+    headings, rows = get_format("course-sessions").export_rows()
     assert "visio.invalid" not in str(rows)
     assert states(upload("course-sessions", write_spreadsheet("csv", headings, rows), name="s.csv")) == {
         "unchanged": 1

@@ -46,7 +46,7 @@ def send(*, paper: Paper) -> Message | None:
             "name": recipient.name,
         },
         recipient=recipient.record,
-        about=paper,
+        related_record=paper,
         attachments=[
             AttachmentFile(f"{paper.full_number}.pdf", "application/pdf", render_billing_pdf(paper))
         ],

@@ -5,7 +5,7 @@ from datetime import date, datetime, time
 
 from cms.backoffice.fields import IMPLAUSIBLE_DATE_MESSAGE, parse_plausible_date
 from cms.core.cleaners import normalize_unicode
-from cms.imports.widgets import CellWidget, DateCellWidget, MultilineTextCellWidget, Number
+from cms.imports.widgets import CellWidget, DateCellWidget, DecimalCellWidget, MultilineTextCellWidget
 
 REFERENCE = re.compile(r"F0*([1-9]\d{0,9})(?:\s*[–-].*)?", re.IGNORECASE)
 DAY = r"(\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}|(?:[^\W\d]+\s+)?\d{1,2}(?:er)?\s+[^\W\d]+\.?\s+\d{4})"
@@ -45,7 +45,7 @@ def clean_code(text: str) -> str:
     return code
 
 
-class WholeNumber(Number):
+class WholeNumber(DecimalCellWidget):
     """A whole number, within bounds."""
 
     def __init__(self, minimum, maximum):
@@ -59,7 +59,7 @@ class WholeNumber(Number):
         return int(super().clean(value))
 
 
-class Hours(Number):
+class Hours(DecimalCellWidget):
     """A duration in hours, written as « 3,5 » or « 3 h 30 »."""
 
     def clean(self, value, row=None, **kwargs):

@@ -18,7 +18,7 @@ from cms.imports.formats import INFO, LineReader, LineResult
 from cms.imports.records import WRITE_BATCH_SIZE, RecordFormat, State, to_json_value
 from cms.imports.widgets import (
     ChoiceCellWidget,
-    Euros,
+    EuroCellWidget,
     LookupCellWidget,
     MultilineTextCellWidget,
     MultipleLookupCellWidget,
@@ -137,7 +137,7 @@ class CourseResource(resources.Resource):
     price = Column(
         "Prix par personne",
         "price",
-        widget=Euros(20_000),
+        widget=EuroCellWidget(20_000),
         help="En euros. 0 : gratuit.",
         example="0",
         aliases=("prix", "tarif"),
@@ -214,24 +214,25 @@ class CoursesFormat(RecordFormat):
     )
     model = Course
     resource_class = CourseResource
-    exportable = True
-    one, many, feminine = "formation", "formations", True
+    is_exportable = True
+    singular_noun, plural_noun = "formation", "formations"
+    is_noun_feminine = True
     icon = "clipboard-list"
 
-    held = ("provider",)
-    beside = frozenset(M2M_FIELDS)
-    derived = ("search_text",)
+    locked_relations = ("provider",)
+    related_fields = frozenset(M2M_FIELDS)
+    derived_fields = ("search_text",)
     record_noun = "la formation"
 
     @property
     def children(self):
         return [FundingCharter]
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return CourseReader(CourseResource(), headings)
 
-    def hold(self, batch, rows):
-        super().hold(batch, rows)
+    def lock_dependencies(self, batch, rows):
+        super().lock_dependencies(batch, rows)
         check_rows_distinguishable(
             rows,
             batch,
@@ -239,8 +240,8 @@ class CoursesFormat(RecordFormat):
             description="deux formations d’un même organisme ont le même titre",
         )
 
-    def said(self, row):
-        values = super().said(row)
+    def get_new_values(self, row):
+        values = super().get_new_values(row)
         return values | ({"programme": text_to_html(values["programme"])} if "programme" in values else {})
 
     def prepare(self, course):
@@ -271,7 +272,7 @@ class CoursesFormat(RecordFormat):
         )
         update_charters(courses=[course for course, _ in restored], user=user)
 
-    def exported(self):
+    def export_rows(self):
         courses = Course.objects.order_by("provider", "pk").prefetch_related(*M2M_FIELDS)
         rows = [SimpleNamespace(reference=course.pk, **_get_current_values(course)) for course in courses]
         data = CourseResource().export(rows)
@@ -279,35 +280,35 @@ class CoursesFormat(RecordFormat):
 
 
 class CourseReader(LineReader):
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         identifiers = [_get_identifier(cells) for cells in cells_list]
         recorded = RecordedCourses(identifiers)
-        keys = [self._find(*pair, recorded) for pair in zip(identifiers, findings, strict=True)]
+        keys = [self._find(*pair, recorded) for pair in zip(identifiers, line_results, strict=True)]
         matched = Course.objects.filter(pk__in={key for key in keys if key}).prefetch_related(*M2M_FIELDS)
         courses = {course.pk: course for course in matched}
         online = set(matched.online().values_list("pk", flat=True))
-        for finding, cells, key in zip(findings, cells_list, keys, strict=True):
-            finding.title = cells.get("title") or str(courses.get(key, ""))
-            self._compare(finding, cells, courses.get(key))
-            if not finding.refused and key in online and SIGNED_FIELDS & finding.changes.keys():
-                finding.say(
+        for line_result, cells, key in zip(line_results, cells_list, keys, strict=True):
+            line_result.title = cells.get("title") or str(courses.get(key, ""))
+            self._compare(line_result, cells, courses.get(key))
+            if not line_result.is_rejected and key in online and SIGNED_FIELDS & line_result.changes.keys():
+                line_result.add_message(
                     INFO,
                     "Cette formation est en ligne : un avenant à sa charte sera ouvert, et le site "
                     "montrera ce qui est signé jusqu’à sa signature.",
                 )
 
     def _find(
-        self, identifier: CourseIdentifier, finding: LineResult, recorded: RecordedCourses
+        self, identifier: CourseIdentifier, line_result: LineResult, recorded: RecordedCourses
     ) -> int | None:
         """Return the id of the course that a row refers to, or None for a new course.
 
         A known title with a different code may be last year's course or another one, so the row is excluded
         until the user decides.
         """
-        key = recorded.find(identifier, finding)
-        if key is None and not finding.refused and (namesakes := recorded.alike(identifier)):
-            finding.included = False
-            finding.warn(
+        key = recorded.find(identifier, line_result)
+        if key is None and not line_result.is_rejected and (namesakes := recorded.alike(identifier)):
+            line_result.is_included = False
+            line_result.add_warning(
                 f"Cet organisme a déjà {namesakes[0]}, sous la référence « {namesakes[0].code} » : la "
                 "ligne est écartée. Si c’est la même formation, notez la nouvelle référence sur sa fiche, "
                 "puis déposez à nouveau le fichier. Si c’en est une autre, reprenez la ligne.",
@@ -316,7 +317,7 @@ class CourseReader(LineReader):
             )
         return key
 
-    def _compare(self, finding: LineResult, cells: dict, course: Course | None) -> None:
+    def _compare(self, line_result: LineResult, cells: dict, course: Course | None) -> None:
         current = _get_current_values(course) if course else BLANK
         imported = {
             name: BLANK[name] if value is None else to_json_value(value) for name, value in cells.items()
@@ -326,24 +327,26 @@ class CourseReader(LineReader):
         values = current | {name: new for name, (_, new) in changed.items()}
         for name in REQUIRED_FIELDS:
             if not values[name]:
-                finding.refuse("À remplir : aucune formation ne va sans.", self.columns[name].column_name)
-        if finding.refused:
+                line_result.add_error(
+                    "À remplir : aucune formation ne va sans.", self.columns[name].column_name
+                )
+        if line_result.is_rejected:
             return
         if course:
-            finding.object_id, finding.changes = course.pk, changed
-        finding.values = values
-        finding.keys = _get_unique_keys(finding, course)
-        finding.state = State.NEW if course is None else State.CHANGED if changed else State.UNCHANGED
-        self._warn(finding, imported, course)
+            line_result.object_id, line_result.changes = course.pk, changed
+        line_result.values = values
+        line_result.keys = _get_unique_keys(line_result, course)
+        line_result.state = State.NEW if course is None else State.CHANGED if changed else State.UNCHANGED
+        self._warn(line_result, imported, course)
 
-    def _warn(self, finding: LineResult, imported: dict, course: Course | None) -> None:
+    def _warn(self, line_result: LineResult, imported: dict, course: Course | None) -> None:
         if course is None and "price" not in imported:
-            finding.warn(
+            line_result.add_warning(
                 "Sans prix, elle sera annoncée comme gratuite : indiquez-le s’il y en a un.",
                 "Prix par personne",
             )
-        if "programme" in finding.changes and is_formatted(course.programme):
-            finding.warn(
+        if "programme" in line_result.changes and is_formatted(course.programme):
+            line_result.add_warning(
                 "Le texte de la cellule remplace le programme, dont les titres, les listes et les liens se "
                 "perdent : videz la cellule pour le garder.",
                 "Programme",
@@ -373,11 +376,11 @@ def _get_identifier(cells: dict) -> CourseIdentifier:
     )
 
 
-def _get_unique_keys(finding: LineResult, course: Course | None) -> list[str]:
+def _get_unique_keys(line_result: LineResult, course: Course | None) -> list[str]:
     """Return the keys that stop two rows from writing the same course, or the same code or title."""
-    values = finding.values
+    values = line_result.values
     keys = [f"course:{course.pk}"] if course else []
-    if course is None or finding.changes.keys() & {"provider", "code", "title"}:
+    if course is None or line_result.changes.keys() & {"provider", "code", "title"}:
         identity = (
             f"code:{values['code'].casefold()}"
             if values["code"]

@@ -55,14 +55,14 @@ class RecordedCourses:
             if code:
                 self._codes[provider, code.casefold()] = key
 
-    def find(self, named: CourseIdentifier, finding: LineResult) -> int | None:
+    def find(self, named: CourseIdentifier, line_result: LineResult) -> int | None:
         """Return the id of the course that a row identifies, or None.
 
-        An unknown reference or an ambiguous match adds an error to `finding`.
+        An unknown reference or an ambiguous match adds an error to `line_result`.
         """
         known = self.known.get(named.reference)
         if named.reference and known is None:
-            finding.refuse(
+            line_result.add_error(
                 "Aucune formation enregistrée ne porte cette référence.", value=f"F{named.reference:05d}"
             )
             return None
@@ -71,12 +71,14 @@ class RecordedCourses:
         id_by_code = self._codes.get((provider, code.casefold())) if code else None
         if known and id_by_code not in (None, named.reference):
             other = SameTitleCourse(id_by_code, code, self.known[id_by_code].title)
-            finding.refuse(f"Cette référence de l’organisme est celle d’une autre formation : {other}.")
+            line_result.add_error(
+                f"Cette référence de l’organisme est celle d’une autre formation : {other}."
+            )
         if course_id := named.reference or id_by_code:
             return course_id
         candidates = filter_candidates(self.alike(named), named.code)
         if len(candidates) > 1:
-            finding.refuse(
+            line_result.add_error(
                 "Plusieurs formations de cet organisme ont ce titre : indiquez notre référence, "
                 f"{' ou '.join(map(str, candidates))}."
             )
@@ -122,13 +124,15 @@ class RecordedSessions:
             if session.code:
                 self._codes[session.course_id, session.code.casefold()] = session
 
-    def find(self, course: int, code: str, first: str | None, finding: LineResult) -> CourseSession | None:
+    def find(
+        self, course: int, code: str, first: str | None, line_result: LineResult
+    ) -> CourseSession | None:
         """Return the session that matches a code, or else a first day (ISO), or None for a new session."""
         if session := self._codes.get((course, code.casefold())):
             return session
         candidates = filter_candidates(self._days.get((course, first), []), code)
         if len(candidates) > 1:
-            finding.refuse(
+            line_result.add_error(
                 "Plusieurs sessions de cette formation ont ce premier jour : indiquez la référence de "
                 "la session.",
                 "Référence de la session",

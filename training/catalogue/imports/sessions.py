@@ -161,22 +161,23 @@ class SessionsFormat(RecordFormat):
     )
     model = CourseSession
     resource_class = SessionResource
-    exportable = True
-    one, many, feminine = "session", "sessions", True
+    is_exportable = True
+    singular_noun, plural_noun = "session", "sessions"
+    is_noun_feminine = True
     icon = "date"
 
-    held = ("course",)
-    beside = frozenset({"slots"})
-    derived = ("starts_at", "ends_at")
-    related = ("course",)
-    children = (SessionSlot,)
+    locked_relations = ("course",)
+    related_fields = frozenset({"slots"})
+    derived_fields = ("starts_at", "ends_at")
+    prefetched_relations = ("course",)
+    child_models = (SessionSlot,)
     record_noun = "la session"
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return SessionReader(SessionResource(), headings)
 
-    def hold(self, batch, rows):
-        super().hold(batch, rows)
+    def lock_dependencies(self, batch, rows):
+        super().lock_dependencies(batch, rows)
         check_rows_distinguishable(
             rows,
             batch,
@@ -184,8 +185,8 @@ class SessionsFormat(RecordFormat):
             description="deux sessions d’une même formation ont le même premier jour",
         )
 
-    def said(self, row):
-        values = super().said(row)
+    def get_new_values(self, row):
+        values = super().get_new_values(row)
         return values | {name: _parse_datetime(values[name]) for name in DATETIME_FIELDS if name in values}
 
     def apply(self, session, said):
@@ -196,7 +197,7 @@ class SessionsFormat(RecordFormat):
     def write_related(self, written, user):
         half_days.write({session: values["slots"] for session, values in written if "slots" in values})
 
-    def exported(self):
+    def export_rows(self):
         sessions = CourseSession.objects.select_related("course").prefetch_related("slots__trainers__person")
         data = SessionResource().export(
             [_build_export_row(session) for session in sessions.order_by("course", "starts_at", "pk")]
@@ -205,34 +206,38 @@ class SessionsFormat(RecordFormat):
 
 
 class SessionReader(LineReader):
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         identifiers = [_get_identifier(cells) for cells in cells_list]
         recorded = RecordedCourses(identifiers)
-        keys = [self._find_course(*pair, recorded) for pair in zip(identifiers, findings, strict=True)]
+        keys = [self._find_course(*pair, recorded) for pair in zip(identifiers, line_results, strict=True)]
         sessions = RecordedSessions({key for key in keys if key})
-        for finding, cells, key in zip(findings, cells_list, keys, strict=True):
-            finding.title = recorded.known[key].title if key else cells.get("title") or ""
-            if not finding.refused:
-                self._compare(finding, cells, key, sessions)
+        for line_result, cells, key in zip(line_results, cells_list, keys, strict=True):
+            line_result.title = recorded.known[key].title if key else cells.get("title") or ""
+            if not line_result.is_rejected:
+                self._compare(line_result, cells, key, sessions)
 
     def _find_course(
-        self, identifier: CourseIdentifier, finding: LineResult, recorded: RecordedCourses
+        self, identifier: CourseIdentifier, line_result: LineResult, recorded: RecordedCourses
     ) -> int | None:
-        """Return the id of a row's course. Add an error to `finding` if none or several match."""
-        key = recorded.find(identifier, finding)
-        if key or finding.refused:
+        """Return the id of a row's course. Add an error to `line_result` if none or several match."""
+        key = recorded.find(identifier, line_result)
+        if key or line_result.is_rejected:
             return key
         if identifier.provider and (identifier.code or identifier.title):
-            finding.refuse("Cet organisme n’a pas cette formation : importez d’abord les formations.")
+            line_result.add_error("Cet organisme n’a pas cette formation : importez d’abord les formations.")
         else:
-            finding.refuse("Indiquez la formation : notre référence, ou l’organisme et sa propre référence.")
+            line_result.add_error(
+                "Indiquez la formation : notre référence, ou l’organisme et sa propre référence."
+            )
         return None
 
-    def _compare(self, finding: LineResult, cells: dict, course_id: int, sessions: RecordedSessions) -> None:
+    def _compare(
+        self, line_result: LineResult, cells: dict, course_id: int, sessions: RecordedSessions
+    ) -> None:
         session = sessions.find(
-            course_id, cells.get("code") or "", get_first_day(cells.get("slots")), finding
+            course_id, cells.get("code") or "", get_first_day(cells.get("slots")), line_result
         )
-        if finding.refused:
+        if line_result.is_rejected:
             return
         current = _get_current_values(session) if session else BLANK
         imported = {
@@ -244,51 +249,53 @@ class SessionReader(LineReader):
                     imported["slots"], current["slots"], sessions.teams[course_id]
                 )
             except ValueError as error:
-                finding.refuse(str(error), "Demi-journées")
+                line_result.add_error(str(error), "Demi-journées")
                 return
         changed = get_changed_values(current, imported)
         values = current | {name: new for name, (_, new) in changed.items()}
         if values["opens_at"] and values["closes_at"] and values["closes_at"] <= values["opens_at"]:
-            finding.refuse("Les inscriptions ferment après avoir ouvert.", "Fin des inscriptions")
+            line_result.add_error("Les inscriptions ferment après avoir ouvert.", "Fin des inscriptions")
             return
         if session and "slots" in changed and session.pk in sessions.noted:
-            finding.refuse(
+            line_result.add_error(
                 "Des présences à cette session sont notées : ses demi-journées ne changent plus.",
                 "Demi-journées",
             )
             return
         first = get_first_day(values["slots"])
-        finding.values = values | {"course": course_id}
-        finding.keys = [f"session:{session.pk}"] if session else []
+        line_result.values = values | {"course": course_id}
+        line_result.keys = [f"session:{session.pk}"] if session else []
         if session is None or "code" in changed:
             identity = f"code:{values['code'].casefold()}" if values["code"] else first
-            finding.keys.append(f"session:{course_id}/{identity}")
-        finding.title = f"{finding.title[:200]}, {_format_first_day(first)}"
+            line_result.keys.append(f"session:{course_id}/{identity}")
+        line_result.title = f"{line_result.title[:200]}, {_format_first_day(first)}"
         if session:
-            finding.object_id, finding.changes = session.pk, changed
-        finding.state = State.NEW if session is None else State.CHANGED if changed else State.UNCHANGED
-        self._warn(finding, values, session)
+            line_result.object_id, line_result.changes = session.pk, changed
+        line_result.state = State.NEW if session is None else State.CHANGED if changed else State.UNCHANGED
+        self._warn(line_result, values, session)
 
-    def _warn(self, finding: LineResult, values: dict, session: CourseSession | None) -> None:
+    def _warn(self, line_result: LineResult, values: dict, session: CourseSession | None) -> None:
         first = get_first_day(values["slots"])
         if session is None and first is None:
-            finding.warn(
+            line_result.add_warning(
                 "Cette session n’a pas de date : est-ce à fixer ?",
                 "Demi-journées",
             )
         if first and date.fromisoformat(first).year > today().year + MAX_YEARS_AHEAD:
-            finding.warn("Cette date est lointaine : vérifiez l’année.", "Demi-journées")
+            line_result.add_warning("Cette date est lointaine : vérifiez l’année.", "Demi-journées")
         for warning in get_holiday_warnings({(date.fromisoformat(day), None) for day, *_ in values["slots"]}):
-            finding.warn(warning, "Demi-journées")
+            line_result.add_warning(warning, "Demi-journées")
         if values["room_seats"] and values["room_seats"] < (values["capacity"] or 0):
-            finding.warn("La salle contient moins de personnes que la session.", "Places dans la salle")
+            line_result.add_warning(
+                "La salle contient moins de personnes que la session.", "Places dans la salle"
+            )
         if values["capacity"] and values["taken_elsewhere"] > values["capacity"]:
-            finding.warn(
+            line_result.add_warning(
                 "Il y a plus de places prises que de places : vérifiez les deux nombres.",
                 "Places prises par ailleurs",
             )
         if session and session.cancelled_on:
-            finding.say(INFO, "Cette session est annulée, et le reste.")
+            line_result.add_message(INFO, "Cette session est annulée, et le reste.")
 
 
 def get_first_day(slots: Sequence[list] | None) -> str | None:

@@ -235,7 +235,7 @@ def _notify_signatory(
             queue_email(
                 kind="charter.signed",
                 to=contact.address,
-                unproven=contact.is_unverified_third_party,
+                has_unverified_recipient=contact.is_unverified_third_party,
                 template="charter/signed",
                 context=context | {"person": person},
                 recipient=person,

@@ -61,7 +61,7 @@ def get_trainers_without_link(session: CourseSession) -> list[Person]:
     """Return the trainers who have an e-mail address and have not been sent the link yet."""
     prefix = f"{EMAIL_KIND}:{session.pk}:"
     keys = Message.objects.filter(kind=EMAIL_KIND, key__startswith=prefix).values_list("key", flat=True)
-    sent = {int(key.removeprefix(prefix).split(":")[0]) for key in keys}
+    sent = {int(key.removeprefix(prefix).split(":")[0]) for key in keys if key}
     people = [person for person in get_session_trainers(session) if person.pk not in sent]
     prefetch_related_objects(people, "emails")
     return [person for person in people if person.preferred_email]

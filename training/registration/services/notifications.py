@@ -132,7 +132,7 @@ def send_registration_email(
     return queue_email(
         kind=f"registration.{template}",
         to=email.address,
-        unproven=email.is_unverified_third_party,
+        has_unverified_recipient=email.is_unverified_third_party,
         template=f"registration/{template}",
         context=get_registration_email_context(registration) | extra_context,
         recipient=person,

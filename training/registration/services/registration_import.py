@@ -17,11 +17,11 @@ from training.registration.services import cancelling
 from training.registration.services.registering import register_by_staff
 from training.registration.services.walk_ins import add_past_participant
 
-#: The key, in ImportEffect.made, of the number of anonymous seats (`taken_elsewhere`) that the row used up.
+#: The key, in ImportEffect.undo_data, of the count of anonymous seats (`taken_elsewhere`) that the row used.
 ANONYMOUS_SEATS_KEY = "unnamed"
 
 
-def write(rows, trace):
+def write(rows, audit_builder):
     """Register the people in row order and return (unsaved ImportEffects, unsaved AuditEntries).
 
     The caller has locked the sessions and revalidated the rows. E-mails are sent after the commit.
@@ -37,7 +37,7 @@ def write(rows, trace):
             "session": session,
             "person": people[values["person"]],
             "organisation": organisations.get(values["organisation"]),
-            "user": trace.user,
+            "user": audit_builder.user,
         }
         made = {}
         if session.status() == SessionStatus.PAST:
@@ -48,10 +48,10 @@ def write(rows, trace):
             registration, _ = register_by_staff(**arguments, needs=values["needs"], diet=values["diet"])
         effects.append(
             ImportEffect(
-                row_id=row.pk, object_id=registration.pk, written_at=registration.moved_at, made=made
+                row_id=row.pk, object_id=registration.pk, written_at=registration.moved_at, undo_data=made
             )
         )
-        entries.append(trace.entry(registration, CREATE, line=row.line))
+        entries.append(audit_builder.build_entry(registration, CREATE, line=row.line))
     return effects, entries
 
 
@@ -66,7 +66,7 @@ def blockers(effects: Sequence[ImportEffect]) -> list[str]:
     ]
 
 
-def restore(effects, trace):
+def restore(effects, audit_builder):
     """Cancel the imported registrations and return unsaved AuditEntries.
 
     People were notified of their seat, so they are notified of the cancellation. For a past session, no
@@ -76,7 +76,7 @@ def restore(effects, trace):
     lock_records(CourseSession, registrations.values("session"))
     lines = {effect.object_id: effect.row.line for effect in effects}
     for effect in effects:
-        if anonymous_seats := effect.made.get(ANONYMOUS_SEATS_KEY):
+        if anonymous_seats := effect.undo_data.get(ANONYMOUS_SEATS_KEY):
             sessions = CourseSession.objects.filter(registrations=effect.object_id)
             sessions.update(taken_elsewhere=F("taken_elsewhere") + anonymous_seats)
     entries = []
@@ -85,7 +85,10 @@ def restore(effects, trace):
     # file.
     for registration in sorted(cancellable, key=lambda registration: registration.holds):
         cancelling.cancel(
-            registration=registration, because=Registration.Leaving.STAFF, by_staff=True, user=trace.user
+            registration=registration,
+            because=Registration.Leaving.STAFF,
+            by_staff=True,
+            user=audit_builder.user,
         )
-        entries.append(trace.entry(registration, RESTORE, line=lines[registration.pk]))
+        entries.append(audit_builder.build_entry(registration, RESTORE, line=lines[registration.pk]))
     return entries

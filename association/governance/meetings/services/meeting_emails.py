@@ -125,7 +125,7 @@ def make_email_sender(
                 "link": ConvocationLink(recipient.participant, recipient.person).url,
             },
             recipient=recipient.person,
-            about=recipient.participant if kind in (*KINDS_WITH_PDF, "new_link") else None,
+            related_record=recipient.participant if kind in (*KINDS_WITH_PDF, "new_link") else None,
             attachments=attachments,
             key=f"{get_message_key_prefix(meeting)}{kind}:{recipient.participant.pk}:{recipient.person.pk}:{occasion}",
         )

@@ -396,7 +396,7 @@ def _send_due_email(due: Due, template: str, key: str) -> Message | None:
         template=f"members/dues_{template}",
         context={"due": due, "name": recipient.name, "outstanding": euros(due.outstanding)},
         recipient=recipient.record,
-        about=due,
+        related_record=due,
         attachments=[
             AttachmentFile(f"appel-{due.call_number}.pdf", "application/pdf", render_dues_call(due))
         ],

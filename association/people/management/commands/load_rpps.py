@@ -7,7 +7,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from association.people.services.rpps_loads import load_from_path
 from cms.core.errors import BusinessRuleError
-from cms.imports.summaries import format_thousands
+from cms.core.french import format_thousands
 
 
 class Command(BaseCommand):

@@ -59,8 +59,8 @@ class ConfirmView(BatchActionView):
         batch = confirm(
             batch=self.batch,
             user=request.user,
-            seen=request.POST.get("vu", "0"),
-            answered="answered" in request.POST,
+            seen_edit_count=request.POST.get("vu", "0"),
+            is_question_accepted="answered" in request.POST,
         )
         return (
             "Import terminé : "

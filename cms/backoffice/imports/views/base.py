@@ -64,7 +64,7 @@ class RecordPreviewEditMixin(View):
     """
 
     def dispatch(self, request, *args, **kwargs):
-        is_editable = self.batch.status in (ImportBatch.Status.READY, ImportBatch.Status.PAIRING)
+        is_editable = self.batch.status in (ImportBatch.Status.READY, ImportBatch.Status.MAPPING)
         if not is_editable or request.method != "POST":
             return super().dispatch(request, *args, **kwargs)
         with transaction.atomic():  # The new edit count must not be visible before the edited rows.

@@ -31,7 +31,7 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
             return self.get(request)
         form = ColumnMappingForm(self.format, self.batch, request.POST)
         if form.is_valid():
-            columns, filled = form.chosen()
+            columns, filled = form.get_mapping()
             try:
                 save_column_mapping(batch=self.batch, columns=columns, filled=filled, user=request.user)
             except BusinessRuleError as error:

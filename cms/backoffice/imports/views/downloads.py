@@ -25,7 +25,7 @@ def add_private_headers(response: HttpResponseBase) -> HttpResponseBase:
 
 class TemplateFileView(FormatMixin, View):
     def get(self, request, kind):
-        if self.format.streamed:
+        if self.format.is_streamed:
             raise Http404  # The publisher defines this format, and nobody fills it in by hand.
         content = spreadsheets.build_template_file(self.format, kind)
         return build_download_response(
@@ -36,16 +36,16 @@ class TemplateFileView(FormatMixin, View):
 class ExportView(FormatMixin, View):
     """The export of the records in the columns of the format. Importing it unchanged modifies nothing.
 
-    For a `dated` format, `?on=` exports the records as they were on that day.
+    For a format with `can_export_as_of_date`, `?on=` exports the records as they were on that day.
     """
 
     def get(self, request, kind):
-        if not self.format.exportable:
+        if not self.format.is_exportable:
             raise Http404
-        day = get_as_of_date(request) if self.format.dated else None
+        day = get_as_of_date(request) if self.format.can_export_as_of_date else None
         if request.GET.get(AS_OF_DATE_PARAM) and day is None:
             raise Http404
-        exported = self.format.exported(day) if day else self.format.exported()
+        exported = self.format.export_rows(day) if day else self.format.export_rows()
         date_suffix = f"au-{day:%Y-%m-%d}" if day else f"{timezone.localdate():%Y-%m-%d}"
         name = f"{self.format.name}-{date_suffix}.{kind}"
         return build_download_response(
@@ -69,7 +69,7 @@ class OriginalFileView(BatchMixin, View):
         for cells in self.batch.rows.values_list("raw", flat=True).iterator():
             tally.add(list(cells.values()), find_name_columns(cells))
         tally.add_opaque_rows(max(self.batch.rows_total - tally.rows, 0))
-        if self.format.streamed:
+        if self.format.is_streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
             return add_private_headers(FileResponse(file, as_attachment=True, filename=name))
         with self.batch.file.open("rb") as file:

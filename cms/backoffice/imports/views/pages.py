@@ -14,13 +14,14 @@ from cms.backoffice.imports.views.base import (
     RecordPreviewEditMixin,
 )
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_thousands
 from cms.imports.cell_forms import RowCorrectionForm
 from cms.imports.file_validation import MAX_COLUMNS, MAX_ROWS
 from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch, ImportRow
 from cms.imports.preview import Preview
 from cms.imports.preview_edits import count_edits_by_others, get_preview_editor_names
-from cms.imports.summaries import describe_import_result, format_thousands
+from cms.imports.summaries import describe_import_result
 from cms.imports.tasks import start_undo
 from cms.imports.undo import ImportUndoBlockedError
 from cms.imports.uploads import correct_row, receive_file
@@ -106,7 +107,7 @@ class BatchView(BatchMixin, ImportPageMixin, TemplateView):
         return [{"url": "", "label": self.batch.file_name}]
 
     def get(self, request, *args, **kwargs):
-        if self.batch.status == ImportBatch.Status.PAIRING:
+        if self.batch.status == ImportBatch.Status.MAPPING:
             return redirect("imports:columns", self.batch.pk)
         return super().get(request, *args, **kwargs)
 
@@ -178,7 +179,7 @@ class CorrectRowView(BatchMixin, RecordPreviewEditMixin, ImportPageMixin, Templa
         row_messages = [
             message
             for message in self.row.messages
-            if not any(message in field.remarks for field in form.fields.values())
+            if not any(message in field.row_messages for field in form.fields.values())
         ]
         return super().get_context_data(**kwargs) | {
             "batch": self.batch,
@@ -219,7 +220,7 @@ class UndoView(BatchMixin, ImportPageMixin, TemplateView):
         else:
             if not batch.is_processing:
                 message = "L’import est annulé : tout est revenu comme avant."
-                messages.success(request, f"{message} {self.format.kept}".rstrip())
+                messages.success(request, f"{message} {self.format.undo_note}".rstrip())
         return self.redirect_to_batch()
 
     def get_context_data(self, **kwargs):

@@ -7,7 +7,7 @@ from django.utils.html import strip_tags
 
 from cms.backoffice.transitions import ActionView, TransitionView
 from cms.core.errors import BusinessRuleError
-from cms.imports.summaries import format_thousands
+from cms.core.french import format_thousands
 from cms.site.editorial import crisis_kit, services
 from cms.site.editorial.crisis_kit import Announcement
 from cms.site.editorial.models import Crisis, CrisisPage

@@ -52,5 +52,5 @@ class PersonalDataPage(IntroducedPage):
         """Return the personal-data declarations of all tables, grouped by purpose."""
         purposes = {}
         for declaration in table_policies.get_table_policies():
-            purposes.setdefault(declaration.why, []).append(declaration)
+            purposes.setdefault(declaration.purpose, []).append(declaration)
         return list(purposes.items())

@@ -43,7 +43,7 @@ def test_partial_lifecycle_rule_fails_check(changed):
 
 
 def test_deployment_check_requires_version_expiry_and_https(store):
-    assert get_check_messages() == [bucket.KEPT_TOO_LONG]
+    assert get_check_messages() == [bucket.VERSIONS_RETAINED_TOO_LONG]
     store.LifecycleConfiguration().rules = [FORTNIGHT]
     assert get_check_messages() == []
     store.LifecycleConfiguration().rules = [FORTNIGHT | {"Expiration": {"Days": 14}}]

@@ -29,7 +29,7 @@ def message(secret, state=State.QUEUED, **fields):
         subject="L’objet\tet la \\suite",
         text=f"{LINK}\n\\.\n",
         html=f"<a>{LINK}</a>",
-        secret=secret,
+        is_secret=secret,
         state=state,
         message_id=f"<{uuid.uuid4()}@localhost>",
         **fields,

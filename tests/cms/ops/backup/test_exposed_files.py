@@ -26,7 +26,7 @@ def write(path, mode, folder_mode):
 
 
 @pytest.mark.parametrize(
-    ("name", "mode", "folder_mode", "told"),
+    ("name", "mode", "folder_mode", "is_reported"),
     [
         ("private/minutes.pdf", 0o644, 0o755, True),
         ("private/minutes.pdf", 0o600, 0o755, False),
@@ -34,11 +34,11 @@ def write(path, mode, folder_mode):
         ("pages/index.html", 0o644, 0o755, False),
     ],
 )
-def test_a_private_file_that_others_can_read_fails_the_check(data_dir, name, mode, folder_mode, told):
+def test_a_private_file_that_others_can_read_fails_the_check(data_dir, name, mode, folder_mode, is_reported):
     write(data_dir / name, mode, folder_mode)
     issues = exposed_files.check_private_file_permissions(None)
-    assert [error.id for error in issues] == (["backup.E001"] if told else [])
-    assert not told or str(data_dir / name) in issues[0].msg
+    assert [error.id for error in issues] == (["backup.E001"] if is_reported else [])
+    assert not is_reported or str(data_dir / name) in issues[0].msg
 
 
 @pytest.mark.parametrize("is_own_group", [True, False])

@@ -72,7 +72,7 @@ import django
 django.setup()
 from django.core.management import call_command
 from cms.ops.backup import services
-services.engine().restore = lambda *given: os.kill(os.getpid(), signal.SIGKILL)
+services.get_engine().restore = lambda *given: os.kill(os.getpid(), signal.SIGKILL)
 call_command("restore", sys.argv[1], force=True)
 """
 
@@ -85,7 +85,7 @@ def test_restore_killed_after_file_swap_keeps_former_files(house, tmp_path):
     assert process.wait(timeout=120) == -9
     assert (house.folder / "media/documents/convention.pdf").read_bytes() != b"ruined"
 
-    def kept():
+    def read_remaining_files():
         return sorted(path.read_bytes() for path in (house.folder / "media").rglob("*") if path.is_file())
 
     for arguments in (
@@ -94,7 +94,7 @@ def test_restore_killed_after_file_swap_keeps_former_files(house, tmp_path):
     ):
         code, output = house.restore(*arguments)
         assert code == 1, output
-        assert {b"ruined", b"newer"} < set(kept())
+        assert {b"ruined", b"newer"} < set(read_remaining_files())
         assert house.tables() == damaged_tables
     code, output = house.restore(archive, "--force")
     assert code == 0, output
@@ -127,11 +127,11 @@ def exchange(folder):
         os.kill(os.getpid(), signal.SIGKILL)
 
 
-def dies_at(move, act, folder):
-    """Run `act(folder)` in a forked process that is killed just before its rename number `move`.
+def dies_at(move, action, folder):
+    """Run `action(folder)` in a forked process that is killed just before its rename number `move`.
 
     Returns:
-        Whether the process was killed, either at that rename or by `act` itself.
+        Whether the process was killed, either at that rename or by `action` itself.
     """
     if pid := os.fork():
         return os.WIFSIGNALED(os.waitpid(pid, 0)[1])
@@ -143,7 +143,7 @@ def dies_at(move, act, folder):
         return rename(source, target)
 
     Path.rename = rename_or_die
-    act(folder)
+    action(folder)
     os._exit(0)
 
 

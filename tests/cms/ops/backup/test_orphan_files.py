@@ -47,10 +47,10 @@ def test_cleanup_needs_confirmation_when_no_file_is_referenced():
     with in_two_days():
         with pytest.raises(BackupError, match="est-ce la bonne"):
             orphan_files.remove()
-        call_command("stray_files", stdout=output)
+        call_command("orphan_files", stdout=output)
         assert output.getvalue() == f"default: {name}\n"
         assert default_storage.exists(name)
-        call_command("stray_files", delete=True, stdout=output)
+        call_command("orphan_files", delete=True, stdout=output)
     assert not default_storage.exists(name)
 
 

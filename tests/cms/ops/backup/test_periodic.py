@@ -29,7 +29,7 @@ def backed_up_to(monkeypatch):
 
 @pytest.mark.slow
 def test_backup_job_is_registered_only_when_backup_dir_is_set():
-    print_jobs = "from cms.ops.jobs.registry import jobs; print([job.name for job in jobs()])"
+    print_jobs = "from cms.ops.jobs.registry import get_jobs; print([job.name for job in get_jobs()])"
     for folder, is_registered in (("", False), ("/srv/backups", True)):
         result = subprocess.run(
             [

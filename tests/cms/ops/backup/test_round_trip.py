@@ -126,11 +126,11 @@ def changing(house, monkeypatch):
     # Copying the test database closed its connection. Its migrations are those of the code.
     monkeypatch.setattr(services, "get_applied_migrations", services.get_code_migrations)
 
-    def backed_up(act):
+    def backed_up(action):
         def listed(folder):
             for path in list(original_list_files(folder)):
                 if path.name == changed_path.name:
-                    act(changed_path)
+                    action(changed_path)
                 yield path
 
         monkeypatch.setattr(storages, "list_files", listed)
@@ -170,13 +170,13 @@ def test_file_truncated_during_backup_aborts_backup(changing, house, monkeypatch
     assert list(house.backups.iterdir()) == []
 
 
-def during_the_reading(monkeypatch, act):
-    """Call `act` on convention.pdf after the archive writer has measured it and before it reads it."""
+def during_the_reading(monkeypatch, action):
+    """Call `action` on convention.pdf after the archive writer has measured it and before it reads it."""
     add = ArchiveWriter._add
 
     def change_and_add(writer, name, size, reader, mtime=0):
         if name.endswith("convention.pdf"):
-            act(Path(reader.file.name))
+            action(Path(reader.file.name))
         return add(writer, name, size, reader, mtime)
 
     monkeypatch.setattr(ArchiveWriter, "_add", change_and_add)

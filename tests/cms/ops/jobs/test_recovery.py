@@ -16,7 +16,7 @@ PATH = "cms.essai.tasks.peut_reprendre"
 
 
 @pytest.fixture
-def told(monkeypatch):
+def notifications(monkeypatch):
     """Declare PATH resumable and record the calls to its recovery callback."""
     callback_calls = []
     monkeypatch.setattr(recovery, "_resumable", {PATH})
@@ -44,32 +44,32 @@ def status(task):
     return DBTaskResult.objects.get(pk=task.pk).status
 
 
-def test_lost_resumable_task_is_requeued_and_app_notified(told):
+def test_lost_resumable_task_is_requeued_and_app_notified(notifications):
     task = running("parti")
     assert recover_lost_tasks() == 1
     assert status(task) == "READY"
-    assert told == [(True, (7,))]
+    assert notifications == [(True, (7,))]
     assert DBTaskResult.objects.ready().filter(pk=task.pk).exists()
 
 
-def test_task_fails_after_third_interruption(told):
+def test_task_fails_after_third_interruption(notifications):
     task = running("un", "deux", "trois")
     recover_lost_tasks()
     failed = DBTaskResult.objects.get(pk=task.pk)
     assert failed.status == "FAILED"
     assert failed.finished_at
     assert "interrompue 3 fois" in failed.traceback
-    assert told == [(False, (7,))]
+    assert notifications == [(False, (7,))]
 
 
-def test_a_task_not_declared_resumable_fails(told):
+def test_a_task_not_declared_resumable_fails(notifications):
     task = running("parti", path="cms.essai.tasks.une_seule_fois")
     recover_lost_tasks()
     assert status(task) == "FAILED"
-    assert told == []
+    assert notifications == []
 
 
-def test_task_is_recovered_only_after_its_worker_stops(told):
+def test_task_is_recovered_only_after_its_worker_stops(notifications):
     worker = heartbeat.register_worker(Worker.Kind.WORKER)
     task = running("parti", worker.pk)
     assert recover_lost_tasks() == 0
@@ -79,7 +79,7 @@ def test_task_is_recovered_only_after_its_worker_stops(told):
     assert status(task) == "READY"
 
 
-def test_task_is_recovered_after_a_minute_without_heartbeat(told):
+def test_task_is_recovered_after_a_minute_without_heartbeat(notifications):
     worker = heartbeat.register_worker(Worker.Kind.WORKER)
     task = running(worker.pk)
     Worker.objects.update(seen_at=timezone.now() - timedelta(seconds=61))
@@ -87,7 +87,7 @@ def test_task_is_recovered_after_a_minute_without_heartbeat(told):
     assert status(task) == "READY"
 
 
-def test_task_finishing_during_recovery_stays_successful(told, monkeypatch):
+def test_task_finishing_during_recovery_stays_successful(notifications, monkeypatch):
     task = running("parti")
     decide = recovery._decide_recovery
 
@@ -98,10 +98,10 @@ def test_task_finishing_during_recovery_stays_successful(told, monkeypatch):
     monkeypatch.setattr(recovery, "_decide_recovery", finishes_first)
     recover_lost_tasks()
     assert status(task) == "SUCCESSFUL"
-    assert told == []
+    assert notifications == []
 
 
-def test_failing_recovery_callback_defers_only_its_task(told, monkeypatch):
+def test_failing_recovery_callback_defers_only_its_task(notifications, monkeypatch):
     def broken(*args):
         raise RuntimeError("non")
 

@@ -133,11 +133,11 @@ def test_worker_is_alive_until_stopped_or_heartbeat_expires(worker):
     assert list(Worker.objects.alive()) == [worker]
     mark_worker_dead(worker)
     assert list(Worker.objects.alive()) == []
-    assert list(Worker.objects.vanished()) == [worker]
+    assert list(Worker.objects.crashed()) == [worker]
     heartbeat.record_heartbeat(worker)
     heartbeat.unregister_worker(worker)
     assert not Worker.objects.alive().exists()
-    assert not Worker.objects.vanished().exists()
+    assert not Worker.objects.crashed().exists()
 
 
 def test_stale_workers_are_purged_when_another_starts(worker):

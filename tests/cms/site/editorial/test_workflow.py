@@ -247,7 +247,7 @@ def test_scheduled_page_is_published_automatically(client, site, officer, editor
     assert not draft.live
     (message,) = mailed("anais@reseau.invalid")
     assert message.subject == "Approuvée : Une journée pour tous"
-    assert "publish_scheduled" in {job.name for job in registry.jobs()}
+    assert "publish_scheduled" in {job.name for job in registry.get_jobs()}
     revision, past = draft.latest_revision, timezone.now() - timedelta(minutes=1)
     revision.approved_go_live_at, revision.content["go_live_at"] = past, past.isoformat()
     revision.save()

@@ -251,9 +251,9 @@ def test_two_questions_with_one_label_keep_both_answers(client, form):
 def test_submissions_are_deleted_after_retention_period(client, form):
     send(client, form)
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "pages.forms")
-    assert not rule.due(rule.cutoff(timezone.now(), rule.default)).exists()
+    assert not rule.find_expired(rule.cutoff(timezone.now(), rule.default)).exists()
     FormSubmission.objects.update(submit_time=timezone.now() - timedelta(days=400))
-    assert rule.carry_out(rule.due(rule.cutoff(timezone.now(), rule.default))) == 1
+    assert rule.purge_rows(rule.find_expired(rule.cutoff(timezone.now(), rule.default))) == 1
 
 
 def test_an_editor_previews_the_form_and_its_confirmation(editor, form):

@@ -11,7 +11,7 @@ from wagtail.models import Page
 from wagtail.search.models import IndexEntry
 
 from cms.backoffice.roles import Role
-from cms.ops.jobs.registry import jobs
+from cms.ops.jobs.registry import get_jobs
 from cms.site.pages.models import Theme
 from cms.site.search import indexing, vocabulary
 from cms.site.search.models import SearchEntry, SearchWord
@@ -60,7 +60,7 @@ def test_command_reports_its_changes(site, capsys):
 
 
 def test_the_job_runs_once_a_night():
-    job = next(job for job in jobs() if job.name == "rebuild_search")
+    job = next(job for job in get_jobs() if job.name == "rebuild_search")
     assert job.cron == "0 5 * * *"
 
 

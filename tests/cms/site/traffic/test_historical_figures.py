@@ -120,7 +120,7 @@ def test_duplicate_period_in_file_is_rejected(db):
 
 def test_export_round_trips(user):
     confirm(batch=upload("traffic", [HEADINGS, *SERIES]), user=user)
-    headings, rows = get_format("traffic").exported()
+    headings, rows = get_format("traffic").export_rows()
     batch = upload("traffic", [headings, *rows])
     assert states(batch) == {"unchanged": 6}
 

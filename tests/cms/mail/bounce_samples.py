@@ -2,7 +2,12 @@
 
 
 def report(
-    to, *, status="5.1.1", action="failed", said="550 5.1.1 User unknown", sender="MAILER-DAEMON@chu.invalid"
+    to,
+    *,
+    status="5.1.1",
+    action="failed",
+    diagnostic="550 5.1.1 User unknown",
+    sender="MAILER-DAEMON@chu.invalid",
 ):
     """Return a delivery status notification as Postfix, Exchange or Gmail send it."""
     return f"""From: Mail Delivery System <MAILER-DAEMON@chu.invalid>
@@ -26,7 +31,7 @@ Arrival-Date: Mon, 2 Mar 2026 10:00:00 +0100
 Final-Recipient: rfc822; anne@chu.invalid
 Action: {action}
 Status: {status}
-Diagnostic-Code: smtp; {said}
+Diagnostic-Code: smtp; {diagnostic}
 
 --B1
 Content-Type: text/rfc822-headers
@@ -80,7 +85,7 @@ Je suis absente jusqu'au 12 mars.
 """.replace("\n", "\r\n").encode()
 
 
-def qmail(to, said="550 5.1.1 <anne@chu.invalid>: unknown"):
+def qmail(to, diagnostic="550 5.1.1 <anne@chu.invalid>: unknown"):
     """Return a qmail bounce: plain text, then the original e-mail, whose text resembles a status code."""
     return f"""From: MAILER-DAEMON@mx.chu.invalid
 To: {to}
@@ -92,7 +97,7 @@ This is a permanent error; I've given up. Sorry it didn't work out.
 
 <anne@chu.invalid>:
 10.5.1.1 does not like recipient.
-Remote host said: {said}
+Remote host said: {diagnostic}
 Giving up on 10.5.1.1.
 
 --- Below this line is a copy of the message.
@@ -104,7 +109,7 @@ Voir le chapitre 5.1.1.
 """.replace("\n", "\r\n").encode()
 
 
-def exim(to, said="550 No such user"):
+def exim(to, diagnostic="550 No such user"):
     """Return an Exim bounce, whose reason appears only in the human-readable part."""
     return f"""From: Mail Delivery System <Mailer-Daemon@mx.chu.invalid>
 To: {to}
@@ -124,7 +129,7 @@ recipients. This is a permanent error. The following address(es) failed:
   anne@chu.invalid
     host mx.chu.invalid [10.5.1.1]
     SMTP error from remote mail server after RCPT TO:<anne@chu.invalid>:
-    {said}
+    {diagnostic}
 
 --B3
 Content-type: message/global-delivery-status
@@ -152,7 +157,7 @@ def microsoft_365(to):
     """Return a Microsoft 365 bounce, in which the status comes after about 45 kB of HTML."""
     html = "--B1\r\nContent-Type: text/html\r\n\r\n" + '<p style="color: gray;">How to fix it</p>\r\n' * 1100
     status_part = "--B1\r\nContent-Type: message/delivery-status"
-    bounce = report(to, status="5.1.10", said="550 5.1.10 RESOLVER.ADR.RecipientNotFound")
+    bounce = report(to, status="5.1.10", diagnostic="550 5.1.10 RESOLVER.ADR.RecipientNotFound")
     return bounce.replace(status_part.encode(), (html + status_part).encode())
 
 

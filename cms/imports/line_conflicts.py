@@ -21,43 +21,43 @@ class LineConflictDetector:
     """
 
     def __init__(self, import_format: ImportFormat, rows: QuerySet[ImportRow]) -> None:
-        self._contradiction = import_format.contradiction
+        self._describe_format_conflict = import_format.describe_conflict
         self._compare_namesakes = import_format.compare_namesakes
-        self._needs_values = self._contradiction or self._compare_namesakes
+        self._needs_values = self._describe_format_conflict or self._compare_namesakes
         self._by_key: dict[str, list[tuple[int, dict]]] = defaultdict(list)
-        staged = rows.exclude(state__in=ImportRow.UNREAD).filter(included=True).order_by("line")
+        staged = rows.exclude(state__in=ImportRow.BLOCKED_STATES).filter(is_included=True).order_by("line")
         # The values take a lot of memory, so they are loaded only if the format compares them.
         columns = ("line", "keys", "values") if self._needs_values else ("line", "keys")
         for line, keys, *values in staged.values_list(*columns):
-            self._note(line, keys, *values)
+            self._add_to_index(line, keys, *values)
 
-    def compare(self, line: int, finding: LineResult) -> None:
+    def compare(self, line: int, line_result: LineResult) -> None:
         """Add an error or a question if a line conflicts with an earlier one. Otherwise index the line."""
-        if any(len(self._by_key.get(key, ())) >= MAX_LINES_PER_KEY for key in finding.keys):
-            finding.refuse(
+        if any(len(self._by_key.get(key, ())) >= MAX_LINES_PER_KEY for key in line_result.keys):
+            line_result.add_error(
                 f"{MAX_LINES_PER_KEY} lignes du fichier parlent déjà de la même fiche : c’est le maximum."
             )
-            finding.state = ImportRow.State.REFUSED
+            line_result.state = ImportRow.State.REFUSED
             return
-        for key in finding.keys:
+        for key in line_result.keys:
             for earlier_line, values in self._by_key.get(key, ()):
                 if self._compare_namesakes and key.startswith(NAMESAKE_KEY_PREFIX):
-                    self._compare_namesakes(finding, values, earlier_line)
-                elif conflict := self._said(finding.values, values, earlier_line):
-                    finding.refuse(
+                    self._compare_namesakes(line_result, values, earlier_line)
+                elif conflict := self._describe_conflict(line_result.values, values, earlier_line):
+                    line_result.add_error(
                         f"{conflict} : une seule des deux peut être importée. Corrigez l’une, ou écartez-la."
                     )
-                if finding.refused:
-                    finding.state = ImportRow.State.REFUSED
+                if line_result.is_rejected:
+                    line_result.state = ImportRow.State.REFUSED
                     return
-        self._note(line, finding.keys, finding.values)
+        self._add_to_index(line, line_result.keys, line_result.values)
 
-    def _said(self, values: dict, earlier_values: dict, line: int) -> str:
+    def _describe_conflict(self, values: dict, earlier_values: dict, line: int) -> str:
         """Return the start of the message that describes a conflict, or "" if there is none."""
-        if self._contradiction:
-            return self._contradiction(values, earlier_values, line)
+        if self._describe_format_conflict:
+            return self._describe_format_conflict(values, earlier_values, line)
         return f"Même identifiant que la ligne {line}"
 
-    def _note(self, line: int, keys: list[str], values: dict | None = None) -> None:
+    def _add_to_index(self, line: int, keys: list[str], values: dict | None = None) -> None:
         for key in keys:
             self._by_key[key].append((line, (values or {}) if self._needs_values else {}))
