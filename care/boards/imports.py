@@ -153,7 +153,7 @@ class BoardsFormat(EntriesFormat):
     icon = "group"
     model, resource_class = TumorBoard, BoardResource
     singular_noun = plural_noun = "RCP"
-    lookup_columns = (*EntriesFormat.line_result, "hour")
+    lookup_columns = (*EntriesFormat.lookup_columns, "hour")
 
     def get_reader(self, headings):
         return BoardReader(self.entries(), BoardResource(), headings)

@@ -72,7 +72,7 @@ class ShortHeaderPolicy(Compat32):
     """The lenient policy of the email package, with headers cut to a length that is quick to parse."""
 
     def header_fetch_parse(self, name: str, value: str) -> str:
-        return super().header_fetch_parse(name, value[:MAX_HEADER_LENGTH])
+        return cast(str, super().header_fetch_parse(name, value[:MAX_HEADER_LENGTH]))
 
 
 def read_mailbox() -> tuple[int, int]:

@@ -147,7 +147,7 @@ def _get_searchable_fields(model: type[Model]) -> list[Field]:
     policies = [item for item in get_table_policies() if item.model_class is model]
     if meta.proxy or not meta.managed or meta.db_table in (*excluded_tables, *SECRET_TABLES):
         return []
-    if any(item.confidential for item in policies):
+    if any(item.is_confidential for item in policies):
         return []
     texts = [
         item for item in meta.local_concrete_fields if isinstance(item, TEXT_FIELD_TYPES) and not item.choices

@@ -95,7 +95,7 @@ def mark_failed(export_id: int, error: str) -> None:
 
 def delete_expired_exports() -> None:
     """Delete the exports that are more than a day old, and every archive that has no export."""
-    FullExport.objects.filter(asked_at__lt=timezone.now() - EXPORT_RETENTION).delete()
+    FullExport.objects.filter(requested_at__lt=timezone.now() - EXPORT_RETENTION).delete()
     current_names = {export.file_name for export in FullExport.objects.all()}
     with suppress(FileNotFoundError):  # The folder does not exist until the first export.
         for name in storages["private"].listdir(EXPORTS_FOLDER)[1]:

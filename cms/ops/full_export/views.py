@@ -25,7 +25,7 @@ class OwnExportMixin(PermissionCheckedMixin):
     @property
     def export(self) -> FullExport | None:
         """The export that the user requested in the last 24 hours, if any."""
-        recent = FullExport.objects.filter(asked_at__gt=timezone.now() - EXPORT_RETENTION)
+        recent = FullExport.objects.filter(requested_at__gt=timezone.now() - EXPORT_RETENTION)
         return recent.filter(requested_by=self.request.user).first()
 
 

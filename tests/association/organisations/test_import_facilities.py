@@ -51,7 +51,7 @@ def test_import_reports_repairs_warnings_and_omissions(batch):
     assert len(lines_by_message["Zéro de tête du n° FINESS rétabli"]) == 12
     assert len(lines_by_message["Position hors du département"]) == 6
     assert len(lines_by_message) == 2
-    assert not batch.rows.filter(warned=True).exists(), "nothing is to be done about them"
+    assert not batch.rows.filter(has_warning=True).exists(), "nothing is to be done about them"
     assert "leur entité juridique n’y est pas" in " ".join(batch.notes)
 
 

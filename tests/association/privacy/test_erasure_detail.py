@@ -61,7 +61,7 @@ def test_search_skips_confidential_tables_and_non_numeric_keys(monkeypatch):
     leftovers = remaining_mentions.find_remaining_mentions(Subject(names=(("Zoé", "Quillévéré"),)))
     stored = json.loads(json.dumps(leftovers))
     assert {type(key) for entry in stored.values() for key in entry["keys"]} == {int}
-    assert stored.keys().isdisjoint(entry.model for entry in get_table_policies() if entry.confidential)
+    assert stored.keys().isdisjoint(entry.model for entry in get_table_policies() if entry.is_confidential)
     assert {line.model for line in remaining_mentions.load_remaining_mentions(stored)} == set(
         map(apps.get_model, stored)
     )

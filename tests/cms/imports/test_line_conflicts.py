@@ -3,7 +3,7 @@
 import pytest
 
 from association.organisations.models import Organisation
-from cms.imports import contradictions
+from cms.imports import line_conflicts
 from cms.imports.confirmation import confirm
 from cms.imports.uploads import set_included
 from tests import factories
@@ -46,7 +46,7 @@ def test_overlapping_memberships_conflict():
 
 
 def test_number_of_rows_per_record_is_limited(monkeypatch):
-    monkeypatch.setattr(contradictions, "MAX_LINES_PER_KEY", 2)
+    monkeypatch.setattr(line_conflicts, "MAX_LINES_PER_KEY", 2)
     factories.CollegeFactory(name="Établissements")
     line = {
         "Référence": factories.OrganisationFactory().reference,
