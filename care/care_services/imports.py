@@ -178,7 +178,7 @@ class ServiceReader(EntryReader):
                     line_result.add_warning(
                         f"« {self.heading(name)} » ne concerne pas cette nature d’offre : ignoré."
                     )
-            elif column not in (*ServicesFormat.line_result, "kind"):
+            elif column not in (*ServicesFormat.lookup_columns, "kind"):
                 values[name] = empty[name] if value is None else to_json_value(value)
         if not (requested | values)["title"]:
             line_result.add_error("Indiquez le nom de l’offre.", self.heading("title"))

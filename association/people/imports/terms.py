@@ -44,7 +44,7 @@ class TermFormat(RecordFormat):
     needed = {}
 
     @property
-    def held(self):
+    def locked_relations(self):
         return (self.terms.within,)
 
     def get_reader(self, headings):

@@ -225,7 +225,7 @@ class CoursesFormat(RecordFormat):
     record_noun = "la formation"
 
     @property
-    def children(self):
+    def child_models(self):
         return [FundingCharter]
 
     def get_reader(self, headings):
