@@ -60,7 +60,7 @@ class StatusChoice(ChoiceCellWidget):
         try:
             return super().clean(value)
         except AmbiguousCellError as question:
-            question.likely = False
+            question.is_likely = False
             raise
 
 
