@@ -133,7 +133,7 @@ class MessageInspectView(RecordInspectView):
 
     def get_history(self) -> list[TimelineEvent]:
         """Return the timeline entries of the delivery history, newest first."""
-        events = self.object.events.select_related("user").order_by("-at", "-pk")
+        events = self.object.events.select_related("user").order_by("-created_at", "-pk")
         return [
             TimelineEvent(
                 on=timezone.localdate(event.created_at),

@@ -16,7 +16,7 @@ def daily_backup() -> None:
     prune_archives(folder=settings.BACKUP_DIR, number=settings.BACKUP_KEEP)
 
 
-@periodic("remove_stray_files", label="Effacement des fichiers orphelins", cron="0 4 * * *")
+@periodic("remove_orphan_files", label="Effacement des fichiers orphelins", cron="0 4 * * *")
 def remove_orphan_files() -> None:
     orphan_files.remove()
 
