@@ -78,7 +78,7 @@ def _get_link_cutoff(person: Person, other: Person) -> datetime | None:
     """Return when `other` was recovered if `person` has valid links sent before then, else None."""
     if other.links_revoked_at is None:
         return None
-    links = _get_messages_to(person).filter(secret=True, created_at__lt=other.links_revoked_at)
+    links = _get_messages_to(person).filter(is_secret=True, created_at__lt=other.links_revoked_at)
     links = links.filter(created_at__gte=person.links_revoked_at) if person.links_revoked_at else links
     return other.links_revoked_at if links.exists() else None
 
@@ -191,7 +191,7 @@ def handle_merge_undone(
     sent = _get_messages_to(survivor) | Message.objects.filter(
         address__in={*preferred_emails, *trusted_emails}
     )
-    links = sent.filter(secret=True, created_at__gte=merged_at)
+    links = sent.filter(is_secret=True, created_at__gte=merged_at)
     link_recipients = set(links.values_list("address", flat=True))
     for person in (survivor, absorbed):
         if person.user_id:

@@ -10,6 +10,7 @@ import io
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
+from typing import cast
 
 from django.http import HttpResponse, StreamingHttpResponse
 from django.utils.http import content_disposition_header
@@ -92,7 +93,7 @@ def write_xlsx(headings: Sequence[str], rows: Iterable[Iterable], *, title: str 
 
 def attachment_header(filename: str) -> str:
     """Return the Content-Disposition header of a download. The file name may contain accents."""
-    return content_disposition_header(as_attachment=True, filename=filename)
+    return cast(str, content_disposition_header(as_attachment=True, filename=filename))
 
 
 def spreadsheet_response(
@@ -101,7 +102,7 @@ def spreadsheet_response(
     headings: Sequence[str],
     rows: Iterable[Iterable],
     *,
-    whole: bool = False,
+    in_memory: bool = False,
     title: str = "Feuille 1",
 ) -> HttpResponse | StreamingHttpResponse:
     """Return a response that downloads rows as a spreadsheet.
@@ -109,10 +110,11 @@ def spreadsheet_response(
     Args:
         file_format: "csv" or "xlsx".
         name: The file name without its extension.
-        whole: Build a CSV file in memory instead of streaming it.
+        in_memory: Build a CSV file in memory instead of streaming it.
         title: The name of the Excel worksheet.
     """
-    if file_format == "csv" and whole:
+    response: HttpResponse | StreamingHttpResponse
+    if file_format == "csv" and in_memory:
         response = HttpResponse(write_csv(headings, rows), content_type=CSV_CONTENT_TYPE)
     elif file_format == "csv":
         response = StreamingHttpResponse(iter_csv_lines(headings, rows), content_type=CSV_CONTENT_TYPE)

@@ -30,7 +30,7 @@ def answer_row_questions(*, batch: ImportBatch, answers: Mapping[tuple[int, int]
     """
     batch = lock_batch_in_preview(batch)
     columns, _ = match_headings(batch.headings, get_format(batch.format).columns())
-    filled = {}
+    filled: dict[int, dict[str, str]] = {}
     for row in batch.rows.filter(line__in={line for line, _ in answers}):
         for index, message in enumerate(row.messages):
             cell = answers.get((row.line, index))
@@ -42,6 +42,6 @@ def answer_row_questions(*, batch: ImportBatch, answers: Mapping[tuple[int, int]
             filled.setdefault(row.line, row.raw)[heading] = cell
             store_answer(message["remember"], cell)
     add_filled_headings(batch, filled.values())
-    rejected_lines = batch.rows.filter(state__in=ImportRow.UNREAD).values_list("line", flat=True)
+    rejected_lines = batch.rows.filter(state__in=ImportRow.BLOCKED_STATES).values_list("line", flat=True)
     reanalyse(batch, get_raw_cells(batch, list(rejected_lines)) | filled)
     return len(filled)

@@ -1,45 +1,47 @@
 """Detection of rows that refer to imported records, and that undoing the import would delete."""
 
 from collections.abc import Collection, Iterator
+from typing import cast
 
-from django.db.models import ForeignObjectRel, Max, Model
+from django.db.models import ForeignObjectRel, ManyToManyRel, Max, Model
 
 
 def find_referencing_models(
-    model: type[Model], pks: Collection[int], apart_from: Collection[type[Model]] = ()
+    model: type[Model], pks: Collection[int], excluded_models: Collection[type[Model]] = ()
 ) -> Iterator[tuple[int, str]]:
     """Yield (primary key, verbose name of the referring model) for each relation that uses these records.
 
     Args:
-        apart_from: The models to skip, because the import creates and checks their rows itself.
+        excluded_models: The models to skip, because the import creates and checks their rows itself.
     """
-    return ((pk, model_name) for pk, model_name, _ in find_latest_references(model, pks, apart_from))
+    return ((pk, model_name) for pk, model_name, _ in find_latest_references(model, pks, excluded_models))
 
 
 def find_latest_references(
-    model: type[Model], pks: Collection[int], apart_from: Collection[type[Model]] = ()
+    model: type[Model], pks: Collection[int], excluded_models: Collection[type[Model]] = ()
 ) -> Iterator[tuple[int, str, str]]:
     """Yield the same as find_referencing_models(), plus the highest referring primary key, as a string.
 
     Comparing that key with an earlier one shows whether another row was added in between.
     """
     for relation in _get_reverse_relations(model):
-        field = relation.field
-        if relation.related_model in apart_from:
+        related_model = relation.field.model
+        if related_model in excluded_models:
             continue
-        if relation.many_to_many:
-            referring_model, name = relation.through, field.m2m_reverse_field_name()
+        if isinstance(relation, ManyToManyRel):
+            referring_model = cast(type[Model], relation.through)
+            name = relation.field.m2m_reverse_field_name()
         else:
-            referring_model, name = relation.related_model, field.name
+            referring_model, name = related_model, relation.field.name
         references = referring_model._base_manager.filter(**{f"{name}__in": pks})
         if referring_model is model:
             references = references.exclude(pk__in=pks)
         for pk, last in references.order_by().values_list(f"{name}_id").annotate(Max("pk")):
-            yield pk, str(relation.related_model._meta.verbose_name), str(last)
+            yield pk, str(related_model._meta.verbose_name), str(last)
 
 
 def _get_reverse_relations(model: type[Model]) -> list[ForeignObjectRel]:
     """Return the relations that point to a model, including hidden ones (related_name="+")."""
     fields = model._meta.get_fields(include_hidden=True)
-    reverse = [relation for relation in fields if relation.auto_created and not relation.concrete]
-    return [relation for relation in reverse if not relation.related_model._meta.auto_created]
+    reverse = [relation for relation in fields if isinstance(relation, ForeignObjectRel)]
+    return [relation for relation in reverse if not relation.field.model._meta.auto_created]

@@ -13,7 +13,7 @@ from django.utils import timezone
 from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
     from cms.imports.models import ImportBatch
 
@@ -37,13 +37,13 @@ ACTIONS = {
 class ImportAuditBuilder:
     """A builder for the audit entries of one confirmation or undo, which share a user, time and UUID."""
 
-    def __init__(self, batch: ImportBatch, user: AbstractUser | None) -> None:
+    def __init__(self, batch: ImportBatch, user: User | None) -> None:
         self.batch = batch
         self.user = user
         self.now = timezone.now()
         self.uuid = uuid.uuid4()
 
-    def entry(
+    def build_entry(
         self,
         instance: Model,
         action: str,
@@ -70,13 +70,13 @@ class ImportAuditBuilder:
             values=changes or None,
             timestamp=self.now,
             uuid=self.uuid,
-            user_id=self.user and self.user.pk,
+            user_id=self.user.pk if self.user else None,
             content_changed=True,
             deleted=deleted,
         )
 
-    def summary(self, action: str, counts: Mapping[str, int]) -> AuditEntry:
+    def build_summary(self, action: str, counts: Mapping[str, int]) -> AuditEntry:
         """Return the unsaved entry about the import itself."""
-        return self.entry(
+        return self.build_entry(
             self.batch, action, data={"format": self.batch.format, "sha256": self.batch.sha256, **counts}
         )

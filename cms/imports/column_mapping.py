@@ -120,13 +120,13 @@ def suggest_column_mapping(import_format: ImportFormat, headings: Iterable[str])
         (_get_similarity(normalise_label(heading), name), heading, column.column_name)
         for heading in headings
         for name, column in names.items()
-        if not column.exact or normalise_label(heading) == name
+        if not column.exact_heading_only or normalise_label(heading) == name
     ]
     stored = _get_answers_for_all_formats(headings)
     candidates += [
         (STORED_ANSWER_SCORE, heading, names[name].column_name) for heading, name in stored if name in names
     ]
-    mapping = {}
+    mapping: dict[str, str] = {}
     for score, heading, column_name in sorted(candidates, key=lambda candidate: -candidate[0]):
         if score >= MIN_SIMILARITY and heading not in mapping and column_name not in mapping.values():
             mapping[heading] = column_name

@@ -9,16 +9,20 @@ from __future__ import annotations
 import gzip
 import io
 import zlib
+from collections.abc import Iterator
 from pathlib import PurePath
-from typing import TYPE_CHECKING, BinaryIO
+from typing import TYPE_CHECKING, BinaryIO, Protocol
 
 from cms.core.errors import BusinessRuleError
+from cms.core.french import format_list, format_thousands
 from cms.imports.file_validation import MAX_SMALL_FILE_BYTES
 from cms.imports.formats import ImportFormat
-from cms.imports.summaries import format_thousands
 
 if TYPE_CHECKING:
+    from _typeshed import WriteableBuffer
     from django.core.files import File
+
+    from cms.imports.reading import FileLine
 
 
 MEGABYTE = 1024 * 1024
@@ -32,28 +36,35 @@ MAX_UNZIPPED_STREAM_BYTES = 6 * 1024 * MEGABYTE
 MAX_ENTRY_BYTES = 32 * MEGABYTE
 
 
+class Stream(Protocol):
+    """A streamed file that has been validated. `rows` is the number of lines that it yields."""
+
+    headings: list[str]
+    rows: int
+    notes: list[str]
+
+    def lines(self) -> Iterator[FileLine]:
+        """Read the file again and yield its lines."""
+
+
 class StreamedFormat(ImportFormat):
     """A format whose file is read as a stream. `extensions` lists the accepted endings, in lower case."""
 
-    streamed = True
-    extensions = ()
+    is_streamed = True
+    extensions: tuple[str, ...] = ()
 
-    def open_stream(self, file: BinaryIO, options: dict):
+    def open_stream(self, file: File, options: dict) -> Stream:
         """Read the whole file once to validate it and count its rows.
 
         Args:
             file: Opened in binary mode and positioned at its start.
-
-        Returns:
-            An object with `headings`, `rows` (a count), `notes`, and a `lines()` method that reads the file
-            again and yields each FileLine.
 
         Raises:
             BusinessRuleError: The file is not valid for this format. Nothing is staged.
         """
         raise NotImplementedError
 
-    def too_many(self, rows: int, maximum: int) -> str:
+    def describe_too_many_rows(self, rows: int, maximum: int) -> str:
         """Return the French error message for a selection that has too many rows to preview."""
         return (
             f"Ce choix retient {format_thousands(rows)} lignes du fichier "
@@ -69,11 +80,10 @@ def check_stream(import_format: StreamedFormat, file: File) -> str:
         BusinessRuleError: The file has the wrong extension, is too large or empty, or its compression does
             not match its name.
     """
-    name = PurePath(file.name).name.lower()
+    name = PurePath(file.name or "").name.lower()
     extension = next((suffix for suffix in import_format.extensions if name.endswith(suffix)), None)
     if extension is None:
-        *others, last = import_format.extensions
-        names = f"{', '.join(others)} et {last}" if others else last
+        names = format_list(import_format.extensions)
         raise BusinessRuleError(f"Seuls les fichiers {names} sont acceptés ici.")
     if file.size > MAX_STREAM_BYTES:
         advice = "" if extension.endswith(".gz") else " Déposez-le compressé (.gz)."
@@ -111,15 +121,15 @@ class LimitedGzipReader(io.RawIOBase):
         file.seek(0)
         self._source = gzip.GzipFile(fileobj=file) if zipped else file
         self._too_long = too_long
-        self._total = self._since = 0
+        self._total_bytes = self._entry_bytes = 0
 
-    def readable(self):
+    def readable(self) -> bool:
         return True
 
     def entry_done(self) -> None:
-        self._since = 0
+        self._entry_bytes = 0
 
-    def read(self, size=-1):
+    def read(self, size: int | None = -1) -> bytes:
         # Never read everything at once, even if asked to: a few kilobytes can decompress to gigabytes.
         size = MEGABYTE if size is None or size < 0 else min(size, MEGABYTE)
         try:
@@ -128,18 +138,19 @@ class LimitedGzipReader(io.RawIOBase):
             raise BusinessRuleError(
                 "Ce fichier compressé est incomplet ou abîmé : téléchargez-le à nouveau."
             ) from None
-        self._total += len(data)
-        self._since += len(data)
-        if self._total > MAX_UNZIPPED_STREAM_BYTES:
+        self._total_bytes += len(data)
+        self._entry_bytes += len(data)
+        if self._total_bytes > MAX_UNZIPPED_STREAM_BYTES:
             raise BusinessRuleError(
                 "Une fois décompressé, ce fichier dépasse "
                 f"{MAX_UNZIPPED_STREAM_BYTES // MEGABYTE // 1024} Go : il n’est pas lu."
             )
-        if self._since > MAX_ENTRY_BYTES:
+        if self._entry_bytes > MAX_ENTRY_BYTES:
             raise BusinessRuleError(self._too_long)
         return data
 
-    def readinto(self, buffer):
-        data = self.read(len(buffer))
-        buffer[: len(data)] = data
+    def readinto(self, buffer: WriteableBuffer) -> int:
+        view = memoryview(buffer)
+        data = self.read(len(view))
+        view[: len(data)] = data
         return len(data)

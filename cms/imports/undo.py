@@ -17,7 +17,7 @@ from cms.imports.formats import get_format
 from cms.imports.models import ImportBatch, ImportEffect
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 Status = ImportBatch.Status
@@ -51,13 +51,13 @@ def prepare_undo(
         raise BusinessRuleError(f"Cet import n’est pas à annuler : il est « {batch.get_status_display()} ».")
     chunks = list(_iter_effect_chunks(batch))
     import_format = get_format(batch.format)
-    if reasons := [reason for effects in chunks for reason in import_format.blockers(effects)]:
+    if reasons := [reason for effects in chunks for reason in import_format.get_undo_blockers(effects)]:
         raise ImportUndoBlockedError(reasons)
     return batch, chunks
 
 
 @transaction.atomic
-def undo(*, batch: ImportBatch, user: AbstractUser | None, status: str = Status.CONFIRMED) -> ImportBatch:
+def undo(*, batch: ImportBatch, user: User | None, status: str = Status.CONFIRMED) -> ImportBatch:
     """Restore every record to its state before the import, and return the undone import.
 
     Raises the same errors as prepare_undo().
@@ -68,17 +68,17 @@ def undo(*, batch: ImportBatch, user: AbstractUser | None, status: str = Status.
     batch.status = Status.UNDONE
     batch.undone_by, batch.undone_at, batch.error = user, timezone.now(), ""
     batch.save(update_fields=["status", "undone_by", "undone_at", "error"])
-    import_format, trace = get_format(batch.format), ImportAuditBuilder(batch, user)
+    import_format, audit_builder = get_format(batch.format), ImportAuditBuilder(batch, user)
     for effects in reversed(chunks):
         try:
-            entries = import_format.restore(effects, trace)
+            entries = import_format.restore(effects, audit_builder)
         except ProtectedError as error:
             raise ImportUndoBlockedError(
                 [f"Rattaché depuis : « {protected} »." for protected in error.protected_objects]
             ) from None
         AuditEntry.objects.bulk_create(entries, batch_size=CHUNK_SIZE)
     ImportEffect.objects.filter(row__batch=batch).delete()
-    AuditEntry.objects.bulk_create([trace.summary(UNDO, batch.counts)])
+    AuditEntry.objects.bulk_create([audit_builder.build_summary(UNDO, batch.counts)])
     return batch
 
 

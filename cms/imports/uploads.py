@@ -24,7 +24,7 @@ from cms.imports.streams import StreamedFormat, check_stream, is_small_stream
 from cms.imports.tasks import analyse_import
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
     from django.core.files import File
 
 
@@ -35,7 +35,7 @@ Status = ImportBatch.Status
 
 
 def receive_file(
-    *, import_format: ImportFormat, file: File, user: AbstractUser, options: dict | None = None
+    *, import_format: ImportFormat, file: File, user: User, options: dict | None = None
 ) -> ImportBatch:
     """Validate an uploaded file, save it in private storage, and start its analysis.
 
@@ -47,14 +47,14 @@ def receive_file(
     Raises:
         BusinessRuleError: The file is not accepted. Nothing is stored.
     """
-    if import_format.streamed:
+    if isinstance(import_format, StreamedFormat):
         return _receive_stream(import_format, file, user, options or {})
     # Reading one byte over the limit detects an oversized file without loading all of it.
     content = file.read(MAX_BYTES + 1)
-    checked = check_file(file.name, content)
+    checked = check_file(file.name or "", content)
     batch = ImportBatch(
         format=import_format.name,
-        file_name=file.name[:200],
+        file_name=(file.name or "")[:200],
         sha256=hashlib.sha256(content).hexdigest(),
         created_by=user,
     )
@@ -63,14 +63,12 @@ def receive_file(
     return _start_analysis(batch, small)
 
 
-def _receive_stream(
-    import_format: StreamedFormat, file: File, user: AbstractUser, options: dict
-) -> ImportBatch:
+def _receive_stream(import_format: StreamedFormat, file: File, user: User, options: dict) -> ImportBatch:
     """Receive a streamed file, which is stored as received and never loaded into memory."""
     kind = check_stream(import_format, file)
     batch = ImportBatch(
         format=import_format.name,
-        file_name=file.name[:200],
+        file_name=(file.name or "")[:200],
         sha256=hashlib.file_digest(file, "sha256").hexdigest(),
         options=options,
         created_by=user,
@@ -91,7 +89,7 @@ def _start_analysis(batch: ImportBatch, is_small_file: bool) -> ImportBatch:
 
 
 def save_column_mapping(
-    *, batch: ImportBatch, columns: dict[str, str], filled: dict[str, str], user: AbstractUser | None = None
+    *, batch: ImportBatch, columns: dict[str, str], filled: dict[str, str], user: User | None = None
 ) -> ImportBatch:
     """Save the column mapping of a file, store it for later files, and restart the analysis.
 
@@ -123,15 +121,15 @@ def save_column_mapping(
 def set_included(*, batch: ImportBatch, line: int, included: bool) -> None:
     """Include or exclude one row of a preview, and analyse again the rows that may conflict with it."""
     batch = lock_batch_in_preview(batch)
-    if batch.rows.filter(line=line).update(included=included):
+    if batch.rows.filter(line=line).update(is_included=included):
         reanalyse(batch, get_raw_cells(batch, [line]))
 
 
 @transaction.atomic
 def set_out_of_scope_rows_included(*, batch: ImportBatch, included: bool) -> int:
-    """Include or exclude all the rows that ImportFormat.elsewhere() selects, and return their number."""
+    """Include or exclude all the rows that are out of the network's scope, and return their number."""
     batch = lock_batch_in_preview(batch)
-    return get_format(batch.format).elsewhere(batch.rows.all()).update(included=included)
+    return get_format(batch.format).get_out_of_scope_rows(batch.rows.all()).update(is_included=included)
 
 
 @transaction.atomic
@@ -161,7 +159,7 @@ def correct_row(*, batch: ImportBatch, line: int, cells: Mapping[str, str]) -> I
 def abandon(*, batch: ImportBatch) -> None:
     """Abandon an unconfirmed import and delete its rows and its file. Raise BusinessRuleError if too late."""
     batch = lock_batch(batch.pk)
-    if batch.status not in (Status.UPLOADED, Status.ANALYSING, Status.PAIRING, Status.READY):
+    if batch.status not in (Status.UPLOADED, Status.ANALYSING, Status.MAPPING, Status.READY):
         raise BusinessRuleError(
             f"Cet import ne peut plus être abandonné : il est « {batch.get_status_display()} »."
         )

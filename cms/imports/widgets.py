@@ -1,7 +1,7 @@
 """Widgets for django-import-export, which convert cells to values and values to cells.
 
 clean() takes the text of a cell and returns a value, or raises ValueError with a French message. render() is
-its inverse. same() tells whether a cleaned value equals the current value of the record.
+its inverse. is_equal() tells whether a cleaned value equals the current value of the record.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from difflib import SequenceMatcher
+from typing import Any, Self, TypeVar, cast
 
 from django.db.models import Model, TextChoices
 from import_export.widgets import Widget
@@ -19,6 +20,8 @@ from import_export.widgets import Widget
 from cms.core.date_input import normalize_date_input
 from cms.core.french import UNKNOWN_DATE
 from cms.imports.columns import normalise_label
+
+Value = TypeVar("Value")
 
 FRENCH_DATE = re.compile(r"(\d{1,2})/(\d{1,2})/(\d{4}|\d{2})")
 ISO_DATE = re.compile(r"(\d{4})-(\d{2})-(\d{2})")
@@ -40,16 +43,16 @@ class AmbiguousCellError(ValueError):
     """The error for a cell with several possible meanings. The preview asks the user to choose one.
 
     Attributes:
-        likely: Whether the first choice is suggested.
-        reusable: Whether the answer also applies to other rows with the same cell.
+        is_likely: Whether the first choice is suggested.
+        is_reusable: Whether the answer also applies to other rows with the same cell.
     """
 
     def __init__(
-        self, question: str, choices: Iterable[str], *, likely: bool = True, reusable: bool = True
+        self, question: str, choices: Iterable[str], *, is_likely: bool = True, is_reusable: bool = True
     ) -> None:
         super().__init__(question)
-        self.likely = likely
-        self.reusable = reusable
+        self.is_likely = is_likely
+        self.is_reusable = is_reusable
         self.choices = [(choice, choice) for choice in choices]
 
 
@@ -60,10 +63,10 @@ def build_unknown_value_error(text: str, labels: Iterable[str]) -> AmbiguousCell
     """
     prefix = normalise_label(text)[:SIMILARITY_PREFIX_LENGTH]
     similarity = {label: _get_similarity(prefix, normalise_label(label)) for label in labels}
-    ranked = sorted(similarity, key=similarity.get, reverse=True)
+    ranked = sorted(similarity, key=similarity.__getitem__, reverse=True)
     scores = [similarity[label] for label in ranked[:2]]
     return AmbiguousCellError(
-        "Qu’est-ce, ici ?", ranked, likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
+        "Qu’est-ce, ici ?", ranked, is_likely=scores[0] > 0.6 and scores.count(scores[0]) == 1
     )
 
 
@@ -96,7 +99,7 @@ def stem_french_words(text: str) -> str:
     return re.sub(r"(?<=\w\w)(?:(?<=n)n)?e{0,2}s?\b", "", words)
 
 
-def find_by_stem(text: str, values: Mapping[str, object]) -> object | None:
+def find_by_stem(text: str, values: Mapping[str, Value]) -> Value | None:
     """Look up a text in {normalised text: value}, ignoring gender and number if it has no exact match.
 
     Raises:
@@ -113,10 +116,10 @@ def find_by_stem(text: str, values: Mapping[str, object]) -> object | None:
 class CellWidget(Widget):
     """The base class of the import widgets."""
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
         return str(value or "")
 
-    def same(self, value: object, current: object) -> bool:
+    def is_equal(self, value: object, current: object) -> bool:
         """Return whether a cleaned value equals the current value of the record."""
         return value == current
 
@@ -129,13 +132,13 @@ class TextCellWidget(CellWidget):
         self.max_length = max_length
         self.rewrite = rewrite
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str:
         text = " ".join(value.split())
         if self.rewrite and text:
             text = self.rewrite(text)
-        return self.measured(text)
+        return self.check_length(text)
 
-    def measured(self, text: str) -> str:
+    def check_length(self, text: str) -> str:
         """Return the text unchanged, or raise ValueError if it is longer than `max_length`."""
         if self.max_length and len(text) > self.max_length:
             raise ValueError(f"Ce texte a {len(text)} caractères : le maximum est de {self.max_length}.")
@@ -145,8 +148,8 @@ class TextCellWidget(CellWidget):
 class MultilineTextCellWidget(TextCellWidget):
     """A text that may have several lines."""
 
-    def clean(self, value, row=None, **kwargs):
-        return self.measured(value.replace("\r\n", "\n").strip())
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str:
+        return self.check_length(value.replace("\r\n", "\n").strip())
 
 
 class ValidatedCellWidget(CellWidget):
@@ -159,7 +162,7 @@ class ValidatedCellWidget(CellWidget):
         super().__init__()
         self.check = check
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> object:
         try:
             return self.check(value) if value else None
         except ValueError:
@@ -172,7 +175,7 @@ class ValidatedCellWidget(CellWidget):
         except ValueError:
             return False
 
-    def same(self, value: object, current: object) -> bool:
+    def is_equal(self, value: object, current: object) -> bool:
         return (value or None) == (current or None)
 
 
@@ -180,32 +183,32 @@ class ChoiceCellWidget(CellWidget):
     """A TextChoices value, given by its label or its code, ignoring case, accents, gender and number.
 
     Args:
-        besides: The values that cannot be imported.
+        exclude: The values that cannot be imported.
         synonyms: Alternative word → value.
-        asks: Whether an unknown word leads to a question in the preview rather than an error.
+        ask_if_unknown: Whether an unknown word leads to a question in the preview rather than an error.
     """
 
     def __init__(
         self,
         choices: type[TextChoices],
-        besides: Collection[str] = (),
+        exclude: Collection[str] = (),
         synonyms: Mapping[str, str] | None = None,
         *,
-        asks: bool = False,
+        ask_if_unknown: bool = False,
     ) -> None:
         super().__init__()
-        self.asks = asks
-        self.labels = {value: label for value, label in choices.choices if value not in besides}
+        self.ask_if_unknown = ask_if_unknown
+        self.labels = {value: label for value, label in choices.choices if value not in exclude}
         self.values = {normalise_label(label): value for value, label in self.labels.items()}
         self.values |= {normalise_label(value): value for value in self.labels}
         self.values |= {normalise_label(word): value for word, value in (synonyms or {}).items()}
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> str | None:
         if not value:
             return None
         choice = find_by_stem(value, self.values)
         if choice is None and (choice := self._find_by_prefix(normalise_label(value))) is None:
-            if self.asks:
+            if self.ask_if_unknown:
                 raise build_unknown_value_error(value, self.labels.values())
             raise ValueError("Valeur inconnue. Possibles : " + ", ".join(self.labels.values()) + ".")
         return choice
@@ -217,12 +220,12 @@ class ChoiceCellWidget(CellWidget):
         }
         return matches.pop() if len(matches) == 1 else None
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: str, obj: object = None, **kwargs: object) -> str:
         return self.labels.get(value, "")
 
 
 class YesNoCellWidget(CellWidget):
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> bool | None:
         if not value:
             return None
         word = "x" if value in CHECK_MARKS else normalise_label(value)
@@ -230,14 +233,14 @@ class YesNoCellWidget(CellWidget):
             raise ValueError("Écrivez « oui » ou « non ».")
         return word in YES
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: bool | None, obj: object = None, **kwargs: object) -> str:
         return "" if value is None else "oui" if value else "non"
 
 
 class DateCellWidget(CellWidget):
     """A date from 1900 to 2100, in any usual notation. A two-digit year is between 1969 and 2068."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         if not value:
             return None
         text = normalize_date_input(HYPHENS.sub(" ", TIME_SUFFIX.sub("", value)))
@@ -265,13 +268,13 @@ class DateCellWidget(CellWidget):
         for first, last in (("1 ", "1 "), ("1 janvier ", "1 décembre ")):
             ends = [normalize_date_input(f"{prefix}{text}") for prefix in (first, last)]
             if all(map(FRENCH_DATE.fullmatch, ends)):
-                first, last = map(self.clean, ends)
-                days = [first, last.replace(day=monthrange(last.year, last.month)[1])]
+                start, end = (cast(date, self.clean(cell)) for cell in ends)
+                days = [start, end.replace(day=monthrange(end.year, end.month)[1])]
                 raise AmbiguousCellError(
-                    "Il manque le jour : lequel ?", list(map(self.render, days)), reusable=False
+                    "Il manque le jour : lequel ?", list(map(self.render, days)), is_reusable=False
                 )
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: date | str | None, obj: object = None, **kwargs: object) -> str:
         day = date.fromisoformat(value) if value and isinstance(value, str) else value
         return f"{day.day:02}/{day.month:02}/{day.year:04}" if day and day != UNKNOWN_DATE else ""
 
@@ -279,11 +282,11 @@ class DateCellWidget(CellWidget):
 class StartDateCellWidget(DateCellWidget):
     """A start date. A year alone means 1 January, which the screens then display as the year."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> date | None:
         return super().clean(f"01/01/{value}" if re.fullmatch(r"(?:19|20)\d\d", value or "") else value)
 
 
-class Number(CellWidget):
+class DecimalCellWidget(CellWidget):
     """A decimal number with a comma or a point, within bounds, rounded to `places` decimal places."""
 
     def __init__(self, places: int, minimum: int | Decimal, maximum: int | Decimal) -> None:
@@ -291,7 +294,7 @@ class Number(CellWidget):
         self.step = Decimal(1).scaleb(-places)
         self.minimum, self.maximum = minimum, maximum
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> Decimal | None:
         if not value:
             return None
         text = value.replace("\u00a0", "").replace("\u202f", "").replace(" ", "")
@@ -305,17 +308,17 @@ class Number(CellWidget):
             )
         return number.quantize(self.step)
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: Decimal | int | str | None, obj: object = None, **kwargs: object) -> str:
         return "" if value is None else f"{Decimal(value):f}".replace(".", ",")
 
 
-class Euros(Number):
+class EuroCellWidget(DecimalCellWidget):
     """An amount in euros, with or without the currency. « gratuit » means 0."""
 
     def __init__(self, maximum: int | Decimal) -> None:
         super().__init__(2, 0, maximum)
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> Decimal | None:
         amount = re.sub(r"(?:€|euros?)$", "", value, flags=re.IGNORECASE).rstrip()
         return super().clean("0" if normalise_label(amount) == "gratuit" else amount)
 
@@ -328,7 +331,7 @@ class LookupCellWidget(CellWidget):
     Args:
         by: The fields that identify a record. Only they are loaded, so `label` must use no other.
         missing: The error message for an unknown value, in which {} is replaced with the cell.
-        asks: Whether an unknown value leads to a question in the preview rather than an error.
+        ask_if_unknown: Whether an unknown value leads to a question in the preview rather than an error.
     """
 
     def __init__(
@@ -338,19 +341,21 @@ class LookupCellWidget(CellWidget):
         label: Callable[[Model], str] = str,
         missing: str = "« {} » n’est pas dans la liste.",
         *,
-        asks: bool = False,
+        ask_if_unknown: bool = False,
     ) -> None:
         super().__init__()
         self.model = model
         self.by = by
         self.label = label
         self.missing = missing
-        self.asks = asks
-        self._found = self._labels = None
+        self.ask_if_unknown = ask_if_unknown
+        self._is_loaded = False
+        self._pks_by_text: dict[str, int] = {}
+        self._labels: dict[int, str] = {}
 
-    def __deepcopy__(self, memo):
+    def __deepcopy__(self, memo: dict) -> Self:
         # Each analysis has its own copy of the resource, and must load the table afresh.
-        return type(self)(self.model, self.by, self.label, self.missing, asks=self.asks)
+        return type(self)(self.model, self.by, self.label, self.missing, ask_if_unknown=self.ask_if_unknown)
 
     @property
     def labels(self) -> dict[int, str]:
@@ -358,21 +363,22 @@ class LookupCellWidget(CellWidget):
         return self._labels
 
     def _load(self) -> None:
-        if self._found is None:
-            self._found, self._labels = {}, {}
+        if not self._is_loaded:
+            self._is_loaded = True
             for record in self.model._default_manager.only(*self.by).order_by("pk"):
                 label = self._labels[record.pk] = self.label(record)
-                self._found.setdefault(normalise_label(label), record.pk)
+                self._pks_by_text.setdefault(normalise_label(label), record.pk)
                 for field in self.by:
-                    self._found.setdefault(normalise_label(str(getattr(record, field))), record.pk)
+                    self._pks_by_text.setdefault(normalise_label(str(getattr(record, field))), record.pk)
 
-    def clean(self, value, row=None, **kwargs):
-        if not value:
-            return None
+    def clean(self, value: str, row: object = None, **kwargs: object) -> object:
+        return self._require_pk(value) if value else None
+
+    def _require_pk(self, value: str) -> int:
         self._load()
-        if (pk := find_by_stem(value, self._found)) is None:
+        if (pk := find_by_stem(value, self._pks_by_text)) is None:
             labels = self._labels.values()
-            if self.asks and labels:
+            if self.ask_if_unknown and labels:
                 raise_if_multiple_values(value, self.find)
                 raise build_unknown_value_error(value, labels)
             hint = f" Possibles : {', '.join(labels)}." if 0 < len(labels) <= MAX_LISTED_LABELS else ""
@@ -382,30 +388,27 @@ class LookupCellWidget(CellWidget):
     def find(self, text: str) -> int | None:
         """Return the primary key of the record that a text names, or None."""
         self._load()
-        return self._found.get(normalise_label(text))
+        return self._pks_by_text.get(normalise_label(text))
 
-    def render(self, value, obj=None, **kwargs):
-        if value is None:
-            return ""
-        self._load()
-        return self._labels.get(getattr(value, "pk", value), "")
+    def render(self, value: Any, obj: object = None, **kwargs: object) -> str:
+        return "" if value is None else self.labels.get(value.pk if isinstance(value, Model) else value, "")
 
 
 class MultipleLookupCellWidget(LookupCellWidget):
     """Several records of a small table, cleaned to a sorted list of primary keys."""
 
-    def clean(self, value, row=None, **kwargs):
+    def clean(self, value: str, row: object = None, **kwargs: object) -> list[int]:
         names, pks = split_cell_values(value), set()
         for index, name in enumerate(names):
             try:
-                pks.add(super().clean(name))
+                pks.add(self._require_pk(name))
             except AmbiguousCellError as ambiguity:  # Each choice keeps the other values of the cell.
                 cells = [
                     "; ".join([*names[:index], choice, *names[index + 1 :]])
                     for choice, _ in ambiguity.choices
                 ]
-                raise AmbiguousCellError(str(ambiguity), cells, likely=ambiguity.likely) from None
+                raise AmbiguousCellError(str(ambiguity), cells, is_likely=ambiguity.is_likely) from None
         return sorted(pks)
 
-    def render(self, value, obj=None, **kwargs):
+    def render(self, value: Iterable[int] | None, obj: object = None, **kwargs: object) -> str:
         return " ; ".join(super(MultipleLookupCellWidget, self).render(pk) for pk in value or ())

@@ -16,13 +16,13 @@ class OutboxConfig(AppConfig):
     label = "outbox"
     verbose_name = "Messages"
 
-    def ready(self):
+    def ready(self) -> None:
         from cms.mail import checks as checks  # The import registers the system checks.
         from cms.ops.backup import excluded_data, restored_data
 
         excluded_data.redact_columns(
             "outbox_message",
-            where="secret",
+            where="is_secret",
             text="''",
             html="''",
             # A message whose text is left out of the backup can no longer be sent.
@@ -34,7 +34,7 @@ class OutboxConfig(AppConfig):
         # A calendar attachment contains the personal link too.
         excluded_data.redact_columns(
             "outbox_attachment",
-            where="message_id IN (SELECT id FROM outbox_message WHERE secret)",
+            where="message_id IN (SELECT id FROM outbox_message WHERE is_secret)",
             content="''",
         )
         # A message that was due may have been sent since the backup, so staff must decide whether to resend

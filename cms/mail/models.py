@@ -35,11 +35,11 @@ SETTLED_STATES = (State.ACCEPTED, State.REJECTED, State.UNCERTAIN, State.CANCELL
 
 
 def get_reference(record: models.Model) -> str:
-    """Return the value of Message.about for a record, such as "billing.paper:12"."""
+    """Return the value of Message.related_record for a record, such as "billing.paper:12"."""
     return f"{record._meta.label_lower}:{record.pk}"
 
 
-class MessageQuerySet(models.QuerySet):
+class MessageQuerySet(models.QuerySet["Message"]):
     def matching(self, text: str) -> Self:
         """Filter the messages that contain every word of the text in their address or subject."""
         messages = self
@@ -60,7 +60,23 @@ class MessageQuerySet(models.QuerySet):
         ).order_by("-created_at", "-pk")
 
 
-class Message(models.Model):
+class QueuedEmail(models.Model):
+    """The base class of the rows of a mail queue (queues.MailQueue). Each subclass defines these fields."""
+
+    state: models.Field
+    attempts: models.Field
+    not_before: models.Field
+    lease_owner: models.Field
+    lease_until: models.Field
+    smtp_code: models.Field
+    reply: models.Field
+    settled_at: models.Field
+
+    class Meta:
+        abstract = True
+
+
+class Message(QueuedEmail):
     """An outgoing e-mail to a single recipient."""
 
     State = State
@@ -73,14 +89,14 @@ class Message(models.Model):
     )
     recipient_id = models.BigIntegerField("fiche", null=True, blank=True)
     #: The record that the message delivers, such as an invoice, in the format of get_reference().
-    about = models.CharField(max_length=100, blank=True, db_index=True, editable=False)
+    related_record = models.CharField(max_length=100, blank=True, db_index=True, editable=False)
     sender = models.CharField("expéditeur", max_length=254)
     reply_to = models.CharField("répondre à", max_length=254, blank=True)
     subject = models.CharField("objet", max_length=500)
     text = models.TextField("texte", blank=True)
     html = models.TextField("texte mis en forme", blank=True)
     headers = models.JSONField("en-têtes", default=dict, blank=True)
-    secret = models.BooleanField("confidentiel", default=False)
+    is_secret = models.BooleanField("confidentiel", default=False)
     #: The idempotency key: code that may run twice sets it, so that the second run creates no message.
     key = models.CharField(max_length=200, unique=True, null=True, blank=True, editable=False)
     message_id = models.CharField("identifiant", max_length=200, unique=True, editable=False)
@@ -118,17 +134,17 @@ class Message(models.Model):
             ),
         ]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.subject or f"Message n° {self.pk}"
 
-    def get_state_display(self) -> str:
+    def get_state_display(self) -> str:  # type: ignore[no-redef]  # django-stubs defines it too.
         is_local = self.state == State.ACCEPTED and self.reply == LOCAL_DELIVERY_REPLY
         return LOCAL_DELIVERY_REPLY if is_local else State(self.state).label
 
     @property
-    def forgotten(self) -> bool:
+    def is_body_erased(self) -> bool:
         """Whether the message is confidential and its body has been erased, so it cannot be resent."""
-        return self.secret and not self.text
+        return self.is_secret and not self.text
 
     def get_backoffice_url(self) -> str:
         return reverse("message:inspect", args=[self.pk])
@@ -148,7 +164,7 @@ class Attachment(models.Model):
         ordering = ["id"]
         default_permissions = ()
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.name
 
 
@@ -167,7 +183,7 @@ class MessageEvent(models.Model):
 
     message = models.ForeignKey(Message, models.CASCADE, related_name="events", verbose_name="message")
     kind = models.CharField("événement", max_length=10, choices=Kind)
-    at = models.DateTimeField("le", auto_now_add=True)
+    created_at = models.DateTimeField("le", auto_now_add=True)
     detail = models.CharField("précision", max_length=300, blank=True)
     user = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+", verbose_name="par"
@@ -176,11 +192,11 @@ class MessageEvent(models.Model):
     class Meta:
         verbose_name = "événement d’un message"
         verbose_name_plural = "événements d’un message"
-        ordering = ["at", "id"]
+        ordering = ["created_at", "id"]
         default_permissions = ()
 
-    def get_kind_display(self) -> str:
+    def get_kind_display(self) -> str:  # type: ignore[no-redef]  # django-stubs defines it too.
         return LOCAL_DELIVERY_REPLY if LOCAL_DELIVERY_REPLY in self.detail else self.Kind(self.kind).label
 
-    def __str__(self):
-        return f"{self.get_kind_display()} le {self.at:%d/%m/%Y}"
+    def __str__(self) -> str:
+        return f"{self.get_kind_display()} le {self.created_at:%d/%m/%Y}"

@@ -14,12 +14,13 @@ import uuid
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from typing import Self, cast
 
 from django.conf import settings
 from django.db import Error, close_old_connections, connection, reset_queries
-from django.db.models import Model
 
 from cms.mail.journal import Journal
+from cms.mail.models import QueuedEmail
 from cms.mail.queues import QUEUES, Envelope, MailQueue
 from cms.mail.transports import (
     ConnectionInterruptedError,
@@ -43,7 +44,7 @@ HOUSEKEEPING_SECONDS = 60
 class Email:
     """A queue row that is being sent over one SMTP connection."""
 
-    row: Model
+    row: QueuedEmail
     smtp: SmtpTransport
     envelope: Envelope | None = None
     content: bytes = b""
@@ -56,35 +57,35 @@ class Sender:
         stop: Set it to stop after the e-mails in progress.
     """
 
-    def __init__(self, queue: MailQueue, stop: threading.Event | None = None):
+    def __init__(self, queue: MailQueue, stop: threading.Event | None = None) -> None:
         self.queue = queue
         self.stop = stop or threading.Event()
         self.owner = uuid.uuid4().hex
         self.connections = queue.open_connections()
         #: The replies of the server that are in the journal but not yet in the database.
-        self.accepted = []
+        self.accepted: list[tuple[int, int, str]] = []
         #: The errors that closed a connection during the current round.
-        self.connection_errors = []
+        self.connection_errors: list[Exception] = []
         #: Whether the database may still show rows as held by this sender.
         self.holds_rows = False
 
-    def __enter__(self):
+    def __enter__(self) -> Self:
         self.journal = Journal(self.queue.name, self.owner)
         return self
 
-    def __exit__(self, *_):
-        self.journal.close(needed=self.holds_rows)
+    def __exit__(self, *_: object) -> None:
+        self.journal.close(keep_file=self.holds_rows)
 
     def drain(self) -> int:
         """Send everything that is due, and return the number of rows claimed.
 
         Raises:
-            Unreachable: The mail server does not answer, or refuses the site's own address.
+            ServerUnreachableError: The mail server does not answer, or refuses the site's own address.
         """
         if self.holds_rows:
             self._settle()
-            self.queue.housekeep()
-        self.queue.reap()
+            self.queue.run_housekeeping()
+        self.queue.recover_abandoned()
         if not self.queue.has_work():
             return 0
         self.holds_rows = True
@@ -98,7 +99,7 @@ class Sender:
             for smtp in self.connections:
                 smtp.close()
             self._settle()
-        self.queue.housekeep()
+        self.queue.run_housekeeping()
         return total
 
     def _send_batches(self) -> int:
@@ -117,13 +118,13 @@ class Sender:
             self.queue.after_batch(rows)
             if time.monotonic() > last_housekeeping + HOUSEKEEPING_SECONDS:
                 self.queue.release(self.owner)
-                self.queue.reap()
-                self.queue.housekeep()
+                self.queue.recover_abandoned()
+                self.queue.run_housekeeping()
                 last_housekeeping = time.monotonic()
         return total
 
     def _send_round(self, emails: list[Email]) -> None:
-        """Send one e-mail on each connection. Raise Unreachable if every connection fails."""
+        """Send one e-mail on each connection. Raise ServerUnreachableError if every connection fails."""
         emails = self._run_steps(emails, self._prepare_envelope)
         were_open = any(email.smtp.connection for email in emails)
         ready = self._send_mail_from(emails)
@@ -131,18 +132,18 @@ class Sender:
             ready = self._send_mail_from(emails)  # The server may just have closed old connections.
         ready = self._run_steps(
             ready,
-            lambda email: email.smtp.say_to(email.envelope.recipient),
+            lambda email: email.smtp.send_rcpt_to(email.envelope.recipient),
             self._compose,  # Meanwhile, the server looks for the recipient.
-            lambda email: email.smtp.hear_to(),
+            lambda email: email.smtp.read_rcpt_to_reply(),
         )
         deadline = time.monotonic() + settings.OUTBOX_REPLY_TIMEOUT
         ready = self._run_steps(
             self._commit_intent(ready),
-            lambda email: email.smtp.say_data(),
+            lambda email: email.smtp.send_data_command(),
             lambda email: email.smtp.send(email.content),
         )
-        for start in range(0, len(ready), self.queue.max_in_doubt):
-            self._send_final_dots(ready[start : start + self.queue.max_in_doubt], deadline)
+        for start in range(0, len(ready), self.queue.max_unacknowledged):
+            self._send_final_dots(ready[start : start + self.queue.max_unacknowledged], deadline)
         if emails and len(self.connection_errors) == len(emails):
             raise ServerUnreachableError(str(self.connection_errors[-1]))
 
@@ -150,21 +151,21 @@ class Sender:
         email.envelope = self.queue.get_envelope(email.row)
 
     def _compose(self, email: Email) -> None:
-        email.content = self.queue.compose(email.row, email.envelope.recipient)
+        email.content = self.queue.compose(email.row, cast(Envelope, email.envelope).recipient)
 
     def _send_mail_from(self, emails: list[Email]) -> list[Email]:
         self.connection_errors = []
         return self._run_steps(
             emails,
-            lambda email: email.smtp.say_from(email.envelope.sender),
-            lambda email: email.smtp.hear_from(ours=email.envelope.is_site_sender),
+            lambda email: email.smtp.send_mail_from(email.envelope.sender),
+            lambda email: email.smtp.read_mail_from_reply(is_site_sender=email.envelope.is_site_sender),
         )
 
     def _commit_intent(self, emails: list[Email]) -> list[Email]:
         """Commit the e-mails as "sending", and return those that this sender may still send."""
-        allowed = self.queue.intend(self.owner, [email.row.pk for email in emails], self.accepted)
+        allowed = self.queue.mark_sending(self.owner, [email.row.pk for email in emails], self.accepted)
         self.accepted = []
-        self.journal.turn()
+        self.journal.clear_entries()
         for email in emails:
             if email.row.pk not in allowed:
                 email.smtp.abandon()
@@ -176,12 +177,12 @@ class Sender:
                 email.smtp.drop()
                 self.queue.fail(self.owner, email.row.pk, None, "Le serveur répondait trop lentement")
             return
-        self.journal.ending([email.row.pk for email in emails])
-        self._run_steps(emails, lambda email: email.smtp.end(), self._read_last_reply)
+        self.journal.record_final_dots([email.row.pk for email in emails])
+        self._run_steps(emails, lambda email: email.smtp.send_final_dot(), self._read_last_reply)
 
     def _read_last_reply(self, email: Email) -> None:
-        self.accepted.append((email.row.pk, *email.smtp.hear_end()))
-        self.journal.taken(email.row.pk)
+        self.accepted.append((email.row.pk, *email.smtp.read_final_reply()))
+        self.journal.record_accepted(email.row.pk)
 
     def _run_steps(self, emails: list[Email], *steps: Callable) -> list[Email]:
         """Run each step on all the e-mails before the next step, and return those that pass them all."""
@@ -196,8 +197,8 @@ class Sender:
             step(email)
         except ServerUnreachableError as error:
             self.connection_errors.append(error)  # The e-mail is not at fault: it will be released.
-        except MessageRefusedError as refusal:
-            self.queue.fail(self.owner, key, refusal.code, refusal.words)
+        except MessageRefusedError as error:
+            self.queue.fail(self.owner, key, error.code, error.reply_text)
         except ConnectionInterruptedError as error:
             self.connection_errors.append(error)
             if error.after_content:
@@ -224,7 +225,7 @@ class Sender:
         """Record what the server accepted, and requeue what was not sent."""
         self._save_accepted()
         self.queue.recover(self.owner, self.journal.read_entries())
-        self.journal.turn()
+        self.journal.clear_entries()
         self.holds_rows = False
 
 
@@ -232,7 +233,7 @@ def drain(queue: MailQueue, seconds: float | None = None) -> int:
     """Send what is due now, for at most `seconds`, and return the number of rows claimed.
 
     Raises:
-        Unreachable: The mail server does not answer, or refuses the site's own address.
+        ServerUnreachableError: The mail server does not answer, or refuses the site's own address.
     """
     with Sender(queue) as sender:
         timer = threading.Timer(seconds or 0, sender.stop.set)

@@ -36,8 +36,8 @@ class TermFormat(RecordFormat):
         required_fields: The fields required for a new term, each with the error message for an empty cell.
     """
 
-    exportable = True
-    outside = frozenset({"ends"})
+    is_exportable = True
+    non_field_names = frozenset({"ends"})
     deletes_first = True
     terms = None
     match_fields = ()
@@ -45,25 +45,25 @@ class TermFormat(RecordFormat):
     required_fields = {}
 
     @property
-    def held(self):
+    def locked_relations(self):
         return (self.terms.parent_field,)
 
-    def reader(self, headings):
+    def get_reader(self, headings):
         return TermReader(self, headings)
 
-    def resolve_cells(self, cells: dict, finding: LineResult, known: RecordLookup) -> dict[str, Any]:
+    def get_field_values(self, cells: dict, line_result: LineResult, known: RecordLookup) -> dict[str, Any]:
         """Return {field: value} for a line, with records as primary keys. Unknown records reject it."""
         raise NotImplementedError
 
-    def warn(self, record: Model, known: RecordLookup, finding: LineResult) -> None:
-        """Add warnings about a new term to `finding`."""
+    def warn(self, record: Model, known: RecordLookup, line_result: LineResult) -> None:
+        """Add warnings about a new term to `line_result`."""
         if record.person_id not in known.reachable:
-            finding.warn(f"{record.person} n’a pas d’adresse e-mail : ajoutez-la sur sa fiche.")
+            line_result.add_warning(f"{record.person} n’a pas d’adresse e-mail : ajoutez-la sur sa fiche.")
 
     def get_existing_terms(self, keys: Collection[int]) -> dict[int, list[Model]]:
         """Return the existing terms of these organisations or groups, by primary key."""
         rows = list(self.model.objects.filter(**{f"{self.terms.parent_field}__in": keys}))
-        prefetch_related_objects(rows, *self.related)
+        prefetch_related_objects(rows, *self.prefetched_relations)
         terms_by_parent = defaultdict(list)
         for row in rows:
             terms_by_parent[self.get_parent_id(row)].append(row)
@@ -73,7 +73,7 @@ class TermFormat(RecordFormat):
         """Return the primary key of the organisation or group that a term belongs to."""
         return getattr(record, f"{self.terms.parent_field}_id")
 
-    def described(self, rows):
+    def describe_rows(self, rows):
         """Return each row's changes and the people it replaces. The holder is already in the row's title."""
         columns = {name: column for name, column in self.record_columns().items() if name not in TITLE_FIELDS}
         if "organisation" in self.updatable_fields:
@@ -83,13 +83,13 @@ class TermFormat(RecordFormat):
                 for key in [row.values.get("organisation"), *row.changes.get("organisation", ())]
             }
             columns["organisation"] = Column("Au titre de", widget=OrganisationNames(keys))
-        return [self._described(row, columns) for row in rows]
+        return [self._describe_row(row, columns) for row in rows]
 
-    def _described(self, row, columns):
+    def _describe_row(self, row, columns):
         ends = row.values.get("ends", {}).values()
-        return super()._described(row, columns) + [("Prend fin ce jour-là", "", name) for name in ends]
+        return super()._describe_row(row, columns) + [("Prend fin ce jour-là", "", name) for name in ends]
 
-    def contradiction(self, values, earlier, line):
+    def describe_conflict(self, values, earlier, line):
         conflict = find_term_conflict([self._term(earlier)], self._term(values), self.terms.conflict_rules)
         return f"À la ligne {line}, {conflict[0].label}" if conflict else ""
 
@@ -114,31 +114,31 @@ class TermFormat(RecordFormat):
             for other in (terms_by_id[int(key)] for key in result.row.values["ends"]):
                 if not has_ended(other, result.record.start_on):
                     other.end_on = result.record.start_on
-                    result.also[other] = previous_values[other.pk]
+                    result.other_records[other] = previous_values[other.pk]
 
     def update(self, records, fields):
         """Save ending terms before the ones that replace them, since a constraint forbids both at once."""
         for record in sorted(records, key=_get_end_sort_key):
             record.save()
 
-    def rewrite(self, records, fields):
+    def save_restored(self, records, fields):
         for record in sorted(records, key=_get_end_sort_key):
             values = {name: getattr(record, self._attname(name)) for name in fields}
             self.model.objects.filter(pk=record.pk).update(**values)
 
-    def entries(self, write, columns, trace):
+    def entries(self, write, columns, audit_builder):
         """Yield the same audit entries as the equivalent back-office actions."""
         terms, row = self.terms, write.row
         if write.before is None:
             changes = {name: [None, row.values[name]] for name in (terms.role_field, "start_on")}
-            yield trace.entry(write.record, terms.designate_action, line=row.line, changes=changes)
+            yield audit_builder.build_entry(write.record, terms.designate_action, line=row.line, changes=changes)
         else:
-            yield trace.entry(write.record, terms.correct_action, line=row.line, changes=row.changes)
-        for other, before in write.also.items():
+            yield audit_builder.build_entry(write.record, terms.correct_action, line=row.line, changes=row.changes)
+        for other, before in write.other_records.items():
             changes = {"end_on": [before["end_on"], row.values["start_on"]]}
-            yield trace.entry(other, terms.end_action, line=row.line, changes=changes)
+            yield audit_builder.build_entry(other, terms.end_action, line=row.line, changes=changes)
 
-    def exported(self):
+    def export_rows(self):
         rows = self.model.objects.select_related(self.terms.parent_field, "person", "organisation")
         rows = rows.prefetch_related("person__emails").order_by(
             f"{self.terms.parent_field}_id", "start_on", "pk"
@@ -163,23 +163,23 @@ class TermReader(LineReader):
         super().__init__(term_format.resource_class(), headings)
         self.format = term_format
 
-    def compare(self, findings, cells_list):
+    def compare(self, line_results, cells_list):
         lookup = RecordLookup(cells_list, self.columns)
-        lines = [self.format.resolve_cells(*item, lookup) for item in zip(cells_list, findings, strict=True)]
-        recorded = self.format.get_existing_terms(
-            {values[self.format.terms.parent_field] for values in lines} - {None}
-        )
+        lines = [
+            self.format.get_field_values(*item, lookup) for item in zip(cells_list, line_results, strict=True)
+        ]
+        recorded = self.format.get_existing_terms({values[self.format.terms.parent_field] for values in lines} - {None})
         existing_terms = [self._find(values, recorded) for values in lines]
         records = [self._record(*item) for item in zip(lines, existing_terms, strict=True)]
-        prefetch_related_objects(records, *self.format.related)
-        for finding, record, row in zip(findings, records, existing_terms, strict=True):
+        prefetch_related_objects(records, *self.format.prefetched_relations)
+        for line_result, record, row in zip(line_results, records, existing_terms, strict=True):
             title_parts = (getattr(record, name, None) for name in ("person", self.format.terms.parent_field))
-            finding.title = ", ".join(str(item) for item in title_parts if item)[:250]
-            self._reject_missing_values(finding, record)
-            if not finding.refused:
-                self._validate_and_compare(finding, record, row, recorded[self.format.get_parent_id(record)])
-            if finding.state == State.NEW:
-                self.format.warn(record, lookup, finding)
+            line_result.title = ", ".join(str(item) for item in title_parts if item)[:250]
+            self._reject_missing_values(line_result, record)
+            if not line_result.is_rejected:
+                self._validate_and_compare(line_result, record, row, recorded[self.format.get_parent_id(record)])
+            if line_result.state == State.NEW:
+                self.format.warn(record, lookup, line_result)
 
     def _find(self, values: dict, recorded: Mapping[int, list[Model]]) -> Model | None:
         """Return the existing term that a line refers to, or None."""
@@ -197,20 +197,20 @@ class TermReader(LineReader):
             setattr(record, field.attname, "" if value is None and field.empty_strings_allowed else value)
         return record
 
-    def _reject_missing_values(self, finding: LineResult, record: Model) -> None:
+    def _reject_missing_values(self, line_result: LineResult, record: Model) -> None:
         for name, text in self.format.required_fields.items():
             if not getattr(record, self.format._attname(name)):
-                finding.refuse(text, self.columns[name].column_name)
+                line_result.add_error(text, self.columns[name].column_name)
 
     def _validate_and_compare(
-        self, finding: LineResult, record: Model, row: Model | None, recorded: list[Model]
+        self, line_result: LineResult, record: Model, row: Model | None, recorded: list[Model]
     ) -> None:
         """Validate a line against the term rules, then compare it with `row`, the existing term if any."""
         values = {
             name: to_json_value(getattr(record, self.format._attname(name)))
             for name in dict.fromkeys([*self.format.match_fields, *self.format.updatable_fields])
         }
-        finding.keys = [f"{self.format.name}:{self.format.get_parent_id(record)}"]
+        line_result.keys = [f"{self.format.name}:{self.format.get_parent_id(record)}"]
         others = [other for other in recorded if other is not row]
         ending = (
             self.format.terms.get_superseded_terms(record, others)
@@ -218,19 +218,21 @@ class TermReader(LineReader):
             else []
         )
         if error := self.format.terms.get_error(record, [other for other in others if other not in ending]):
-            finding.refuse(error)
+            line_result.add_error(error)
             return
-        finding.values = values | {"ends": {str(other.pk): str(other.person) for other in ending}}
+        line_result.values = values | {"ends": {str(other.pk): str(other.person) for other in ending}}
         if row:
-            finding.object_id = row.pk
+            line_result.object_id = row.pk
             current = {
                 name: to_json_value(getattr(row, self.format._attname(name)))
                 for name in self.format.updatable_fields
             }
-            finding.changes = {
+            line_result.changes = {
                 name: [old, values[name]] for name, old in current.items() if old != values[name]
             }
-        finding.state = State.NEW if row is None else State.CHANGED if finding.changes else State.UNCHANGED
+        line_result.state = (
+            State.NEW if row is None else State.CHANGED if line_result.changes else State.UNCHANGED
+        )
 
 
 def _get_end_sort_key(record: Model) -> date:

@@ -131,7 +131,7 @@ class RequestInspectView(RecordInspectView):
             TableSection(
                 heading,
                 headings,
-                [[line.policy.what, line.number, line.policy.reason] for line in lines],
+                [[line.policy.description, line.number, line.policy.reason] for line in lines],
             )
             for heading, lines in plan.groups
         ]

@@ -101,7 +101,7 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
         {model label: {"fields": field names, "number": row count, "keys": the first primary keys}}. It does
         not contain the name, so it can be stored on the request. `load_remaining_mentions` reads it.
     """
-    mentions = Mentions(replace(subject, phones=numbers), only_searched=True)
+    mentions = Mentions(replace(subject, phones=numbers), is_search_only=True)
     results: dict[str, dict] = {}
     if mentions.pattern is None:
         return results
@@ -110,7 +110,7 @@ def find_remaining_mentions(subject: Subject, numbers: tuple[str, ...] = ()) -> 
             continue
         keys, matching_fields = [], set()
         for key, *texts in _iter_candidate_rows(model, fields, mentions):
-            if mentions.occurs_in(*texts, apart=True):
+            if mentions.occurs_in(*texts, match_split_names=True):
                 keys.append(key)
                 # The first and last names may be in two columns, so every column that contains a part is
                 # reported.
@@ -149,7 +149,7 @@ def _get_searchable_fields(model: type[Model]) -> list[Field]:
     policies = [item for item in get_table_policies() if item.model_class is model]
     if meta.proxy or not meta.managed or meta.db_table in (*excluded_tables, *SECRET_TABLES):
         return []
-    if any(item.confidential for item in policies):
+    if any(item.is_confidential for item in policies):
         return []
     texts = [
         item for item in meta.local_concrete_fields if isinstance(item, TEXT_FIELD_TYPES) and not item.choices
@@ -169,7 +169,7 @@ def _get_text_expression(field: Field) -> Expression:
     """Cast a column to text. The content of a secret e-mail, which holds a link until it is sent, is NULL."""
     text = Cast(field.name, TextField())
     if field.model is Message and field.name in ("text", "html", "headers"):
-        return Case(When(secret=False, then=text))
+        return Case(When(is_secret=False, then=text))
     return text
 
 

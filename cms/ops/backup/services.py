@@ -48,7 +48,7 @@ class BackupSummary:
 
     Attributes:
         size: The size of the archive, in bytes.
-        elsewhere: The aliases of the storages that are not on this machine, and so not in the archive.
+        remote_storages: The aliases of the storages that are not on this machine, and so not in the archive.
     """
 
     path: Path
@@ -56,7 +56,7 @@ class BackupSummary:
     tables: int
     rows: int
     files: int
-    elsewhere: tuple
+    remote_storages: tuple
     made_at: str
 
     def __str__(self) -> str:
@@ -64,15 +64,15 @@ class BackupSummary:
         text = (
             f"{self.tables} tables, {self.rows} lignes, {self.files} fichier(s), {filesizeformat(self.size)}."
         )
-        if self.elsewhere:
+        if self.remote_storages:
             text += (
                 f"\nHors de l’archive, dans un entrepôt distant qui a ses propres copies : "
-                f"{', '.join(self.elsewhere)}."
+                f"{', '.join(self.remote_storages)}."
             )
         return text
 
 
-def engine() -> ModuleType:
+def get_engine() -> ModuleType:
     """Return the module that dumps and restores the current database: `sqlite` or `postgresql`."""
     engines = {"sqlite": sqlite, "postgresql": postgresql}
     if connection.vendor not in engines:
@@ -97,7 +97,7 @@ def back_up(*, to: Path | str) -> BackupSummary:
             f"{to} est parmi les fichiers à sauvegarder ({aliases[0]}) : choisissez un autre dossier."
         )
     to.mkdir(mode=0o700, parents=True, exist_ok=True)
-    database = engine()
+    database = get_engine()
     now = timezone.localtime()
     encrypted = bool(settings.BACKUP_PUBLIC_KEY)
     target = to / f"{ARCHIVE_PREFIX}{now:%Y-%m-%d-%H%M%S}{SUFFIX}{encryption.SUFFIX if encrypted else ''}"
@@ -116,7 +116,9 @@ def back_up(*, to: Path | str) -> BackupSummary:
             writer.add(name, folder / name)
         for storage, location in folders.items():
             manifest.storages[storage] = "archive" if location else "elsewhere"
-            for path in storages.list_files(location) if location else ():
+            if not location:
+                continue
+            for path in storages.list_files(location):
                 if (storage, path.parts[0]) not in excluded_folders:
                     writer.add(f"{FILES_FOLDER}/{storage}/{path.as_posix()}", location / path)
         writer.close()
@@ -144,7 +146,7 @@ def restore(*, archive: Path | str, force: bool, key: Path | None = None) -> Bac
             empty, or the database rejected the restore.
     """
     archive = Path(archive)
-    database = engine()
+    database = get_engine()
     with encryption.open_decrypted(archive, key) as file:
         verify_archive_signature(file)
         reader = ArchiveReader(file)
@@ -200,9 +202,9 @@ def _check_compatibility(manifest: Manifest) -> None:
 
 def _get_target_folders(manifest: Manifest) -> dict[str, Path]:
     """Return {storage alias: local folder} for the storages whose files are in the archive."""
-    local_folders = storages.get_storage_folders()
+    local_folders = {alias: folder for alias, folder in storages.get_storage_folders().items() if folder}
     archived = [storage for storage, where in manifest.storages.items() if where == "archive"]
-    if missing := [storage for storage in archived if not local_folders.get(storage)]:
+    if missing := [storage for storage in archived if storage not in local_folders]:
         raise BackupError(
             f"Les fichiers « {', '.join(missing)} » de l’archive n’ont pas de dossier sur cette machine."
         )
@@ -226,10 +228,10 @@ def _extract_to_staging(
     """Extract and verify the archive in staging folders, and yield the one that contains the database."""
     for leftover in settings.DATA_DIR.glob(f"{STAGING_PREFIX}*"):  # Left by a restore that was killed.
         shutil.rmtree(leftover)
-    with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=STAGING_PREFIX) as staging:
-        staging = Path(staging)
+    with tempfile.TemporaryDirectory(dir=settings.DATA_DIR, prefix=STAGING_PREFIX) as staging_name:
+        staging = Path(staging_name)
 
-        def get_target(name):
+        def get_target(name: str) -> Path:
             if name in database.MEMBERS:
                 return staging / name
             storage, path = split_member_name(name)
@@ -255,7 +257,7 @@ def _build_summary(path: Path, manifest: Manifest) -> BackupSummary:
         tables=len(manifest.tables),
         rows=sum(rows for rows, _ in manifest.tables.values()),
         files=sum(name.startswith(f"{FILES_FOLDER}/") for name in manifest.members),
-        elsewhere=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
+        remote_storages=tuple(name for name, where in manifest.storages.items() if where == "elsewhere"),
         made_at=manifest.made_at,
     )
 

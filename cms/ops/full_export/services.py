@@ -22,25 +22,25 @@ from cms.ops.full_export.models import EXPORT_RETENTION, EXPORTS_FOLDER, FullExp
 from cms.ops.jobs.recovery import Recovery, on_recovery, resumable
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 EXPORT_PERMISSION = "full_export.add_fullexport"
 
 
 @transaction.atomic
-def request_export(*, user: AbstractUser) -> FullExport:
+def request_export(*, user: User) -> FullExport:
     """Queue a full export for a user, replacing their previous one.
 
     Raises:
         BusinessRuleError: The user already has an export in progress.
     """
-    export, created = FullExport.objects.select_for_update().get_or_create(asked_by=user)
+    export, created = FullExport.objects.select_for_update().get_or_create(requested_by=user)
     if not created:
         if export.is_being_built:
             raise BusinessRuleError("Un export est déjà en préparation.")
         export.delete()
-        export = FullExport.objects.create(asked_by=user)
+        export = FullExport.objects.create(requested_by=user)
     transaction.on_commit(partial(make_export.enqueue, export.pk))
     return export
 
@@ -67,20 +67,22 @@ def build_archive(export_id: int) -> None:
 
     The export fails if the user has lost the permission since requesting it.
     """
-    export = FullExport.objects.select_related("asked_by").filter(pk=export_id, size=None, error="").first()
+    export = (
+        FullExport.objects.select_related("requested_by").filter(pk=export_id, size=None, error="").first()
+    )
     if export is None:
         return
-    if not export.asked_by.has_perm(EXPORT_PERMISSION):
+    if not export.requested_by.has_perm(EXPORT_PERMISSION):
         mark_failed(export_id, "Votre rôle ne permet plus cet export.")
         return
     export_query = FullExport.objects.filter(pk=export_id)
 
-    def progress(done, total):
-        export_query.update(done=done, total=total)
+    def progress(done: int, total: int) -> None:
+        export_query.update(parts_done=done, parts_total=total)
 
     with tempfile.TemporaryFile(dir=settings.DATA_DIR) as file:
         with zipfile.ZipFile(file, "w", zipfile.ZIP_DEFLATED) as archive:
-            write_export_archive(archive, user=export.asked_by, progress=progress)
+            write_export_archive(archive, user=export.requested_by, progress=progress)
         size = file.tell()
         storages["private"].delete(export.file_name)  # A killed worker may have left a file.
         storages["private"].save(export.file_name, File(file))
@@ -93,7 +95,7 @@ def mark_failed(export_id: int, error: str) -> None:
 
 def delete_expired_exports() -> None:
     """Delete the exports that are more than a day old, and every archive that has no export."""
-    FullExport.objects.filter(asked_at__lt=timezone.now() - EXPORT_RETENTION).delete()
+    FullExport.objects.filter(requested_at__lt=timezone.now() - EXPORT_RETENTION).delete()
     current_names = {export.file_name for export in FullExport.objects.all()}
     with suppress(FileNotFoundError):  # The folder does not exist until the first export.
         for name in storages["private"].listdir(EXPORTS_FOLDER)[1]:

@@ -10,7 +10,7 @@ from newsletter.sending.models import Bounce, Delivery
 from newsletter.sending.services import safeguards
 
 SUPPRESSION_REASONS = {
-    BounceKind.GONE: Suppression.Reason.HARD_BOUNCE,
+    BounceKind.HARD_BOUNCE: Suppression.Reason.HARD_BOUNCE,
     BounceKind.COMPLAINT: Suppression.Reason.COMPLAINT,
 }
 

@@ -63,7 +63,7 @@ def test_search_skips_confidential_tables_and_non_numeric_keys(monkeypatch):
     leftovers = remaining_mentions.find_remaining_mentions(Subject(names=(("Zoé", "Quillévéré"),)))
     stored = json.loads(json.dumps(leftovers))
     assert {type(key) for entry in stored.values() for key in entry["keys"]} == {int}
-    assert stored.keys().isdisjoint(entry.model for entry in get_table_policies() if entry.confidential)
+    assert stored.keys().isdisjoint(entry.model for entry in get_table_policies() if entry.is_confidential)
     assert {line.model for line in remaining_mentions.load_remaining_mentions(stored)} == set(
         map(apps.get_model, stored)
     )
@@ -116,7 +116,7 @@ def test_encoded_name_is_found(written):
 
 
 def test_redacting_name_keeps_link_markup_closed():
-    blanked = Mentions(Subject(names=(("Jean", "Dupont"),))).blanked('<a href="/Jean">Dupont</a> x')
+    blanked = Mentions(Subject(names=(("Jean", "Dupont"),))).redact_value('<a href="/Jean">Dupont</a> x')
     assert blanked == '<a href="/[effacé]"></a> x'
 
 
@@ -143,5 +143,5 @@ CODES = [
 @example("&&#123456789#" + "9" * 4400)
 @example("[" + "9" * 4400 + "]")
 def test_unusual_text_does_not_break_search(text):
-    mentions = Mentions(Subject(names=(("Zoé", "Quillévéré"),)), only_searched=True)
-    assert not mentions.occurs_in(remaining_mentions._decode_text(text), apart=True)
+    mentions = Mentions(Subject(names=(("Zoé", "Quillévéré"),)), is_search_only=True)
+    assert not mentions.occurs_in(remaining_mentions._decode_text(text), match_split_names=True)

@@ -80,7 +80,7 @@ def test_rate_limit_without_domain_applies_to_any_provider(mailing):
 def test_throttling_provider_is_paused(mailing, sink, settings):
     settings.NEWSLETTER_SMTP_CONNECTIONS = 1  # With one connection, the first message gets the first reply.
     mailing(*["orange.invalid"] * 3, "chu.invalid")
-    sink.says("rcpt", "451 4.7.1 too fast")
+    sink.script_replies("rcpt", "451 4.7.1 too fast")
     drain(newsletter_queue)
     rate_limit = RateLimit.objects.get(domains="orange.invalid")
     assert rate_limit.is_paused
@@ -104,7 +104,7 @@ def test_deferred_first_batch_message_does_not_block_the_rest(mailing, sink, mon
     monkeypatch.setattr("newsletter.sending.rules.MIN_SIZE_FOR_FIRST_BATCH", 20)
     monkeypatch.setattr("newsletter.sending.rules.FIRST_BATCH_STEP", 10)
     campaign = mailing(*["chu.invalid"] * 30)
-    sink.says("rcpt", "450 greylisted")
+    sink.script_replies("rcpt", "450 greylisted")
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.remaining_start_at
@@ -131,7 +131,7 @@ def test_office_hours_mailing_waits_for_monday(mailing, newsletter):
 def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
     officer = staff(Role.NEWSLETTER_MANAGER)
     campaign = mailing(*["chu.invalid"] * 200, user=officer)
-    sink.says("rcpt", *["550 5.7.1 blocked"] * 200)
+    sink.script_replies("rcpt", *["550 5.7.1 blocked"] * 200)
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED
@@ -142,7 +142,7 @@ def test_widely_rejected_mailing_pauses_and_reports_it(mailing, sink, staff):
 
 def test_manually_resumed_mailing_is_not_paused_again(mailing, sink):
     campaign = mailing(*["chu.invalid"] * 300)
-    sink.says("rcpt", *["550 5.7.1 blocked"] * 90)
+    sink.script_replies("rcpt", *["550 5.7.1 blocked"] * 90)
     drain(newsletter_queue)
     campaign.refresh_from_db()
     assert campaign.state == Campaign.State.PAUSED

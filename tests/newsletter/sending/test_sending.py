@@ -156,7 +156,7 @@ def test_retention_rule_also_anonymizes_excluded_recipients(campaign, sink, read
     )
     send(campaign)
     rule = next(candidate for candidate in get_retention_rules() if candidate.code == "sending.deliveries")
-    rule.carry_out(rule.due(timezone.now() + timedelta(days=1)))
+    rule.purge_rows(rule.find_expired(timezone.now() + timedelta(days=1)))
     assert set(Delivery.objects.values_list("address", "address_hash", "reason")) == {("", "", "")}
 
 
@@ -174,7 +174,7 @@ def test_paused_or_cancelled_mailing_sends_nothing(campaign, sink):
 def test_message_deferred_after_cancellation_stays_cancelled(campaign, sink):
     approved(campaign)
     [delivery] = newsletter_queue.claim("somebody", 1)
-    newsletter_queue.intend("somebody", [delivery.pk])
+    newsletter_queue.mark_sending("somebody", [delivery.pk])
     apply_campaign_action(campaign=campaign, action=CampaignAction.CANCEL)
     newsletter_queue.fail("somebody", delivery.pk, 451, "later")
     assert set(states(campaign).values()) == {"cancelled"}
@@ -186,7 +186,7 @@ def test_approval_is_rejected_if_content_changed(campaign):
 
 
 def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
-    sink.says("dot", "take, drop")
+    sink.script_replies("dot", "take, drop")
     send(campaign)
     by_recipient = states(campaign)
     assert list(by_recipient.values()).count("uncertain") == 1
@@ -198,7 +198,7 @@ def test_missing_reply_marks_message_uncertain_without_retry(campaign, sink):
 
 def test_unresponsive_server_does_not_consume_attempts(campaign, sink):
     approved(campaign)
-    sink.says("banner", *["421 busy"] * 8)
+    sink.script_replies("banner", *["421 busy"] * 8)
     with pytest.raises(ServerUnreachableError):
         drain(newsletter_queue)
     assert set(campaign.deliveries.values_list("state", "attempts")) == {("queued", 0)}
@@ -207,7 +207,7 @@ def test_unresponsive_server_does_not_consume_attempts(campaign, sink):
 
 @pytest.mark.slow
 def test_server_hanging_after_data_leaves_one_message_uncertain(campaign, sink):
-    sink.says("dot", "hang")
+    sink.script_replies("dot", "hang")
     send(campaign)
     assert sorted(states(campaign).values()) == ["queued"] * 4 + [
         "uncertain"
@@ -228,7 +228,7 @@ def test_interrupted_smtp_session_is_not_marked_sent(campaign, sink):
 
 
 def test_deferred_message_is_requeued_and_refused_one_is_rejected(campaign, sink):
-    sink.says("rcpt", "450 later", "550 nobody")
+    sink.script_replies("rcpt", "450 later", "550 nobody")
     send(campaign)
     kinds = sorted(states(campaign).values())
     assert kinds == ["accepted"] * 3 + ["queued", "rejected"]
@@ -240,8 +240,8 @@ def test_in_flight_message_of_dead_sender_is_uncertain(campaign, settings):
     settings.OUTBOX_REPLY_TIMEOUT = -70
     approved(campaign)
     claimed = newsletter_queue.claim("elsewhere", 3)
-    assert newsletter_queue.intend("elsewhere", [claimed[0].pk]) == {claimed[0].pk}
-    newsletter_queue.reap()
+    assert newsletter_queue.mark_sending("elsewhere", [claimed[0].pk]) == {claimed[0].pk}
+    newsletter_queue.recover_abandoned()
     assert sorted(states(campaign).values()) == ["queued"] * 4 + ["uncertain"]
 
 
@@ -288,7 +288,7 @@ def test_issue_is_tested_prepared_approved_and_tracked(manager, issue, segment, 
 
 
 def test_staff_resolve_uncertain_messages(manager, campaign, sink):
-    sink.says("dot", "take, drop")
+    sink.script_replies("dot", "take, drop")
     send(campaign)
     manager.post(reverse("campaign:regler", args=[campaign.pk]), {"resend": "non"})
     campaign.refresh_from_db()
@@ -309,7 +309,7 @@ def test_copy_is_identical_to_recipient_message(client, staff, campaign, sink):
     client.force_login(manager)
     copy_url = reverse("campaign:exemplaire", args=[campaign.pk])
     client.post(copy_url, {"reader": "noel3"})
-    assert f"RCPT TO:<{manager.email}>".lower() in [line.lower() for line in sink.said]
+    assert f"RCPT TO:<{manager.email}>".lower() in [line.lower() for line in sink.commands]
     assert "Personne de ce nom" in client.post(copy_url, {"reader": "inconnu"}).text
     send(campaign)
     copied, *sent = sink.taken
@@ -354,7 +354,7 @@ def test_addresses_are_deduplicated_case_insensitively(issue, sink):
         )
     campaign = prepare_campaign(issue=issue)
     send(campaign)
-    assert sorted(line[9:-1].lower() for line in sink.said if line.lower().startswith("rcpt")) == [
+    assert sorted(line[9:-1].lower() for line in sink.commands if line.lower().startswith("rcpt")) == [
         "a@xn--hpital-ixa.invalid",
         "anne@exemple.invalid",
     ]
