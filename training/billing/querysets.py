@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from association.people.models import User
 
 
-MONEY_FIELD = models.DecimalField(max_digits=11, decimal_places=2)
+MONEY_FIELD: models.DecimalField = models.DecimalField(max_digits=11, decimal_places=2)
 
 
 def sum_subquery(rows: QuerySet, foreign_key: str, column: str) -> models.ExpressionWrapper:

@@ -42,7 +42,7 @@ class Amount:
     def total(self) -> Decimal:
         return self.net + self.vat
 
-    def __add__(self, other):
+    def __add__(self, other: Amount) -> Amount:
         return Amount(self.net + other.net, self.vat + other.vat)
 
 
@@ -128,7 +128,7 @@ NUMBER_PREFIXES = {
 #: The registration states that each kind of document can list. A quote can be requested before the seat is
 #: confirmed. An agreement requires a confirmed seat, and can still be issued after the session if it was
 #: forgotten. Only attendees are invoiced.
-ELIGIBLE_STATES_BY_KIND = {
+ELIGIBLE_STATES_BY_KIND: dict[str, frozenset[State]] = {
     BillingDocumentKind.QUOTE: State.ahead(),
     BillingDocumentKind.AGREEMENT: frozenset({State.CONFIRMED, State.ATTENDED}),
     BillingDocumentKind.INVOICE: frozenset({State.ATTENDED}),

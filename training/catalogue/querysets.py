@@ -36,7 +36,7 @@ class CourseQuerySet(models.QuerySet):
         )
 
 
-class SessionQuerySet(models.QuerySet):
+class CourseSessionQuerySet(models.QuerySet):
     def online(self, on: date | None = None) -> Self:
         """Filter to the sessions of courses that are public on a date, and annotate signed_title."""
         rows = self.filter(charter_in_force(on, "course__charters__"))

@@ -31,11 +31,11 @@ def get_changed_values(current: Mapping[str, object], imported: Mapping[str, obj
 
 def _is_same_value(name: str, new: object, current: object) -> bool:
     """Compare two values, ignoring the non-breaking spaces and blank lines that a cell does not preserve."""
+    if not (isinstance(new, str) and isinstance(current, str)):
+        return new == current
     if name == "code":
         return new.casefold() == current.casefold()
-    if isinstance(new, str) and isinstance(current, str):
-        return _split_words(new) == _split_words(current)
-    return new == current
+    return _split_words(new) == _split_words(current)
 
 
 def _split_words(text: str) -> list[list[str]]:
@@ -111,14 +111,14 @@ def is_formatted(html: str) -> bool:
 class _TextExtractor(HTMLParser):
     BREAKS = {"p": "\n\n", "h3": "\n\n", "ul": "\n\n", "ol": "\n\n", "li": "\n– ", "br": "\n"}
 
-    def __init__(self):
+    def __init__(self) -> None:
         super().__init__(convert_charrefs=True)
-        self.parts = []
+        self.parts: list[str] = []
 
-    def handle_starttag(self, tag, attributes):
+    def handle_starttag(self, tag: str, attributes: list[tuple[str, str | None]]) -> None:
         self.parts.append(self.BREAKS.get(tag, ""))
 
-    def handle_data(self, data):
+    def handle_data(self, data: str) -> None:
         self.parts.append(data)
 
 
@@ -176,7 +176,7 @@ def get_session_status(facts: SessionFacts, now: datetime) -> SessionStatus:
     """Return the status of a session at a given time. Cancellation comes first, then dates, then seats."""
     if facts.cancelled:
         return SessionStatus.CANCELLED
-    if facts.starts_at is None:
+    if facts.starts_at is None or facts.ends_at is None:
         return SessionStatus.UNDATED
     if now >= facts.ends_at:
         return SessionStatus.PAST
@@ -187,7 +187,7 @@ def get_session_status(facts: SessionFacts, now: datetime) -> SessionStatus:
     if facts.opens_at and now < facts.opens_at:
         return SessionStatus.OPENS_LATER
     left = places_left(facts.capacity, facts.taken)
-    if left is None:
+    if facts.capacity is None or left is None:
         return SessionStatus.OPEN
     if left == 0:
         return SessionStatus.FULL

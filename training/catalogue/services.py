@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from cms.core import audit
@@ -45,7 +46,7 @@ class AlertLink(PersonalLink):
     url_name = "course_alert_confirm"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[SessionAlert]:
         return SessionAlert.objects.select_related("course")
 
 
@@ -232,7 +233,7 @@ def record_need(
 def update_session_dates(session: CourseSession) -> CourseSession:
     """Recompute a session's start and end from its saved half-days, then update its waiting list."""
     session = CourseSession.objects.select_for_update(of=("self",)).get(pk=session.pk)
-    if set_dates(session, session.slots.all()):
+    if set_dates(session, list(session.slots.all())):
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
     waiting_list.update(session)
     return session

@@ -79,10 +79,10 @@ class SessionFacts:
     before: int = 0
     after: int = 0
     opinions: int = 0
-    papers: set = field(default_factory=set)
+    papers: set[str] = field(default_factory=set)
     convened: int = 0
     unconvened: int = 0
-    unproven: list = field(default_factory=list)
+    unproven: list[str] = field(default_factory=list)
     unanswered: int = 0
     not_invoiced: int = 0
 
@@ -119,25 +119,27 @@ def find_missing_proofs(facts: SessionFacts) -> dict[Proof, str]:
     return {proof: missing[proof] for proof in Proof if proof in missing}
 
 
-def _check_convocations(facts):
+def _check_convocations(facts: SessionFacts) -> str:
     if not facts.convened:
         return "Convocations à joindre : aucune n’est partie du site"
-    return facts.unconvened and f"Convocation à joindre pour {format_count(facts.unconvened, 'personne')}"
+    people = format_count(facts.unconvened, "personne")
+    return f"Convocation à joindre pour {people}" if facts.unconvened else ""
 
 
-def _check_agreement(facts):
+def _check_agreement(facts: SessionFacts) -> str:
     if facts.not_agreed:
         return f"Convention à faire pour {format_count(facts.not_agreed, 'personne')}"
     people = format_count(facts.unsigned_agreement, "personne")
-    return facts.unsigned_agreement and f"Convention à faire signer pour {people}"
+    return f"Convention à faire signer pour {people}" if facts.unsigned_agreement else ""
 
 
-def _check_attendance(facts):
+def _check_attendance(facts: SessionFacts) -> str:
     if facts.unsigned:
         return f"Présences à signer pour {format_count(facts.unsigned, 'demi-journée')}"
     if facts.to_close:
         return f"Présences à clore pour {format_count(facts.to_close, 'personne')}"
-    return facts.copied and Proof.ATTENDANCE not in facts.papers and "Feuille de présence signée à joindre"
+    is_upload_missing = facts.copied and Proof.ATTENDANCE not in facts.papers
+    return "Feuille de présence signée à joindre" if is_upload_missing else ""
 
 
 # The status of an indicator.
@@ -237,7 +239,7 @@ class YearlyTotal:
 
 def get_totals_by(rows: Iterable, key: Callable) -> dict[object, YearlyTotal]:
     """Group rows by `key(row)`, and return the count and the sum of `hours` of each group."""
-    totals_by_key = defaultdict(YearlyTotal)
+    totals_by_key: dict[object, YearlyTotal] = defaultdict(YearlyTotal)
     for row in rows:
         total = totals_by_key[key(row)]
         total.number += 1

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from django.conf import settings
 from django.db import transaction
@@ -33,6 +33,8 @@ from training.registration.services.attendance_sheet_link import get_session_tra
 from training.registration.services.notifications import send_registration_email
 
 if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
     from association.people.models import Person, User
 
 
@@ -117,7 +119,11 @@ def send_improvement_reminders() -> int:
 TOO_LATE_TO_ANSWER_MESSAGE = "La session a commencé, ou cette personne n’y vient plus."
 
 
-def get_registrations_with_needs() -> QuerySet[Registration]:
+class NeedsAnnotations(TypedDict):
+    is_answered: bool
+
+
+def get_registrations_with_needs() -> QuerySet[WithAnnotations[Registration, NeedsAnnotations]]:
     """Return the registrations that have an accessibility request, annotated with `is_answered`.
 
     An answer counts only if it was given to the current text of the request.
@@ -137,8 +143,7 @@ def get_unanswered_needs() -> QuerySet[Registration]:
 
 def can_answer_needs(registration: Registration) -> bool:
     """Return whether there is a request, the registration is still active and the session has not started."""
-    starts_at = registration.session.starts_at
-    has_started = starts_at is not None and starts_at <= timezone.now()
+    has_started = registration.session.has_started()
     return bool(registration.needs) and registration.state in State.ahead() and not has_started
 
 
@@ -200,7 +205,11 @@ def request_partner_opinions() -> int:
 
 @transaction.atomic
 def _request_opinion(
-    session: CourseSession, source: str, recipient: Person | Organisation, email: str | None, **respondent
+    session: CourseSession,
+    source: str,
+    recipient: Person | Organisation,
+    email: str | None,
+    **respondent: Any,
 ) -> bool:
     """E-mail a feedback request unless one was already sent, and return whether this call sent it."""
     if not email:
@@ -232,11 +241,11 @@ class PartnerOpinionLink(PersonalLink):
     ends_with_unverified_email = False
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[PartnerOpinion]:
         opinions = PartnerOpinion.objects.exclude(person=None, organisation=None)
         return opinions.select_related("session__course", "person", "organisation")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person | None:
         return self.target.person
 
 

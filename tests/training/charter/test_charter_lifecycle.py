@@ -91,7 +91,7 @@ def test_only_paper_declaration_can_be_reused_and_its_reading_is_logged():
         person=interest.person, nothing_to_declare=True, source=InterestDeclaration.Source.SPACE
     )
     with pytest.raises(BusinessRuleError, match="sans accepter"):
-        interests.use_paper_declaration(interest=interest)
+        interests.use_paper_declaration(interest=interest, user=UserFactory())
     declare_interests(
         person=interest.person, nothing_to_declare=True, source=InterestDeclaration.Source.PAPER
     )

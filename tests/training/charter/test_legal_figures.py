@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from tests.training import making
+from training.catalogue.models import CourseSession
 from training.charter.backoffice.legal_routes import describe_legal_route
 from training.charter.models import LegalFigure
 from training.charter.services.content import latest_charter
@@ -42,6 +43,13 @@ def test_gifts_from_one_company_are_summed():
     making.line(course, payer, 900, given_on=date(2030, 6, 28))
     filings = get_required_filings(list(latest_charter(course).lines.all()))
     assert {filing.regime for _, filing in filings} == {"authorisation"}
+
+
+def test_undated_session_gives_no_filing_deadline():
+    course = making.course()
+    CourseSession.objects.create(course=course)
+    line = making.line(course, making.funder(), 100, given_on=None)
+    assert get_required_filings([line])[0][1].deadline is None
 
 
 def test_public_body_needs_no_filing():

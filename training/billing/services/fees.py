@@ -53,7 +53,7 @@ def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dic
     if fee is None:
         return None, None
     list_price = registration.session.course.price
-    person = registration.person
+    person = registration.participant
     if fee.payer != Fee.Payer.EMPLOYER or (person.user_id and person.needs_staff_confirmation):
         return list_price, None
     if fee.siret and is_paid_by_another(fee, Organisation.objects.filter(siret=fee.siret).first()):
@@ -67,7 +67,7 @@ def get_replacement_fee(registration: Registration) -> tuple[Decimal | None, dic
 
 
 @transaction.atomic
-def correct_fee(*, fee: Fee, user: User | None = None, **values) -> Fee:
+def correct_fee(*, fee: Fee, user: User | None = None, **values: object) -> Fee:
     """Update a fee's price or payer details and add the changes to the audit log.
 
     Raises:

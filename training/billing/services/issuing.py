@@ -17,7 +17,7 @@ from cms.documents.numbering import lock_number_series
 from cms.site.pages.models import NetworkSettings
 from training.billing.content import build_document_content, describe_attendance
 from training.billing.models import BillingSettings, Paper, PaperBook, PaperLine
-from training.billing.rules import Amount, BillingDocumentKind, split_vat, sum_amounts
+from training.billing.rules import Amount, BillingDocumentKind, Vat, split_vat, sum_amounts
 from training.billing.services.payers import get_session_payers
 from training.billing.services.sending import notify_agreement_recorded, recipient_for, send
 from training.registration.services.seats import lock_session
@@ -74,16 +74,16 @@ def issue(
     days = {
         BillingDocumentKind.QUOTE: settings.quote_days,
         BillingDocumentKind.INVOICE: settings.payment_days,
-    }.get(kind)
+    }.get(BillingDocumentKind(kind))
     is_invoice = kind == BillingDocumentKind.INVOICE
     lines = [
         PaperLine(
             registration=fee.registration,
-            label=fee.registration.person.formal_name,
+            label=fee.registration.participant.formal_name,
             **get_amount_fields(amount),
         )
         for fee in fees
-        for amount in [split_vat(fee.amount_due if is_invoice else fee.price, settings.vat)]
+        for amount in [split_vat(fee.amount_due if is_invoice else fee.price, Vat(settings.vat))]
     ]
     document = _create_numbered_document(
         kind,
@@ -106,7 +106,7 @@ def issue(
 
 
 #: The name of each kind with its indefinite article, for use in messages.
-KIND_WITH_ARTICLE = {
+KIND_WITH_ARTICLE: dict[str, str] = {
     BillingDocumentKind.QUOTE: "un devis",
     BillingDocumentKind.AGREEMENT: "une convention",
     BillingDocumentKind.INVOICE: "une facture",
@@ -178,7 +178,9 @@ def get_amount_fields(amount: Amount | PaperLine) -> dict[str, Decimal]:
     return {"net": amount.net, "vat": amount.vat, "total": amount.total}
 
 
-def _create_numbered_document(kind: str, lines: Sequence[PaperLine], day: date, **values) -> Paper:
+def _create_numbered_document(
+    kind: str, lines: Sequence[PaperLine], day: date, *, issued_by: User | None, **values: object
+) -> Paper:
     """Save a document and its lines with the next number for its kind and year."""
     network = NetworkSettings.current()
     if not (network.siren and network.address.strip()):
@@ -187,14 +189,18 @@ def _create_numbered_document(kind: str, lines: Sequence[PaperLine], day: date, 
     total = sum_amounts(Amount(line.net, line.vat) for line in lines)
     number = book.papers.count() + 1
     document = Paper.objects.create(
-        kind=kind, book=book, number=number, issued_on=day, **get_amount_fields(total), **values
+        kind=kind,
+        book=book,
+        number=number,
+        issued_on=day,
+        issued_by=issued_by,
+        **get_amount_fields(total),
+        **values,
     )
     for line in lines:
         line.paper = document
     PaperLine.objects.bulk_create(lines)
-    audit.record(
-        document, "billing.issue", user=values["issued_by"], changes={"total": [None, document.total]}
-    )
+    audit.record(document, "billing.issue", user=issued_by, changes={"total": [None, document.total]})
     return document
 
 
@@ -218,7 +224,7 @@ def accept_document(
         raise BusinessRuleError(f"« {paper} » n’attend pas d’accord, ou n’est plus valable.")
     paper.agreed_on, paper.agreed_by = on, by.strip()
     paper.save(update_fields=["agreed_on", "agreed_by"])
-    changes = {"agreed_on": [None, paper.agreed_on], "agreed_by": ["", paper.agreed_by]}
+    changes: dict[str, list] = {"agreed_on": [None, paper.agreed_on], "agreed_by": ["", paper.agreed_by]}
     audit.record(paper, "billing.agree", user=user, changes=changes)
     return attach_signed_copy(paper=paper, signed=signed, user=user) if signed else paper
 

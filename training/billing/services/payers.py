@@ -47,7 +47,7 @@ class Payer:
     #: The uncredited quote, agreement and invoice lines already issued for these trainees.
     written: list[PaperLine] = field(default_factory=list)
 
-    def __str__(self):
+    def __str__(self) -> str:
         return self.lines[0] if self.lines else UNKNOWN_PAYER_LABEL
 
     @property
@@ -80,7 +80,7 @@ class Payer:
     def has_document_for(self, fee: Fee) -> bool:
         """Return whether a document was already issued for a fee with the same payer and trainee names."""
         fee_lines = (line for line in self.written if line.registration_id == fee.registration_id)
-        names = (self.lines, fee.registration.person.formal_name)
+        names = (self.lines, fee.registration.participant.formal_name)
         return any((line.paper.payer.splitlines(), line.label) == names for line in fee_lines)
 
     def can_be_issued(self, kind: str) -> bool:
@@ -105,15 +105,15 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
     fees = fees.exclude(registration__state__in=State.over() | {State.ABSENT})
     fees = fees.select_related("registration__person", "registration__organisation")
     fees = fees.prefetch_related(*ATTENDANCE_LOOKUPS)
-    fees = list(fees.order_by("registration__person__search_text", "pk"))
+    fees = fees.order_by("registration__person__search_text", "pk")
     organisations_by_siret = Organisation.objects.in_bulk(
         {fee.siret for fee in fees if fee.siret}, field_name="siret"
     )
-    lines_by_registration = {}
+    lines_by_registration: dict[int, list[PaperLine]] = {}
     lines = PaperLine.objects.filter(paper__session=session, credited_by=None, credits=None)
     for line in lines.select_related("paper"):
         lines_by_registration.setdefault(line.registration_id, []).append(line)
-    payers_by_key = {}
+    payers_by_key: dict[str, Payer] = {}
     for fee in fees:
         payer = _build_payer(fee, organisations_by_siret)
         payer = payers_by_key.setdefault(payer.key, payer)
@@ -122,7 +122,9 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
     for payer in payers_by_key.values():
         # The key covers the names, trainees and amounts, so a selection is rejected if they have changed
         # since staff saw the page.
-        people = [[fee.pk, fee.registration.person.formal_name, str(fee.amount_due)] for fee in payer.fees]
+        people = [
+            [fee.pk, fee.registration.participant.formal_name, str(fee.amount_due)] for fee in payer.fees
+        ]
         payer.key = checksum([payer.key, payer.lines, people])
     return sorted(payers_by_key.values(), key=lambda payer: (not payer.lines, str(payer).casefold()))
 
@@ -154,7 +156,7 @@ def _get_payer_warning(payer: Payer, fee: Fee, confirmed_posts: Collection[tuple
     Args:
         confirmed_posts: (person ID, organisation ID) for each confirmed affiliation.
     """
-    person = fee.registration.person
+    person = fee.registration.participant
     if not payer.lines:
         return ""
     if person.has_unverified_account or (payer.person and person.has_unverified_identity):
@@ -175,12 +177,12 @@ def is_paid_by_another(fee: Fee, employer: Organisation | None) -> bool:
     The result is False if either organisation is unknown.
     """
     sender = fee.registration.organisation
-    return bool(employer and sender) and employer.pk not in (sender.pk, sender.parent_id)
+    return employer is not None and sender is not None and employer.pk not in (sender.pk, sender.parent_id)
 
 
 def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -> Payer:
     """Return the Payer of one fee, with an empty list of fees."""
-    person, entered_lines = fee.registration.person, split_address_lines(fee.billed_to)
+    person, entered_lines = fee.registration.participant, split_address_lines(fee.billed_to)
     if not fee.payer:
         return Payer("", "", [])
     if fee.payer == Fee.Payer.PERSON:
@@ -194,18 +196,22 @@ def _build_payer(fee: Fee, organisations_by_siret: Mapping[str, Organisation]) -
     organisation = get_employer(fee, organisations_by_siret)
     employer = entered_lines or (organisation.billing_lines if organisation else [])
     siret = fee.siret or (organisation and organisation.siret) or ""
-    common_fields = {
-        "organisation": organisation,
-        "order_number": fee.order_number,
-        "email": fee.billing_email,
-    }
     printed = [employer, split_address_lines(fee.fund)]
     key = checksum(
         [fee.payer, siret, printed, fee.order_number, organisation and organisation.pk, fee.billing_email]
     )
-    if fee.payer == Fee.Payer.EMPLOYER:
-        return Payer(key, fee.payer, employer, siret, **common_fields)
-    return Payer(key, fee.payer, split_address_lines(fee.fund), siret, employer, **common_fields)
+    payer = Payer(
+        key,
+        fee.payer,
+        employer,
+        siret,
+        organisation=organisation,
+        order_number=fee.order_number,
+        email=fee.billing_email,
+    )
+    if fee.payer == Fee.Payer.FUND:
+        payer.lines, payer.employer = split_address_lines(fee.fund), employer
+    return payer
 
 
 def split_address_lines(text: str) -> list[str]:

@@ -47,7 +47,7 @@ def record_payment(
     if received_on > today():
         raise BusinessRuleError("Cette date est dans l’avenir.")
     if not is_valid_payment_amount(invoice.balance, amount):
-        outstanding = max(invoice.balance.outstanding, 0)
+        outstanding = max(invoice.balance.outstanding, Decimal(0))
         raise BusinessRuleError(
             f"Il reste {euros(outstanding)} à recevoir : un paiement est un montant jusque-là."
         )
@@ -60,7 +60,7 @@ def record_payment(
         reference=reference.strip(),
         recorded_by=user,
     )
-    changes = {"amount": [None, amount], "received_on": [None, received_on]}
+    changes: dict[str, list] = {"amount": [None, amount], "received_on": [None, received_on]}
     audit.record(invoice, "billing.record_payment", user=user, changes=changes)
     return payment
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from django.db import transaction
 from django.db.models import QuerySet
 
@@ -17,7 +19,8 @@ def purge_billing_documents(documents: QuerySet[Paper]) -> int:
     """
     document_ids = list(documents.values_list("pk", flat=True))
     signed_file_names = list(documents.exclude(signed="").values_list("signed", flat=True))
-    transaction.on_commit(lambda: [private_storage().delete(name) for name in signed_file_names])
+    for name in signed_file_names:
+        transaction.on_commit(partial(private_storage().delete, name))
     lines = PaperLine.objects.filter(paper__in=document_ids)
     PaperPayment.objects.filter(invoice__in=document_ids).delete()
     lines.exclude(credits=None).delete()

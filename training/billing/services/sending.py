@@ -27,7 +27,7 @@ def _get_recipient_on_file(paper: Paper) -> Recipient | None:
     if paper.person:
         address = paper.person.preferred_email
         return Recipient(address, paper.person.formal_name, paper.person) if address else None
-    return paper.organisation and get_organisation_recipient(paper.organisation)
+    return get_organisation_recipient(paper.organisation) if paper.organisation else None
 
 
 def send(*, paper: Paper) -> Message | None:

@@ -16,7 +16,7 @@ from modelcluster.models import ClusterableModel
 from cms.backoffice.fields import validate_plausible_datetime
 from training.catalogue.models.courses import Course
 from training.catalogue.models.venues import Venue
-from training.catalogue.querysets import SessionQuerySet
+from training.catalogue.querysets import CourseSessionQuerySet
 from training.catalogue.rules import SessionFacts, SessionStatus, get_session_status, places_left
 from training.catalogue.timetable import Sitting, Timetable, build_timetable, count_hours, group_into_sittings
 
@@ -73,7 +73,7 @@ class CourseSession(Venue, ClusterableModel):
     announced_at = models.DateTimeField("annoncée le", null=True, editable=False)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
-    objects = SessionQuerySet.as_manager()
+    objects = CourseSessionQuerySet.as_manager()
 
     class Meta:
         verbose_name = "session"
@@ -157,6 +157,14 @@ class CourseSession(Venue, ClusterableModel):
     @property
     def places_left(self) -> int | None:
         return places_left(self.capacity, self.taken)
+
+    def has_started(self, now: datetime | None = None) -> bool:
+        """Return whether the first half-day has begun. An undated session has not started."""
+        return self.starts_at is not None and self.starts_at <= (now or timezone.now())
+
+    def has_ended(self) -> bool:
+        """Return whether the last half-day is over. An undated session has not ended."""
+        return self.ends_at is not None and self.ends_at <= timezone.now()
 
     def status(self, now: datetime | None = None) -> SessionStatus:
         """Return the status at a given time, by default the current time."""

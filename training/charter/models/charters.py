@@ -1,5 +1,7 @@
 """The funding charter of a course, one row per version. A course is public only through its charter."""
 
+from typing import cast
+
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
@@ -161,6 +163,11 @@ class FundingCharter(models.Model):
     def sealed(self) -> bool:
         """Whether the charter has been signed, so that its content can no longer change."""
         return self.state in State.sealed()
+
+    @property
+    def signed_content(self) -> dict:
+        """`content`, typed as never None. A database constraint guarantees this for a signed charter."""
+        return cast(dict, self.content)
 
     @property
     def matches_signature(self) -> bool:

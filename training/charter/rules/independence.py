@@ -58,7 +58,7 @@ class Share:
     @property
     def excess(self) -> Decimal:
         """The amount by which industry funding exceeds the blocking threshold, rounded up to the euro."""
-        if self.level != Level.BLOCKED:
+        if self.limit.blocking is None or self.level != Level.BLOCKED:
             return Decimal(0)
         allowed = self.budget * self.limit.blocking / 100
         return (self.part - allowed).quantize(Decimal(1), ROUND_CEILING)
@@ -68,7 +68,7 @@ class Share:
 class FunderContribution:
     """A funder's contribution. `amount` is in euros including tax; a gift in kind counts for its value."""
 
-    payer: object
+    payer: str
     amount: Decimal
     industry: bool
 
@@ -85,7 +85,7 @@ class IndustryFunding:
 
     budget: Decimal
     industry: Decimal
-    largest: object
+    largest: str | None
     largest_amount: Decimal
 
     @property
@@ -109,11 +109,9 @@ def percentage(part: Decimal, whole: Decimal) -> Decimal:
 
 def measure_industry_funding(budget: Decimal, payments: Iterable[FunderContribution]) -> IndustryFunding:
     """Total the industry contributions to a budget and find the largest industry funder."""
-    by_payer = {}
+    by_payer: dict[str, Decimal] = {}
     for payment in payments:
         if payment.industry:
             by_payer[payment.payer] = by_payer.get(payment.payer, Decimal(0)) + payment.amount
-    largest = max(by_payer, key=by_payer.get, default=None)
-    return IndustryFunding(
-        Decimal(budget), sum(by_payer.values(), Decimal(0)), largest, by_payer.get(largest, Decimal(0))
-    )
+    largest, largest_amount = max(by_payer.items(), key=lambda item: item[1], default=(None, Decimal(0)))
+    return IndustryFunding(Decimal(budget), sum(by_payer.values(), Decimal(0)), largest, largest_amount)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from enum import StrEnum
-from typing import Self
 
 from django.db.models import TextChoices
 
@@ -19,22 +18,22 @@ class State(TextChoices):
     CLOSED = "closed", "Close"
 
     @classmethod
-    def prepared(cls) -> frozenset[Self]:
+    def prepared(cls) -> frozenset[State]:
         """Return the unsigned states, in which the content can still change."""
         return frozenset({cls.DRAFT, cls.FUNDING_DECLARED, cls.INTERESTS_COMPLETE, cls.REVIEWED})
 
     @classmethod
-    def sealed(cls) -> frozenset[Self]:
+    def sealed(cls) -> frozenset[State]:
         """Return the signed states, in which the content never changes again."""
         return frozenset(cls) - cls.prepared()
 
     @classmethod
-    def opened(cls) -> frozenset[Self]:
+    def opened(cls) -> frozenset[State]:
         """Return the states that precede publication. A course has at most one charter in these states."""
         return cls.prepared() | {cls.SIGNED}
 
     @classmethod
-    def shown(cls) -> frozenset[Self]:
+    def shown(cls) -> frozenset[State]:
         """Return the states listed in the public register: currently or formerly published."""
         return frozenset({cls.PUBLISHED, cls.AMENDED, cls.CLOSED})
 

@@ -32,7 +32,7 @@ def describe_programme_changes(before: dict, after: dict) -> list[str]:
 
 def _total_by_funder(content: dict) -> dict[str, Decimal]:
     """Return the total in euros for each funder's name, without withdrawn lines."""
-    sums = defaultdict(Decimal)
+    sums: dict[str, Decimal] = defaultdict(Decimal)
     for line in content["funding"]:
         if line.get("withdrawn"):
             continue

@@ -261,7 +261,7 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     list(CharterText.objects.select_for_update(no_key=True).order_by("pk").values_list("pk"))
     charter = lock_charter(charter)
     check_action_allowed(charter, CharterAction.PUBLISH)
-    if charter.valid_until <= today():
+    if charter.valid_until is None or charter.valid_until <= today():
         raise BusinessRuleError("Cette charte n’est plus valable : ouvrez la suivante.")
     if charter.year > today().year:
         raise BusinessRuleError(f"Cette charte vaut pour {charter.year} : mettez-la en ligne cette année-là.")
@@ -274,7 +274,9 @@ def publish(*, charter: FundingCharter, user: User | None = None) -> FundingChar
         closing_action = CharterAction.REPLACE if previous.year == charter.year else CharterAction.CLOSE
         apply_charter_action(previous, closing_action, user=user, closed_at=timezone.now())
     published = apply_charter_action(charter, CharterAction.PUBLISH, user=user, published_at=timezone.now())
-    if previous and (changes := describe_programme_changes(previous.content, published.content)):
+    if previous and (
+        changes := describe_programme_changes(previous.signed_content, published.signed_content)
+    ):
         transaction.on_commit(lambda: notifications.notify_of_programme(published.course, changes))
     return published
 

@@ -55,8 +55,8 @@ def get_charter_interests(charter: FundingCharter) -> QuerySet[ProgrammeInterest
 
 def has_valid_declaration(interest: ProgrammeInterest | None) -> bool:
     """Return whether the team member has a declaration of interests that has not expired."""
-    declaration = interest and interest.declaration
-    return bool(declaration) and declaration.valid_until > today()
+    declaration = interest.declaration if interest else None
+    return declaration is not None and declaration.valid_until > today()
 
 
 def get_year_funding(charter: FundingCharter) -> list[dict]:
@@ -66,7 +66,7 @@ def get_year_funding(charter: FundingCharter) -> list[dict]:
     """
     earlier = register.get_earlier_funding(charter)
     own_lines = (
-        charter.content["funding"]
+        charter.signed_content["funding"]
         if charter.sealed
         else [_serialize_line(line) for line in get_charter_lines(charter)]
     )
@@ -159,11 +159,11 @@ def _serialize_member(member: CourseTrainer, interest: ProgrammeInterest | None)
         "titles": member.trainer.qualifications,
         "role": member.get_role_display(),
         "subject": member.subject,
-        "declared_on": _format_iso_date(declaration and declaration.declared_on),
+        "declared_on": _format_iso_date(declaration.declared_on if declaration else None),
         "interests": [serialize_interest_link(link) for link in declaration.links.all()]
         if declaration
         else [],
-        "related": bool(interest) and interest.bearing == Bearing.RELATED,
+        "related": interest is not None and interest.bearing == Bearing.RELATED,
         "mitigation": interest.get_mitigation_display() if interest and interest.mitigation else "",
     }
 
@@ -201,7 +201,7 @@ def get_completeness_facts(charter: FundingCharter) -> completeness.CharterFacts
             declared=has_valid_declaration(interest),
             examined=bool(interest and (interest.bearing or _has_nothing_to_declare(interest))),
             mitigated=bool(interest and (interest.bearing != Bearing.RELATED or interest.mitigation)),
-            key=interest and interest.pk,
+            key=interest.pk if interest else None,
         )
         for item, interest in team
     }

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from decimal import Decimal
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from django.db import transaction
 
@@ -70,7 +70,7 @@ def declare_budget(
     }
     if (charter.budget, charter.nothing_received, charter.commitments) == (budget, nothing_received, ticked):
         return charter
-    changes = {
+    changes: dict[str, list] = {
         "budget": [charter.budget, budget],
         "nothing_received": [charter.nothing_received, nothing_received],
     }
@@ -93,7 +93,7 @@ def _describe_industry_funding_conflict(line: dict) -> str:
 
 
 @transaction.atomic
-def add_line(*, course: Course, user: User | None = None, **values) -> FundingLine:
+def add_line(*, course: Course, user: User | None = None, **values: Any) -> FundingLine:
     """Add a funding line to the course's charter.
 
     If the charter is signed, the line goes into a new amendment, and is public only once that is published.
@@ -124,7 +124,7 @@ FOLLOW_UP_FIELDS = frozenset({"status", "given_on", "filed_on", "filing"})
 
 
 @transaction.atomic
-def change_line(*, line: FundingLine, user: User | None = None, **values) -> FundingLine:
+def change_line(*, line: FundingLine, user: User | None = None, **values: Any) -> FundingLine:
     """Update a funding line and return it. If signed data changes, update its copy in an amendment instead.
 
     Raises:

@@ -56,4 +56,6 @@ def delete_unused_versions(
 
 def _has_same_content(amendment: FundingCharter, signed: FundingCharter) -> bool:
     content = build_content_to_sign(amendment)
-    return all(signed.content[name] == value for name, value in content.items() if name not in VERSION_KEYS)
+    return all(
+        signed.signed_content[name] == value for name, value in content.items() if name not in VERSION_KEYS
+    )

@@ -5,6 +5,7 @@ from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from association.people.models import InterestDeclaration, Person, User
@@ -56,16 +57,16 @@ class InterestsLink(RevocableLink):
     max_age = timedelta(days=60)
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[ProgrammeInterest]:
         return ProgrammeInterest.objects.select_related("charter__course", "person", "declaration")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person:
         return self.target.person
 
-    def get_data(self):
+    def get_data(self) -> str:
         return hash_declarant_email(self.target.address)
 
-    def is_valid(self):
+    def is_valid(self) -> bool:
         interest = self.target
         if interest.pk != self.original_target_id:
             # After a merge, the link shows only what was declared under the address that it was sent to.
@@ -158,7 +159,7 @@ def answer_by_link(
 
 
 @transaction.atomic
-def use_paper_declaration(*, interest: ProgrammeInterest, user: User | None = None) -> ProgrammeInterest:
+def use_paper_declaration(*, interest: ProgrammeInterest, user: User) -> ProgrammeInterest:
     """Attach to the charter the declaration that the person made on a signed paper form.
 
     This counts as reading the declaration: the person can see who did so, and for which course.

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 Use, Category = LegalFigure.Use, FundingLine.Category
 #: The legal limit that applies to each category. The law considers what a benefit pays for, not its name.
-LIMIT_BY_CATEGORY = {
+LIMIT_BY_CATEGORY: dict[str, LegalFigure.Use] = {
     Category.GRANT: Use.GIVEN,
     Category.SPONSORSHIP: Use.GIVEN,
     Category.STAND: Use.GIVEN,
@@ -39,12 +39,15 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
     next session. Only companies have to file. If LegalFigure has no notice periods, those of 1 October 2020
     apply: 8 working days and 2 months.
     """
-    sums, figures = defaultdict(Decimal), {}
+    sums: dict[tuple[int, str], Decimal] = defaultdict(Decimal)
+    figures = {}
     for line in lines:
         sums[line.funder_id, LIMIT_BY_CATEGORY[line.category]] += line.amount
-    sessions = list(lines[0].charter.course.sessions.not_cancelled().order_by("starts_at")) if lines else []
-    next_start = next((session.starts_at for session in sessions if session.starts_at > timezone.now()), None)
-    next_day = next_start and timezone.localdate(next_start)
+    sessions = (
+        list(lines[0].charter.course.sessions.not_cancelled().dated().order_by("starts_at")) if lines else []
+    )
+    next_start = next((session.starts_at for session in sessions if not session.has_started()), None)
+    next_day = timezone.localdate(next_start) if next_start else None
     filings = []
     for line in lines:
         if line.funder.kind != Funder.Kind.INDUSTRY:

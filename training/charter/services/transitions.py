@@ -39,25 +39,25 @@ def lock_unsigned_charter(charter: FundingCharter) -> FundingCharter:
     return charter
 
 
-def check_action_allowed(charter: FundingCharter, action: CharterAction) -> None:
-    """Raise BusinessRuleError if the charter's state does not allow the action."""
-    if next_state(charter.state, action) is None:
+def check_action_allowed(charter: FundingCharter, action: CharterAction) -> State:
+    """Return the state that the action leads to, or raise BusinessRuleError if it is not allowed."""
+    if (target := next_state(charter.state, action)) is None:
         state = State(charter.state).label.lower()
         raise BusinessRuleError(
             f"Cette charte est « {state} » : « {action.label.lower()} » n’est pas possible."
         )
+    return target
 
 
 def apply_charter_action(
-    charter: FundingCharter, action: CharterAction, *, user: User | None = None, **values
+    charter: FundingCharter, action: CharterAction, *, user: User | None = None, **values: object
 ) -> FundingCharter:
     """Move a locked charter to its next state, set the given field values and write the audit log.
 
     Raises:
         BusinessRuleError: The charter's state does not allow the action.
     """
-    check_action_allowed(charter, action)
-    before, after = charter.state, next_state(charter.state, action)
+    before, after = charter.state, check_action_allowed(charter, action)
     charter.state = after
     for name, value in values.items():
         setattr(charter, name, value)

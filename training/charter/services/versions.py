@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.db import transaction
 from django.db.models import prefetch_related_objects
@@ -136,7 +136,7 @@ def get_changed_programme_labels(charter: FundingCharter) -> list[str]:
     return [
         PROGRAMME_FIELD_LABELS[name]
         for name in PROGRAMME_FIELDS
-        if _get_comparable_value(name, current) != _get_comparable_value(name, charter.content)
+        if _get_comparable_value(name, current) != _get_comparable_value(name, charter.signed_content)
     ]
 
 
@@ -243,6 +243,6 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     if charter.sealed or charter.version == 1:
         raise BusinessRuleError("Cette version ne s’abandonne pas.")
     charter.delete()
-    previous = latest_charter(charter.course)
+    previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.
     audit.record(previous, "charter.abandon", user=user, data={"version": charter.version})
     return previous

@@ -2,6 +2,7 @@
 
 from datetime import datetime
 from decimal import Decimal
+from typing import cast
 
 from django.conf import settings
 from django.db import models
@@ -147,6 +148,11 @@ class Registration(models.Model):
         return f"{self.person or 'Personne effacée'}, {self.session}"
 
     @property
+    def participant(self) -> Person:
+        """`person`, typed as never None. Use it only where erased people have been filtered out."""
+        return cast(Person, self.person)
+
+    @property
     def holds(self) -> bool:
         return self.state in State.holding()
 
@@ -159,6 +165,10 @@ class Registration(models.Model):
         """Return the half-days whose latest attendance mark says that the person was present, in order."""
         present = {mark.slot_id: mark.present for mark in self.marks.all()}
         return [slot for slot in self.session.slots.all() if present.get(slot.pk)]
+
+    def has_expired_offer(self, now: datetime) -> bool:
+        """Return whether a seat was offered and not accepted in time. Only an offer has a deadline."""
+        return self.offered_until is not None and self.offered_until <= now
 
     @property
     def offer_deadline(self) -> datetime:

@@ -27,8 +27,8 @@ def format_session_days(half_days: Iterable[Sequence[str]]) -> str:
     Args:
         half_days: [day, start, end] in ISO 8601, followed by the place if the session has several places.
     """
-    days = {}
-    for day, start, end, *place in sorted(half_days):
+    days: dict[tuple[str, ...], tuple[str, str]] = {}
+    for day, start, end, *place in sorted(map(tuple, half_days)):
         first, last = days.get((day, *place), (start, end))
         days[day, *place] = (first, max(last, end))
     return format_list(
@@ -52,7 +52,7 @@ def _format_hours(number: str) -> str:
 
 
 def _format_price(amount: str) -> str:
-    return euros(amount) if Decimal(amount) else "gratuit"
+    return euros(Decimal(amount)) if Decimal(amount) else "gratuit"
 
 
 def _make_describer(label: str, format_value: Callable[..., str] = str) -> Callable[..., str]:
@@ -61,14 +61,14 @@ def _make_describer(label: str, format_value: Callable[..., str] = str) -> Calla
     That function returns an empty string if both values are displayed identically.
     """
 
-    def say(before, now):
+    def describe(before: object, now: object) -> str:
         same = format_value(before) == format_value(now)
         return "" if same else f"{label} : {format_value(now)}, au lieu de {format_value(before)}."
 
-    return say
+    return describe
 
 
-CHANGE_DESCRIBERS = {
+CHANGE_DESCRIBERS: dict[str, Callable[..., str]] = {
     "half_days": _make_describer("Quand", format_session_days),
     "where": _make_describer("Où"),
     "modality": _make_describer("Comment"),

@@ -119,7 +119,7 @@ def parse_report(rows: list[tuple[int, list[str]]]) -> Report:
 def _find_columns(headings: list[str]) -> Columns | None:
     """Return the columns if a row holds the headings of a table of participants."""
 
-    def find(pattern, unless=None, start=0):
+    def find(pattern: re.Pattern, unless: re.Pattern | None = None, start: int = 0) -> int | None:
         for position, heading in enumerate(headings[start:], start):
             if heading and pattern.search(heading) and not (unless and unless.search(heading)):
                 return position
@@ -129,8 +129,10 @@ def _find_columns(headings: list[str]) -> Columns | None:
     start = 0 if find(MEETING) is None else find(ORIGINAL_NAME)
     if start is None or (duration := find(DURATION, OTHER_DURATION, start)) is None:
         return None
-    names = [find(FIRST_NAME, start=start), find(LAST_NAME, start=start)]
-    if None in names:
+    first_name, last_name = find(FIRST_NAME, start=start), find(LAST_NAME, start=start)
+    if first_name is not None and last_name is not None:
+        names = [first_name, last_name]
+    else:
         names = [position for position in [find(NAME, OTHER_NAME, start)] if position is not None]
     email = find(EMAIL, start=start)
     if duration in names or (not names and email is None):
@@ -176,7 +178,8 @@ def _is_timestamp(text: str) -> bool:
 
 def has_date(timestamp: str) -> bool:
     """Return whether a timestamp gives a day, and not only a time."""
-    return bool(_match_timestamp(timestamp)["day"])
+    match = _match_timestamp(timestamp)
+    return bool(match and match["day"])
 
 
 def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> tuple[dict[str, datetime], bool]:
@@ -196,8 +199,12 @@ def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> tuple[dict[st
     """
     readings = []
     for month_first in (False, True):
-        reading = {text: _parse_timestamp(text, day, zone, month_first) for text in dict.fromkeys(texts)}
-        unreadable = [text for text, moment in reading.items() if moment is None]
+        reading = {
+            text: moment
+            for text in dict.fromkeys(texts)
+            if (moment := _parse_timestamp(text, day, zone, month_first))
+        }
+        unreadable = [text for text in texts if text not in reading]
         if not unreadable:
             readings.append(reading)
     if not readings:
@@ -209,7 +216,8 @@ def parse_timestamps(texts: list[str], day: date, zone: tzinfo) -> tuple[dict[st
 
 
 def _parse_timestamp(text: str, default_day: date, zone: tzinfo, month_first: bool) -> datetime | None:
-    match = _match_timestamp(text)
+    if (match := _match_timestamp(text)) is None:
+        return None
     hour = int(match["hour"])
     if match["half"] and hour <= 12:
         hour = hour % 12 + (12 if match["half"].lower() == "p" else 0)
@@ -257,9 +265,9 @@ def get_connections(
         UnreadableReportError: A connection ends before it starts.
     """
     lines = [line for line in report.lines if not line.in_waiting_room]
-    longest = timedelta(minutes=max((line.minutes or 0 for line in lines), default=0))
+    max_duration = timedelta(minutes=max((line.minutes or 0 for line in lines), default=0))
     meeting_start = min(moments.values(), default=default_start)
-    meeting_end = max([meeting_start + longest, *moments.values()])
+    meeting_end = max([meeting_start + max_duration, *moments.values()])
     connections = {}
     for line in lines:
         start, *ends = [moments[text] for text in line.timestamps] or [meeting_start, meeting_end]

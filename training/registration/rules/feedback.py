@@ -36,7 +36,7 @@ class FeedbackSummary:
     """
 
     number: int
-    averages: dict
+    averages: dict[str, Decimal]
     influenced: int | None
 
     @property
@@ -45,7 +45,9 @@ class FeedbackSummary:
 
     @property
     def is_alarming(self) -> bool:
-        return bool(self.influenced) and Decimal(self.influenced) / self.number >= INFLUENCE_ALERT_THRESHOLD
+        if not self.influenced:
+            return False
+        return Decimal(self.influenced) / self.number >= INFLUENCE_ALERT_THRESHOLD
 
     @property
     def rows(self) -> list[tuple[str, str]]:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Self
-
 from django.db.models import TextChoices
 
 
@@ -18,17 +16,17 @@ class State(TextChoices):
     ABSENT = "absent", "Absent"
 
     @classmethod
-    def holding(cls) -> frozenset[Self]:
+    def holding(cls) -> frozenset[State]:
         """Return the states in which a registration holds a numbered seat."""
         return frozenset({cls.CONFIRMED, cls.OFFERED, cls.ATTENDED, cls.ABSENT})
 
     @classmethod
-    def over(cls) -> frozenset[Self]:
+    def over(cls) -> frozenset[State]:
         """Return the states that end a registration and allow the person to register again."""
         return frozenset({cls.CANCELLED, cls.REFUSED})
 
     @classmethod
-    def ahead(cls) -> frozenset[Self]:
+    def ahead(cls) -> frozenset[State]:
         """Return the states in which the person may still come to attend the session."""
         return frozenset({cls.PENDING, cls.CONFIRMED, cls.WAITING, cls.OFFERED})
 

@@ -60,7 +60,7 @@ def get_presences(session: CourseSession) -> dict[tuple[int, int], bool]:
     return {(mark.registration_id, mark.slot_id): mark.present for mark in marks}
 
 
-def get_marked_slots(sessions: Iterable[CourseSession]) -> QuerySet:
+def get_marked_slots(sessions: Iterable[CourseSession | int]) -> QuerySet:
     """Return (slot id, session id) for each half-day that has at least one attendance mark."""
     marks = AttendanceMark.objects.filter(slot__session__in=sessions).order_by()
     return marks.values_list("slot", "slot__session").distinct()
@@ -74,7 +74,7 @@ def has_begun(slot: SessionSlot) -> bool:
 def is_closed(session: CourseSession) -> bool:
     """Return whether the attendance of a session has been closed and its certificates issued."""
     concluded = session.registrations.filter(state__in=(State.ATTENDED, State.ABSENT))
-    return session.ends_at <= timezone.now() and concluded.exists()
+    return session.has_ended() and concluded.exists()
 
 
 def get_current_slot(session: CourseSession, now: datetime | None = None) -> SessionSlot | None:
@@ -179,7 +179,7 @@ def _find_equivalent_mark(
     recorded_label, rejected_label = ("présent", "absent") if newer_mark.present else ("absent", "présent")
     where = "par le réseau" if newer_mark.marked_by_id else "sur la feuille des intervenants"
     raise BusinessRuleError(
-        f"{registration.person.formal_name} : « {recorded_label} » a été noté entre-temps {where}, à "
+        f"{registration.participant.formal_name} : « {recorded_label} » a été noté entre-temps {where}, à "
         f"{french_time(newer_mark.marked_at)}. Votre « {rejected_label} » n’est pas enregistré : notez-le de "
         "nouveau s’il est juste."
     )
@@ -211,8 +211,8 @@ def record_roll_call(
         BusinessRuleError: Some entries cannot be recorded. The message gives all the reasons.
     """
 
-    def call(line):
-        registration, (present, minutes) = line
+    def record_entry(entry: tuple[Registration, tuple[bool, int | None]]) -> None:
+        registration, (present, minutes) = entry
         record_attendance(
             registration=registration,
             slot=slot,
@@ -225,7 +225,7 @@ def record_roll_call(
         )
 
     before = slot.marks.count()
-    _, failures = apply_to_each(entries.items(), call)
+    _, failures = apply_to_each(entries.items(), record_entry)
     if failures:
         raise BusinessRuleError(" ".join(dict.fromkeys(reason for _, reason in failures)))
     return slot.marks.count() - before
@@ -283,7 +283,7 @@ def close(*, session: CourseSession, user: User | None = None) -> int:
         BusinessRuleError: The session has not ended, or a half-day is unsigned.
     """
     session = seats.lock_session(session.pk)
-    if session.ends_at is None or session.ends_at > timezone.now():
+    if not session.has_ended():
         raise BusinessRuleError("Cette session n’est pas finie.")
     unsigned = session.slots.filter(signature=None).count()
     if unsigned:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from django.db.models import prefetch_related_objects
+from django.db.models import QuerySet, prefetch_related_objects
 from django.utils import timezone
 
 from cms.links.tokens import PersonalLink
@@ -29,13 +29,13 @@ class AttendanceSheetLink(PersonalLink):
     url_name = "training_sheet"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[CourseSession]:
         return CourseSession.objects.select_related("course")
 
-    def get_allowed_recipients(self):
+    def get_allowed_recipients(self) -> list[Person]:
         return [person for person in get_session_trainers(self.target) if not person.has_departed()]
 
-    def is_valid(self):
+    def is_valid(self) -> bool:
         return is_attendance_sheet_open(self.target)
 
 

@@ -18,7 +18,7 @@ from training.registration.services import cancelling, registering
 from training.registration.services.notifications import get_registration_email_context
 
 if TYPE_CHECKING:
-    from association.people.models import User
+    from association.people.models import Person, User
     from cms.mail.models import Message
 
 
@@ -34,9 +34,9 @@ class BulkAction(TextChoices):
 class BulkResult:
     number: int
     #: The (person, error message) pairs of the registrations that failed.
-    refused: list
+    refused: list[tuple[Person | None, str]]
 
-    def __str__(self):
+    def __str__(self) -> str:
         """Summarize the result: « 3 personnes. Pas possible pour Anne Martin : … »."""
         message = f"{self.number} personne{'s' if self.number > 1 else ''}."
         for person, reason in self.refused:
@@ -57,7 +57,8 @@ def apply_to_all(
     `subject` and `text` are used only by WRITE, which sends a separate e-mail to each person.
     """
     done, failures = apply_to_each(
-        registrations, lambda one: _apply_action(one, action, subject.strip(), text.strip(), user)
+        registrations,
+        lambda registration: _apply_action(registration, action, subject.strip(), text.strip(), user),
     )
     return BulkResult(len(done), [(registration.person, reason) for registration, reason in failures])
 
@@ -74,7 +75,7 @@ def _apply_action(
 
 
 def _send_email(registration: Registration, subject: str, text: str, user: User | None) -> Message | None:
-    email = registration.person.preferred_email
+    email = registration.participant.preferred_email
     if email is None:
         raise BusinessRuleError("Aucune adresse e-mail n’est connue.")
     audit.record(registration, "registration.write", user=user)

@@ -88,7 +88,7 @@ def accept(*, registration: Registration, user: User | None = None) -> Registrat
     if registration.state == State.CONFIRMED:
         return registration
     check_session_not_started(session)
-    if registration.state != State.OFFERED or registration.offered_until <= timezone.now():
+    if registration.state != State.OFFERED or registration.has_expired_offer(timezone.now()):
         raise BusinessRuleError("Cette proposition n’est plus valable.")
     return apply_transition(
         registration, RegistrationTransition.ACCEPT, State.CONFIRMED, user=user, seat=registration.seat
@@ -117,9 +117,9 @@ def expire_offer(*, registration: Registration, now: datetime | None = None) -> 
     """
     now = now or timezone.now()
     session, registration = lock_and_reload(registration)
-    if registration.state != State.OFFERED or registration.offered_until > now:
+    if not registration.has_expired_offer(now):
         return None
-    missed, begun = registration.missed + 1, session.starts_at is not None and session.starts_at <= now
+    missed, begun = registration.missed + 1, session.has_started(now)
     if begun or has_missed_too_many_offers(missed):
         apply_transition(
             registration,

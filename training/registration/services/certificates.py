@@ -116,7 +116,10 @@ def _get_tomorrow_morning() -> datetime:
 
 def get_holder_names(registration: Registration) -> dict[str, str]:
     """Return the current names of the person and their organisation, as a certificate stores them."""
-    return {"person": registration.person.formal_name, "organisation": str(registration.organisation or "")}
+    return {
+        "person": registration.participant.formal_name,
+        "organisation": str(registration.organisation or ""),
+    }
 
 
 def build_certificate_content(registration: Registration, slots: list[SessionSlot]) -> dict:
@@ -127,7 +130,7 @@ def build_certificate_content(registration: Registration, slots: list[SessionSlo
     The dates, places and hours are those of `slots`, the half-days attended, in order. The key "declared" is
     true if the name is self-declared and not verified by staff.
     """
-    session, person = registration.session, registration.person
+    session, person = registration.session, registration.participant
     all_slots = list(session.slots.all())
     timetable = get_attended_timetable(all_slots, slots)
     course, first_day = session.course, timezone.localdate(session.starts_at)

@@ -36,21 +36,21 @@ STATE_COUNT_LABELS = {
 
 @dataclass
 class GroupRegistrationResult:
-    """The registrations just created (`new`) and those that already existed (`known`)."""
+    """The registrations just created (`new`) and those that already existed (`existing`)."""
 
-    new: list
-    known: list
+    new: list[Registration]
+    existing: list[Registration]
 
-    def __str__(self):
+    def __str__(self) -> str:
         """Summarize the result: « 3 inscriptions confirmées, 1 personne en liste d’attente. »."""
         parts = []
         for state, (singular, plural) in STATE_COUNT_LABELS.items():
             number = sum(registration.state == state for registration in self.new)
             if number:
                 parts.append(f"{number} {plural if number > 1 else singular}")
-        if self.known:
+        if self.existing:
             parts.append(
-                f"déjà inscrits : {', '.join(str(registration.person) for registration in self.known)}"
+                f"déjà inscrits : {', '.join(str(registration.person) for registration in self.existing)}"
             )
         message = ", ".join(parts)
         return f"{message[:1].upper()}{message[1:]}."
@@ -84,7 +84,7 @@ def sign_up(
         people.append(get_or_create_colleague(organisation, user=user, **newcomer))
     if not people:
         raise BusinessRuleError("Choisissez au moins une personne.")
-    new, existing = [], []
+    result = GroupRegistrationResult([], [])
     for person in people:
         profession = person.professions.first()
         registration, is_new = register(
@@ -95,8 +95,8 @@ def sign_up(
             fee=fee,
             user=user,
         )
-        (new if is_new else existing).append(registration)
-    return GroupRegistrationResult(new, existing)
+        (result.new if is_new else result.existing).append(registration)
+    return result
 
 
 def check_daily_limits(user: User | None, number: int, newcomers: bool, giving: Person | None = None) -> None:

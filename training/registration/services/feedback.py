@@ -6,7 +6,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from django.db import transaction
-from django.db.models import Case, F, When
+from django.db.models import Case, F, QuerySet, When
 from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
@@ -17,6 +17,7 @@ from training.registration.rules.lifecycle import State
 from training.registration.services import notifications
 
 if TYPE_CHECKING:
+    from association.people.models import Person
     from training.catalogue.models import CourseSession
 
 
@@ -25,12 +26,12 @@ Moment = OpinionAsked.Moment
 FOLLOW_UP_DELAY, RESPONSE_PERIOD = timedelta(days=90), timedelta(days=60)
 #: How long before a session the self-assessment questionnaire is sent.
 PRE_SESSION_LEAD_TIME = timedelta(days=5)
-QUESTIONS = {
+QUESTIONS: dict[str, tuple[str, ...]] = {
     Moment.BEFORE: (),
     Moment.HOT: ("useful", "reached", "organised"),
     Moment.COLD: ("useful", "applied"),
 }
-TEMPLATES = {Moment.BEFORE: "before", Moment.HOT: "thanks", Moment.COLD: "afterwards"}
+TEMPLATES: dict[str, str] = {Moment.BEFORE: "before", Moment.HOT: "thanks", Moment.COLD: "afterwards"}
 
 
 class OpinionLink(PersonalLink):
@@ -40,11 +41,11 @@ class OpinionLink(PersonalLink):
     ends_with_unverified_email = False
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[OpinionAsked]:
         requests = OpinionAsked.objects.filter(registration__person__isnull=False)
         return requests.select_related("registration__session__course", "registration__person")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person | None:
         return self.target.registration.person
 
 

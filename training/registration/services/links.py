@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db.models import QuerySet
 
+from association.people.models import Person
 from cms.links.tokens import PersonalLink
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -14,14 +15,14 @@ class RegistrationLink(PersonalLink):
     url_name = "registration_page"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[Registration]:
         return Registration.objects.select_related("session__course__provider", "person", "organisation")
 
     @classmethod
-    def get_target(cls, pk):
+    def get_target(cls, pk: int) -> Registration | None:
         return get_current_registration(cls.get_queryset(), pk)
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person | None:
         return self.target.person
 
 

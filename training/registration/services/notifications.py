@@ -33,6 +33,7 @@ from training.registration.services.terms import get_sign_up_terms
 if TYPE_CHECKING:
     from association.people.models import Person
     from cms.mail.models import Message
+    from cms.mail.services import AttachmentFile
 
 
 #: The states that have an e-mail template of the same name in templates/emails/registration/.
@@ -101,7 +102,7 @@ def notify(registration_id: int) -> Message | None:
 
 @resumable
 @task(backend="background")
-def notify_later(key):
+def notify_later(key: int) -> None:
     """Run notify() in the worker, because rendering an e-mail takes longer than assigning a seat."""
     notify(key)
 
@@ -124,7 +125,7 @@ def send_registration_email(
             cancelled.
     """
     person, session = registration.person, registration.session
-    email = person and person.preferred_contact
+    email = person.preferred_contact if person else None
     if email is None:
         return None
     if template in CONVOCATION_TEMPLATES:
@@ -186,12 +187,14 @@ def get_alternative_sessions(session: CourseSession) -> list[tuple[CourseSession
 def _get_registrar_name(registration: Registration) -> str:
     """Return the name of the user who registered the person, or an empty string for a self-registration."""
     registrar = registration.asked_by
-    if registrar is None or registrar == registration.person.user:
+    if registrar is None or registrar == registration.participant.user:
         return ""
     return registrar.get_full_name() or "le réseau"
 
 
-def _build_calendar_files(registration, session, days_known):
+def _build_calendar_files(
+    registration: Registration, session: CourseSession, days_known: int
+) -> list[AttachmentFile]:
     """Return one iCalendar attachment per day of the session, for a confirmed or cancelled registration.
 
     Each day has its own file because many calendar applications read only the first event of a file.

@@ -45,9 +45,10 @@ def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[
     """
     slots = {slot.pk: slot for slot in session.slots.all()}
     registrations = {row.pk: row for row in attendance.get_expected_registrations(session)}
-    now, own_mark_ids = timezone.now(), {}
+    now = timezone.now()
+    own_mark_ids: dict[tuple[int, int], int] = {}
 
-    def note(tap):
+    def record_tap(tap: Tap) -> None:
         key = tap.registration, tap.slot
         if tap.slot not in slots or tap.registration not in registrations:
             raise BusinessRuleError(
@@ -64,7 +65,7 @@ def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[
         )
         own_mark_ids[key] = mark.pk
 
-    _, failures = apply_to_each(_keep_latest_taps(taps), note)
+    _, failures = apply_to_each(_keep_latest_taps(taps), record_tap)
     return list(dict.fromkeys(reason for _, reason in failures))
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
-from django.db.models import F, Model
+from django.db.models import F
 from django.utils import timezone
 
 from cms.core import audit
@@ -26,7 +26,7 @@ from training.registration.services.transitions import (
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
-    from association.people.models import Person, User
+    from association.people.models import Person, Profession, User
     from training.catalogue.models import CourseSession
 
 
@@ -51,6 +51,13 @@ STARTED_OR_CANCELLED = (SessionStatus.CANCELLED, SessionStatus.UNDER_WAY, Sessio
 OPEN_TO_STAFF_ONLY = (SessionStatus.OPENS_LATER, SessionStatus.CLOSED, SessionStatus.UNDER_WAY)
 
 
+class EmploymentFields(TypedDict):
+    """The fields of a registration that are copied from the person's record."""
+
+    profession: Profession | None
+    organisation: Organisation | None
+
+
 @transaction.atomic
 def register(
     *,
@@ -59,6 +66,7 @@ def register(
     by_staff: bool = False,
     user: User | None = None,
     fee: dict | None = None,
+    organisation: Organisation | None = None,
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Register a person for a session and return (registration, created).
@@ -69,7 +77,7 @@ def register(
         by_staff: Skip moderation, and allow registering before the opening and after the closing date, until
             the session ends.
         fee: The payer's details, passed to create_fee().
-        fields: Registration fields: organisation, profession, answers, needs, diet, shares_name.
+        fields: Other Registration fields: profession, answers, needs, diet, shares_name.
 
     Raises:
         BusinessRuleError: The session is not open, the person died or left before it, or another unverified
@@ -83,11 +91,9 @@ def register(
     course, terms = session.course, get_sign_up_terms(session.course)
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
     is_self_declared = person.needs_staff_confirmation and user is not None and user.pk == person.user_id
-    priority = waiting_list.compute_priority(
-        terms, session, None if is_self_declared else fields.get("organisation")
-    )
+    priority = waiting_list.compute_priority(terms, session, None if is_self_declared else organisation)
     session = seats.lock_session(session.pk)
-    if is_self_declared and _is_mailbox_already_registered(session, user):
+    if user and is_self_declared and _is_mailbox_already_registered(session, user):
         raise BusinessRuleError(SAME_MAILBOX_MESSAGE)
     session.course = course
     active_rows = seats.get_active_registration_rows(session)
@@ -100,6 +106,7 @@ def register(
     registration = Registration.objects.create(
         session=session,
         person=person,
+        organisation=organisation,
         state=state,
         seat=seat,
         priority=priority,
@@ -133,6 +140,7 @@ def register_by_staff(
     person: Person,
     organisation: Organisation | None = None,
     user: User | None = None,
+    fee: dict | None = None,
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Call register() as staff, with the profession and employer on the person's record.
@@ -141,12 +149,10 @@ def register_by_staff(
         organisation: The sending organisation, if it is not the person's main employer.
     """
     employment = get_employment_fields(person, organisation)
-    return register(session=session, person=person, by_staff=True, user=user, **employment, **fields)
+    return register(session=session, person=person, by_staff=True, user=user, fee=fee, **employment, **fields)
 
 
-def get_employment_fields(
-    person: Person, organisation: Organisation | None = None
-) -> dict[str, Model | None]:
+def get_employment_fields(person: Person, organisation: Organisation | None = None) -> EmploymentFields:
     """Return the `profession` and `organisation` of a registration. The default is the main employer."""
     if organisation is None:
         affiliation = (

@@ -6,8 +6,9 @@ from django.db.models import F
 
 from association.organisations.models import Organisation
 from association.people.models import Person
-from cms.imports.audit_entries import CREATE, RESTORE
-from cms.imports.models import ImportEffect
+from cms.core.models import AuditEntry
+from cms.imports.audit_entries import CREATE, RESTORE, ImportAuditBuilder
+from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import lock_records
 from training.catalogue.models import CourseSession
 from training.catalogue.rules import SessionStatus
@@ -21,7 +22,9 @@ from training.registration.services.walk_ins import add_past_participant
 ANONYMOUS_SEATS_KEY = "unnamed"
 
 
-def write(rows, trace):
+def write(
+    rows: Sequence[ImportRow], trace: ImportAuditBuilder
+) -> tuple[list[ImportEffect], list[AuditEntry]]:
     """Register the people in row order and return (unsaved ImportEffects, unsaved AuditEntries).
 
     The caller has locked the sessions and revalidated the rows. E-mails are sent after the commit.
@@ -33,7 +36,7 @@ def write(rows, trace):
     for row in rows:
         values = row.values
         session = sessions[values["session"]]
-        arguments = {
+        arguments: dict = {
             "session": session,
             "person": people[values["person"]],
             "organisation": organisations.get(values["organisation"]),
@@ -66,7 +69,7 @@ def blockers(effects: Sequence[ImportEffect]) -> list[str]:
     ]
 
 
-def restore(effects, trace):
+def restore(effects: Sequence[ImportEffect], trace: ImportAuditBuilder) -> list[AuditEntry]:
     """Cancel the imported registrations and return unsaved AuditEntries.
 
     People were notified of their seat, so they are notified of the cancellation. For a past session, no

@@ -1,5 +1,7 @@
 """Replacing a participant: their seat goes to a colleague instead of the waiting list."""
 
+from typing import cast
+
 from django.db import transaction
 from django.utils import timezone
 
@@ -50,9 +52,10 @@ def can_transfer_own_seat(registration: Registration) -> bool:
     Their identity must be verified and they must work at the organisation. Otherwise a stranger could fill a
     session with invented colleagues at the expense of any hospital.
     """
-    if not can_be_replaced_without_staff(registration) or registration.person.needs_staff_confirmation:
+    if not can_be_replaced_without_staff(registration) or registration.participant.needs_staff_confirmation:
         return False
-    return Person.objects.working_at(registration.organisation_id).contains(registration.person)
+    employer = cast(Organisation, registration.organisation)
+    return Person.objects.working_at(employer).contains(registration.participant)
 
 
 @transaction.atomic
@@ -80,7 +83,7 @@ def replace(
         raise BusinessRuleError(f"{person} a déjà cette place.")
     if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
         raise BusinessRuleError(person.departure_message)
-    seat, reason = registration.seat, Registration.Leaving.REPLACED
+    seat, reason = cast(int, registration.seat), Registration.Leaving.REPLACED
     apply_transition(
         registration, RegistrationTransition.REPLACE, State.CANCELLED, user=user, left_because=reason
     )
@@ -112,9 +115,15 @@ def replace_by_colleague(
     """
     organisation = registration.organisation
     # Only a representative of the organisation can confirm who works there.
-    vouched = bool(user and organisation) and Organisation.objects.represented_by(user).contains(organisation)
+    vouched = (
+        user is not None
+        and organisation is not None
+        and Organisation.objects.represented_by(user).contains(organisation)
+    )
     if not (
-        can_employer_transfer_seat(registration, user) if vouched else can_transfer_own_seat(registration)
+        can_employer_transfer_seat(registration, user)
+        if user and vouched
+        else can_transfer_own_seat(registration)
     ):
         raise BusinessRuleError("Cette place ne se donne pas en ligne : écrivez au contact de la formation.")
     earlier_transfers = registration.session.registrations.filter(replaces__person=registration.person)
@@ -124,5 +133,6 @@ def replace_by_colleague(
         )
     colleagues.check_daily_limits(user, 1, newcomers=person is None, giving=registration.person)
     if person is None:
-        person = colleagues.get_or_create_colleague(organisation, vouched=vouched, user=user, **newcomer)
+        employer = cast(Organisation, organisation)  # A seat without an employer was refused above.
+        person = colleagues.get_or_create_colleague(employer, vouched=vouched, user=user, **(newcomer or {}))
     return replace(registration=registration, person=person, organisation=organisation, user=user)

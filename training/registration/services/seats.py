@@ -8,9 +8,7 @@ visible. The unique constraint on seat numbers is a second safeguard.
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
-
-from django.utils import timezone
+from typing import TYPE_CHECKING, cast
 
 from cms.core import audit
 from training.catalogue.models import CourseSession
@@ -57,7 +55,7 @@ def get_next_seat(session: CourseSession, seats: Collection[int] | None = None) 
 
 def add_seat(session: CourseSession, user: User | None = None) -> int:
     """Increase the capacity of a full, locked session by one and return the new seat number."""
-    session.capacity += 1
+    session.capacity = cast(int, session.capacity) + 1  # A session without a limit is never full.
     session.save(update_fields=["capacity", "updated_at"])
     audit.record(session, "registration.add_place", user=user, data={"capacity": session.capacity})
     return get_first_free_seat(session.registrations.exclude(seat=None).values_list("seat", flat=True))
@@ -69,7 +67,7 @@ def allocate_late_seat(session: CourseSession, user: User | None = None) -> int:
     Once the session has ended, the person takes one of the anonymous seats (`taken_elsewhere`) if any remain,
     so that they are not counted twice. If no seat is free, the capacity is increased.
     """
-    if session.taken_elsewhere and session.ends_at <= timezone.now():
+    if session.taken_elsewhere and session.has_ended():
         session.taken_elsewhere -= 1
         session.save(update_fields=["taken_elsewhere", "updated_at"])
         audit.record(session, "registration.name_place", user=user, data={"left": session.taken_elsewhere})
@@ -78,7 +76,7 @@ def allocate_late_seat(session: CourseSession, user: User | None = None) -> int:
 
 def count_reserved_seats(session: CourseSession, held: int, waiting: int) -> int:
     """Count the free seats reserved for the waiting list: none if the session is undated or has started."""
-    if session.starts_at is None or session.starts_at <= timezone.now():
+    if session.starts_at is None or session.has_started():
         return 0
     return count_seats_for_waiting_list(session.capacity, session.taken_elsewhere + held, waiting)
 
@@ -92,7 +90,7 @@ def update_count(session: CourseSession, held: int | None = None, waiting: int |
         held: The number of seats held. If None, both it and `waiting` are counted in the database.
         waiting: The length of the waiting list.
     """
-    if held is None:
+    if held is None or waiting is None:
         held = session.registrations.holding().count()
         waiting = session.registrations.filter(state=State.WAITING).count()
     registered = held + count_reserved_seats(session, held, waiting)

@@ -88,8 +88,8 @@ def offer_free_seats(session: CourseSession, now: datetime | None = None, user: 
         _offer_to_all(session, now or timezone.now())
     else:
         session.registrations.exclude(called_at=None).update(called_at=None)
-    if mode == OfferMode.FIRST:
-        _offer_in_order(session, free_seats, get_offer_deadline(session, now), user)
+    if mode == OfferMode.FIRST and (deadline := get_offer_deadline(session, now)):
+        _offer_in_order(session, free_seats, deadline, user)
 
 
 def _offer_in_order(
@@ -97,7 +97,7 @@ def _offer_in_order(
 ) -> None:
     for registration in list(get_waiting_registrations(session).select_related("person")[:free_seats]):
         seat = seats.get_next_seat(session)
-        if registration.person.preferred_email is None:
+        if registration.participant.preferred_email is None:
             # A person without an e-mail address cannot answer an offer, so they get the seat and staff are
             # asked to call them.
             apply_transition(
