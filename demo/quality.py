@@ -15,8 +15,8 @@ from training.quality.models import (
     Improvement,
     NeedsAnswer,
     PartnerOpinion,
-    TrainerPaper,
-    WelcomePaper,
+    TrainerDocument,
+    WelcomeDocument,
 )
 from training.registration.models import Registration
 from training.registration.rules.lifecycle import State
@@ -66,7 +66,7 @@ NEEDS = (
 def make(manager):
     for kind, (title, sentences) in WELCOME_DOCUMENTS.items():
         content = render_demo_pdf(title, "Formations", INVENTED, ("À savoir", "", sentences))
-        WelcomePaper(kind=kind, title=title).file.save(f"{kind}.pdf", ContentFile(content))
+        WelcomeDocument(kind=kind, title=title).file.save(f"{kind}.pdf", ContentFile(content))
     for number, (title, note) in PROOFS.items():
         AddedProof.objects.create(indicator=number, title=title, note=apply_typography(note))
     held = CourseSession.objects.filter(registrations__state=State.ATTENDED).distinct().order_by("-starts_at")
@@ -75,7 +75,7 @@ def make(manager):
         content = render_demo_pdf(
             f"CV de {trainer}", "Formations", INVENTED, ("Titres", "", [trainer.qualifications])
         )
-        cv = TrainerPaper(trainer=trainer, kind="cv", title="CV", dated_on=today() - timedelta(days=200))
+        cv = TrainerDocument(trainer=trainer, kind="cv", title="CV", dated_on=today() - timedelta(days=200))
         cv.file.save("cv.pdf", ContentFile(content))
     for session in held:
         for person in get_session_trainers(session):
@@ -113,5 +113,5 @@ def _needs(manager):
         Registration.objects.filter(pk=registration.pk).update(needs=need)
         if answer:
             NeedsAnswer.objects.create(
-                registration=registration, asked=need, answer=answer, answered_by=manager
+                registration=registration, request=need, answer=answer, answered_by=manager
             )

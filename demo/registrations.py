@@ -13,7 +13,7 @@ from training.charter.rules.checksum import checksum
 from training.registration.models import (
     AttendanceMark,
     Certificate,
-    Opinion,
+    FeedbackAnswer,
     Registration,
     SlotSignature,
 )
@@ -71,7 +71,7 @@ def _build_registration(session, rank, person, organisation, state, seat, notifi
         seat=seat,
         asked_at=asked,
         queued_at=asked,
-        told=notified_details,
+        notified_snapshot=notified_details,
         convened_at=asked if seat else None,
         answers=[],
     )
@@ -83,7 +83,7 @@ def _sign_up(session, posts, doctor, offered):
     Args:
         offered: Whether the first person has two days to accept a freed seat.
     """
-    taken = session.taken_elsewhere
+    taken = session.external_seats_taken
     full = taken == session.capacity
     people = _people(session, posts, taken + (WAITING if full else 0), doctor)
     notified_details = add_agreed_price(get_session_snapshot(session), session.course.price)
@@ -97,8 +97,8 @@ def _sign_up(session, posts, doctor, offered):
         rows[0].state, rows[0].offered_until = State.OFFERED, timezone.now() + timedelta(days=2)
         rows[0].seat = 1
     Registration.objects.bulk_create(rows)
-    CourseSession.objects.filter(pk=session.pk).update(taken_elsewhere=0)
-    session.taken_elsewhere = 0
+    CourseSession.objects.filter(pk=session.pk).update(external_seats_taken=0)
+    session.external_seats_taken = 0
     seats.update_count(session)
 
 
@@ -116,8 +116,8 @@ def _fill_past_session(session, posts, doctor):
         for slot in SessionSlot.objects.filter(session=session):
             _signed(slot, rows)
         Certificate.objects.bulk_create([_certificate(session, row) for row in rows if row.state == came])
-    Opinion.objects.bulk_create(_opinions(session))
-    CourseSession.objects.filter(pk=session.pk).update(taken_elsewhere=0)
+    FeedbackAnswer.objects.bulk_create(_opinions(session))
+    CourseSession.objects.filter(pk=session.pk).update(external_seats_taken=0)
     seats.update_count(session)
 
 
@@ -127,7 +127,7 @@ def _signed(slot, rows):
             registration=row,
             slot=slot,
             present=row.state == State.ATTENDED,
-            how="badge" if row.state == State.ATTENDED else "list",
+            method="badge" if row.state == State.ATTENDED else "list",
             marked_at=slot.starts_at,
         )
         for row in rows
@@ -144,24 +144,24 @@ def _opinions(session):
     rng = seeded_random(f"opinions {session.pk}")
     objectives = session.course.objectives.splitlines()
     before = [
-        Opinion(
+        FeedbackAnswer(
             session=session,
-            moment="pre",
+            stage="pre",
             answered_on=timezone.localdate(session.starts_at),
-            mastered={objective: rng.choice((1, 2, 2, 3)) for objective in objectives},
+            objective_ratings={objective: rng.choice((1, 2, 2, 3)) for objective in objectives},
         )
         for _ in range(8)
     ]
     return before + [
-        Opinion(
+        FeedbackAnswer(
             session=session,
-            moment="hot",
+            stage="hot",
             answered_on=timezone.localdate(session.ends_at),
             useful=rng.choice((4, 5, 5)),
             reached=rng.choice((3, 4, 5)),
             organised=rng.choice((4, 5)),
             comment=rng.choice(COMMENTS),
-            mastered={objective: rng.choice((3, 4, 4, 5)) for objective in objectives},
+            objective_ratings={objective: rng.choice((3, 4, 4, 5)) for objective in objectives},
         )
         for _ in range(8)
     ]

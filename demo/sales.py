@@ -62,7 +62,7 @@ def _bill_past_session(session):
             document = issue(
                 session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=before, sent=False
             )
-            accept_document(paper=document, by=str(payer), on=before + timedelta(days=4))
+            accept_document(document=document, by=str(payer), on=before + timedelta(days=4))
     day = timezone.localdate(session.ends_at) + timedelta(days=5)
     individual_invoices = []
     for payer in get_session_payers(session):
@@ -75,14 +75,14 @@ def _bill_past_session(session):
             else:
                 _pay_invoice(document, day)
     late, wrong, *others = individual_invoices
-    issue_credit_note(paper=wrong, lines=list(wrong.lines.all()), reason="Pris en charge par l’employeur")
+    issue_credit_note(document=wrong, lines=list(wrong.lines.all()), reason="Pris en charge par l’employeur")
     for document in others:
         _pay_invoice(document, day)
 
 
 def _pay_invoice(invoice, day):
     record_payment(
-        paper=invoice,
+        document=invoice,
         amount=invoice.total,
         received_on=day + timedelta(days=12),
         reference=invoice.full_number,
@@ -104,4 +104,4 @@ def _bill_upcoming_session(session):
             session=session, payer=payer.key, kind=BillingDocumentKind.AGREEMENT, on=day, sent=False
         )
         if rank % 2:
-            accept_document(paper=agreement, by="Service formation", on=day + timedelta(days=4))
+            accept_document(document=agreement, by="Service formation", on=day + timedelta(days=4))

@@ -168,7 +168,7 @@ def _create_current_charter(course, spec, funders, text, manager, reviewer, offi
         links = [_link(spec.link)] if has_link else []
         interests.answer_by_link(interest=row, nothing_to_declare=not has_link, links=links)
         if has_link:
-            interests.examine(interest=row, bearing="related", mitigation="announced", user=manager)
+            interests.examine(interest=row, relevance="related", mitigation="announced", user=manager)
     funding.declare_funding(charter=charter, user=manager)
     interests.complete(charter=charter, user=manager)
     approval.review(charter=charter, note="", user=reviewer)

@@ -135,7 +135,7 @@ def _session(course, spec, days):
     session = CourseSession.objects.create(
         course=course,
         capacity=capacity,
-        taken_elsewhere=taken,
+        external_seats_taken=taken,
         **(where if spec.remote else _meeting_room(towns[0], capacity)),
     )
     halves = _halves(spec.hours / spec.towns)

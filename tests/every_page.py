@@ -392,7 +392,7 @@ def training(site):
     register = add(site.home, FundingRegisterPage(title="Financements", slug="financements", intro=LONG))
     course = teaching.course(LONG[:150], price=120, price_note=LONG[:200], programme=f"<p>{LONG}</p>")
     for days, taken in ((10, 0), (20, 20), (30, 18)):
-        teaching.session(course, days=days, taken_elsewhere=taken, place=LONG[:160])
+        teaching.session(course, days=days, external_seats_taken=taken, place=LONG[:160])
     payers = [teaching.funder(f"Laboratoire {name} {LONG[:90]}") for name in ("Un", "Deux")]
     teaching.online(course, payers=payers)
     teaching.online(teaching.course("Formation sans date"))

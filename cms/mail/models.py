@@ -35,7 +35,7 @@ SETTLED_STATES = (State.ACCEPTED, State.REJECTED, State.UNCERTAIN, State.CANCELL
 
 
 def get_reference(record: models.Model) -> str:
-    """Return the value of Message.about for a record, such as "billing.paper:12"."""
+    """Return the value of Message.about for a record, such as "billing.billingdocument:12"."""
     return f"{record._meta.label_lower}:{record.pk}"
 
 

@@ -137,7 +137,7 @@ def _build_courses_section(value, now):
     offered = offer.get_offered_courses(
         Course.objects.filter(pk__in=[pick["course"].pk for pick in picks]), now
     )
-    offer.load_sittings([course.next for course in offered.values() if course.next])
+    offer.load_sittings([course.next_session for course in offered.values() if course.next_session])
     catalogue_url = get_catalogue_url()
     items = tuple(_build_course_item(pick, offered.get(pick["course"].pk), catalogue_url) for pick in picks)
     return IssueSection("items", value["title"], items=items)
@@ -147,7 +147,7 @@ def _build_course_item(pick, offered, catalogue_url):
     course = pick["course"]
     if offered is None or not catalogue_url:
         return SectionItem(course.title, fault="Cette formation n’est pas en ligne.")
-    next_session = offered.next
+    next_session = offered.next_session
     if next_session is None:
         return SectionItem(offered.title, fault="Cette formation n’a pas de date à venir.")
     full_notice = "Complet, liste d’attente" if next_session.status == SessionStatus.FULL else ""

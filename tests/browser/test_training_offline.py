@@ -59,7 +59,7 @@ def test_offline_attendance_is_sent_on_reconnection(session, open_page, sound):
     assert not AttendanceMark.objects.exists()
 
     slot, user = session.slots.first(), factories.UserFactory()
-    attendance.record_attendance(registration=first, slot=slot, present=False, how="paper", user=user)
+    attendance.record_attendance(registration=first, slot=slot, present=False, method="paper", user=user)
     # The queued attendance survives a reload while offline.
     phone.reload()
     expect(phone.get_by_text(f"{QUEUED_LABEL} : 4")).to_be_visible()

@@ -19,7 +19,7 @@ def session(live_server):
     make_site()
     course = making.course()
     making.online(course)
-    new_session = making.session(course, days=-3, taken_elsewhere=2)
+    new_session = making.session(course, days=-3, external_seats_taken=2)
     for number in (1, 2):
         add_past_participant(session=new_session, person=professional(number))
     return new_session

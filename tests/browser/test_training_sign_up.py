@@ -111,7 +111,7 @@ def test_registration_resumes_after_confirmation_on_another_device(session, open
 def test_seat_freed_the_day_before_goes_to_first_to_accept(course, open_page, sound):
     session = making.session(course, days=1, capacity=1)
     seat_registration, *_ = signed_up(session, *map(professional, (1, 2, 3)))
-    cancelling.cancel(registration=seat_registration, because="work", by_staff=True)
+    cancelling.cancel(registration=seat_registration, reason="work", by_staff=True)
     pages = [open_page(NARROW) for _ in (2, 3)]
     for number, page in zip((2, 3), pages, strict=True):
         page.goto(link_in(mailed(f"pro{number}@exemple.invalid")[-1], "/inscription/"))

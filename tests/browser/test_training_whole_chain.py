@@ -126,7 +126,7 @@ def sign_up(page, siret, sound):
 
 def issue_documents(manager, session, kind):
     """Issue the documents proposed for the session, and check that they are listed."""
-    manager.goto(reverse("paper:session", args=[session.pk]))
+    manager.goto(reverse("billingdocument:session", args=[session.pk]))
     manager.get_by_label(f"1 {kind}").check()
     manager.get_by_role("button", name="Établir et envoyer").click()
     expect(manager.get_by_role("link", name=re.compile(f"^{kind.capitalize()} "))).to_be_visible()
@@ -159,7 +159,7 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
     issue_documents(manager, session, "convention")
     sound(manager)
     payer = signed_in(representative.user)
-    payer.goto(reverse("espace_papers"))
+    payer.goto(reverse("espace_billing_documents"))
     sound(payer, fits=True)
     payer.get_by_role("button", name="Donner notre accord").click()
     expect(payer.get_by_text("accord reçu")).to_be_visible()
@@ -182,7 +182,7 @@ def test_two_day_course_from_creation_to_paid_invoice(enter, signed_in, open_pag
         manager.get_by_role("link", name="Enregistrer un paiement").click()
         manager.get_by_role("button", name="Enregistrer un paiement").click()
         expect(manager.get_by_text("180,00 € · Payée")).to_be_visible()
-        payer.goto(reverse("espace_papers"))
+        payer.goto(reverse("espace_billing_documents"))
         expect(payer.get_by_text("payée", exact=True)).to_be_visible()
         manager.goto(reverse("wagtailadmin_home"))
         expect(manager.get_by_text("tout est à jour")).to_be_visible()

@@ -13,7 +13,7 @@ from cms.site.pages.models import NewsPage
 from knowledge.models import GuidelineVersion
 from observatory.models import FinanceLine, PracticeMeasure, SeenTotal
 from training.catalogue.models import Course
-from training.registration.models import Opinion
+from training.registration.models import FeedbackAnswer
 
 
 def number(text):
@@ -103,7 +103,7 @@ class Screens:
 def marks(s):
     ratings = [
         opinion.useful
-        for opinion in Opinion.objects.filter(moment="hot", session__starts_at__year=s.year)
+        for opinion in FeedbackAnswer.objects.filter(stage="hot", session__starts_at__year=s.year)
         if opinion.useful
     ]
     return sum(ratings), len(ratings)

@@ -17,8 +17,8 @@ class TestTrainings(DemoTestCase):
         for session in sessions:
             for slot in session.slots.all():
                 assert is_working_day(slot.day), slot
-                if slot.held_at.modality == slot.Modality.ON_SITE:
-                    assert slot.held_at.room_seats >= max(session.capacity, session.taken)
+                if slot.venue.modality == slot.Modality.ON_SITE:
+                    assert slot.venue.room_seats >= max(session.capacity, session.taken)
 
     def test_events_and_group_meetings_are_on_working_days(self):
         for model in (EventPage, GroupMeeting):
@@ -37,4 +37,4 @@ class TestTrainings(DemoTestCase):
             key=lambda sittings: len({sitting.place for sitting in sittings}),
         )
         assert first.day < second.day
-        assert first.held_at.city != second.held_at.city
+        assert first.venue.city != second.venue.city

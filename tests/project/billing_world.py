@@ -8,7 +8,7 @@ from association.organisations.models import Organisation
 from tests import factories
 from tests.project import registration_world
 from tests.training.billing.selling import configure_invoicing, mark_attended
-from training.billing.models import Fee, Paper, PaperPayment
+from training.billing.models import BillingDocument, Fee, InvoicePayment
 from training.billing.services import issuing, payers, payments
 from training.registration.models import Certificate
 
@@ -24,29 +24,29 @@ def build(canary):
     [payer] = payers.get_session_payers(session)
     issuing.issue(session=session, payer=payer.key, kind="agreement")
     issuing.accept_document(
-        paper=issuing.issue(session=session, payer=payer.key, kind="quote"), by=f"{canary} accord"
+        document=issuing.issue(session=session, payer=payer.key, kind="quote"), by=f"{canary} accord"
     )
     mark_attended(registration)
     invoice = issuing.issue(session=session, payer=payer.key, kind="invoice")
-    payments.record_payment(paper=invoice, amount=Decimal(20), received_on=factories.today())
+    payments.record_payment(document=invoice, amount=Decimal(20), received_on=factories.today())
     invoice.signed.save("signe.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
 
 
 def invoice():
-    return Paper.objects.get(kind="invoice")
+    return BillingDocument.objects.get(kind="invoice")
 
 
 def agreement():
-    return Paper.objects.get(kind="agreement")
+    return BillingDocument.objects.get(kind="agreement")
 
 
 ADDRESSES = {
-    ("/admin/paper/", "pk"): lambda: invoice().pk,
-    ("/admin/paper/accord/", "pk"): lambda: agreement().pk,
-    ("/admin/paper/joindre/", "pk"): lambda: Paper.objects.get(kind="quote").pk,
-    ("/admin/paper/paiements/", "pk"): lambda: PaperPayment.objects.get().pk,
-    ("/admin/paper/session/", "pk"): lambda: registration_world.session().pk,
-    ("/admin/paper/place/", "pk"): lambda: registration_world.first().pk,
+    ("/admin/billingdocument/", "pk"): lambda: invoice().pk,
+    ("/admin/billingdocument/accord/", "pk"): lambda: agreement().pk,
+    ("/admin/billingdocument/joindre/", "pk"): lambda: BillingDocument.objects.get(kind="quote").pk,
+    ("/admin/billingdocument/paiements/", "pk"): lambda: InvoicePayment.objects.get().pk,
+    ("/admin/billingdocument/session/", "pk"): lambda: registration_world.session().pk,
+    ("/admin/billingdocument/place/", "pk"): lambda: registration_world.first().pk,
     ("/espace/organisation/formations/", "pk"): lambda: agreement().pk,
     ("/espace/organisation/formations/certificats/", "pk"): lambda: (
         Certificate.objects.get(registration=registration_world.first()).pk

@@ -9,8 +9,8 @@ from training.quality.models import (
     Complaint,
     Improvement,
     PartnerOpinion,
-    TrainerPaper,
-    WelcomePaper,
+    TrainerDocument,
+    WelcomeDocument,
 )
 from training.quality.services import PartnerOpinionLink
 
@@ -21,10 +21,14 @@ def build(canary):
     Improvement.objects.create(
         action=f"{canary} action", origin="complaint", complaint=complaint, due_on="2035-01-01"
     )
-    WelcomePaper(kind="rules", title="Règlement intérieur").file.save("essai.pdf", ContentFile(b"%PDF-1.4"))
+    WelcomeDocument(kind="rules", title="Règlement intérieur").file.save(
+        "essai.pdf", ContentFile(b"%PDF-1.4")
+    )
     proof = AddedProof(indicator=23, title=f"{canary} veille")
     proof.file.save("essai.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
-    cv = TrainerPaper(trainer=Trainer.objects.first(), kind="cv", title=f"{canary} CV", dated_on="2026-01-01")
+    cv = TrainerDocument(
+        trainer=Trainer.objects.first(), kind="cv", title=f"{canary} CV", dated_on="2026-01-01"
+    )
     cv.file.save("cv.pdf", ContentFile(b"%PDF-1.4 " + canary.encode()))
     PartnerOpinion.objects.create(session=session(), source="trainer", person=first().person)
 
@@ -34,6 +38,6 @@ ADDRESSES = {
     ("/admin/bilan-pedagogique/", "year"): lambda: session().starts_at.year,
     ("/admin/dossier-session/", "pk"): lambda: session().pk,
     ("/admin/dpc/", "pk"): lambda: session().pk,
-    ("/accueil-formation/", "pk"): lambda: WelcomePaper.objects.get().pk,
+    ("/accueil-formation/", "pk"): lambda: WelcomeDocument.objects.get().pk,
     ("/avis-partenaire/", "token"): lambda: PartnerOpinionLink(PartnerOpinion.objects.get()).token,
 }

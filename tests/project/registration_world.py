@@ -4,11 +4,11 @@ from django.core.files.base import ContentFile
 
 from tests import factories
 from training.catalogue.models import CourseSession
-from training.registration.models import OpinionAsked, Registration, SessionPaper, SignUpTerms
+from training.registration.models import FeedbackInvitation, Registration, SessionDocument, SignUpTerms
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
 from training.registration.services.certificates import sync_certificate
-from training.registration.services.feedback import OpinionLink
+from training.registration.services.feedback import FeedbackLink
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import register
 from training.registration.services.session_documents import add_session_document
@@ -29,7 +29,7 @@ def build(canary):
         )
     for registration in Registration.objects.all():
         sync_certificate(registration=registration, slots=list(session.slots.all()))
-        OpinionAsked.objects.create(registration=registration, moment="hot")
+        FeedbackInvitation.objects.create(registration=registration, stage="hot")
     SignUpTerms.objects.create(course=session.course)
     attendance_sheet = ContentFile(b"%PDF-1.4 " + canary.encode(), "feuille.pdf")
     add_session_document(session=session, kind="attendance", file=attendance_sheet)
@@ -54,7 +54,7 @@ ADDRESSES = {
     ("/admin/registration/session/", "pk"): lambda: session().pk,
     ("/admin/registration/", "pk"): lambda: first().pk,
     ("/admin/registration/certificat/", "pk"): lambda: first().pk,
-    ("/admin/registration/document/", "pk"): lambda: SessionPaper.objects.get().pk,
+    ("/admin/registration/document/", "pk"): lambda: SessionDocument.objects.get().pk,
     ("/admin/signupterms/", "pk"): lambda: SignUpTerms.objects.get().pk,
     ("/espace/formation/session/", "pk"): lambda: session().pk,
     ("/espace/formation/", "pk"): lambda: first().pk,
@@ -62,5 +62,7 @@ ADDRESSES = {
     ("/presence/code/", "code"): lambda: attendance.make_badge_code(first()),
     ("/presence/", "token"): lambda: get_attendance_sheet_token()[0],
     ("/certificat/", "code"): lambda: first().certificates.get().code,
-    ("/avis-formation/", "token"): lambda: OpinionLink(OpinionAsked.objects.get(registration=first())).token,
+    ("/avis-formation/", "token"): lambda: (
+        FeedbackLink(FeedbackInvitation.objects.get(registration=first())).token
+    ),
 }

@@ -44,8 +44,8 @@ from training.catalogue.services import AlertLink
 from training.charter.services.interests import InterestsLink
 from training.quality.models import PartnerOpinion
 from training.quality.services import PartnerOpinionLink
-from training.registration.models import OpinionAsked
-from training.registration.services.feedback import OpinionLink
+from training.registration.models import FeedbackInvitation
+from training.registration.services.feedback import FeedbackLink
 from training.registration.services.links import RegistrationLink
 from training.registration.services.registering import register
 
@@ -65,7 +65,7 @@ def get_sent_links():
     signing_link = members.SigningLink.objects.get()
     members.Confirmation.objects.update(organisation=organisation)
     confirmation = members.Confirmation.objects.get()
-    registration, opinion_request = registration_world.first(), OpinionAsked.objects.first()
+    registration, opinion_request = registration_world.first(), FeedbackInvitation.objects.first()
     speaker, reviewer, partner = training_world.interest(), asked_review(), PartnerOpinion.objects.get()
     convocation = ConvocationLink(convened, convened.person).token, convened.person
     application = ApplicationLink(members.Application.objects.get()).token, None
@@ -80,7 +80,7 @@ def get_sent_links():
         ),
         "registration_page": (RegistrationLink(registration).token, registration.person),
         "registration_certificate": (RegistrationLink(registration).token, registration.person),
-        "training_opinion": (OpinionLink(opinion_request).token, opinion_request.registration.person),
+        "training_opinion": (FeedbackLink(opinion_request).token, opinion_request.registration.person),
         "training_partner_opinion": (PartnerOpinionLink(partner).token, partner.person),
         "programme_interests": (InterestsLink(speaker).token, speaker.person),
         "guideline_review": (ReviewLink(reviewer).token, reviewer.person),

@@ -36,7 +36,7 @@ def build(canary):
     charter = making.online(published_course, payers=[funder])
     reference = FundingLine.objects.get().reference
     received.record_received_amounts(charter=charter, received={reference: 900}, source="Relevé")
-    funders.request_kind_change(funder=funder, kind="foundation", siren="732829320", because="Erreur")
+    funders.request_kind_change(funder=funder, kind="foundation", siren="732829320", reason="Erreur")
     open_version(course=published_course)
     interests.request_missing_declarations(charter=making.course(PREPARED).charters.get())
     making.course(f"{canary} pas encore signée")

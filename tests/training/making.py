@@ -115,7 +115,7 @@ def declared(charter, *, links=()):
     for interest in charter.interests.all():
         interest = interests.answer_by_link(interest=interest, nothing_to_declare=not links, links=links)
         if links:
-            interests.examine(interest=interest, bearing="related", mitigation="announced")
+            interests.examine(interest=interest, relevance="related", mitigation="announced")
 
 
 def ready(course, *, payers=(), given=1000, budget=10_000, by=None):

@@ -1,4 +1,4 @@
-"""The JSON snapshot stored in `Paper.content` when a billing document is issued."""
+"""The JSON snapshot stored in `BillingDocument.content` when a billing document is issued."""
 
 from __future__ import annotations
 
@@ -87,8 +87,10 @@ def _get_course_details(course: Course) -> dict:
         "objectives": [line.strip() for line in course.objectives.splitlines() if line.strip()],
         "programme": as_text(course.programme),
         "prerequisites": course.prerequisites,
-        "professions": [str(one) for one in course.professions.all()],
+        "professions": [str(profession) for profession in course.professions.all()],
         "evaluation": course.evaluation,
-        "trainers": [f"{one.trainer.person.formal_name}, {one.trainer.qualifications}" for one in team],
+        "trainers": [
+            f"{member.trainer.person.formal_name}, {member.trainer.qualifications}" for member in team
+        ],
         "accessibility": course.accessibility_contact,
     }

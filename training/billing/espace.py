@@ -17,7 +17,7 @@ from association.people.models.user import UNVERIFIED_NAME_SUFFIX
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from training.billing.documents import render_billing_pdf
-from training.billing.models import Paper
+from training.billing.models import BillingDocument
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import get_uncredited_invoice_lines
 from training.billing.services.issuing import accept_document
@@ -33,22 +33,22 @@ MAX_LISTED_ROWS = 100
 
 class BillingDocumentListView(PersonalAreaMixin, TemplateView):
     title = "Devis et factures"
-    template_name = "billing/espace/papers.html"
+    template_name = "billing/espace/documents.html"
     needs_person = True
 
     def get_context_data(self, **kwargs):
-        visible = Paper.objects.visible_to(self.request.user)
+        visible = BillingDocument.objects.visible_to(self.request.user)
         documents = list(
-            visible.with_balance().select_related("session__course", "corrects")[:MAX_LISTED_ROWS]
+            visible.with_balance().select_related("session__course", "corrected_invoice")[:MAX_LISTED_ROWS]
         )
         to_accept = filter_awaiting_acceptance(documents)
         return super().get_context_data(**kwargs) | {
-            "papers": [(document, document in to_accept) for document in documents],
+            "documents": [(document, document in to_accept) for document in documents],
             "certificates": certificates_for(self.request.user)[:MAX_LISTED_ROWS],
         }
 
 
-def filter_awaiting_acceptance(documents: Sequence[Paper]) -> list[Paper]:
+def filter_awaiting_acceptance(documents: Sequence[BillingDocument]) -> list[BillingDocument]:
     """Return the documents that await acceptance, except quotes superseded by an agreement in the list."""
     with_agreement = {
         (document.session_id, document.payer)
@@ -69,7 +69,7 @@ def filter_awaiting_acceptance(documents: Sequence[Paper]) -> list[Paper]:
 def certificates_for(user: User) -> QuerySet[Certificate]:
     """Return the unrevoked certificates of trainees invoiced to an organisation that the user represents."""
     invoiced = get_uncredited_invoice_lines().filter(
-        paper__in=Paper.objects.visible_to(user), paper__person=None
+        document__in=BillingDocument.objects.visible_to(user), document__person=None
     )
     rows = Certificate.objects.filter(revoked_at=None, registration__in=invoiced.values("registration"))
     rows = rows.exclude(
@@ -83,17 +83,18 @@ class OwnBillingDocumentView(PersonalAreaMixin, View):
 
     needs_person = True
 
-    def find(self) -> Paper:
-        related = ("session__course", "corrects")
+    def find(self) -> BillingDocument:
+        related = ("session__course", "corrected_invoice")
         return get_object_or_404(
-            Paper.objects.visible_to(self.request.user).select_related(*related), pk=self.kwargs["pk"]
+            BillingDocument.objects.visible_to(self.request.user).select_related(*related),
+            pk=self.kwargs["pk"],
         )
 
 
 class BillingDocumentPdfView(OwnBillingDocumentView):
     def get(self, request, pk):
-        paper = self.find()
-        return pdf_response(render_billing_pdf(paper), paper.full_number)
+        document = self.find()
+        return pdf_response(render_billing_pdf(document), document.full_number)
 
 
 class AcceptDocumentView(OwnBillingDocumentView):
@@ -105,7 +106,9 @@ class AcceptDocumentView(OwnBillingDocumentView):
         unchecked = f" {UNVERIFIED_NAME_SUFFIX}" if self.person.has_unverified_identity else ""
         name = self.person.formal_name[:140] + unchecked
         document = self.find()
-        session_documents = list(Paper.objects.visible_to(request.user).filter(session=document.session_id))
+        session_documents = list(
+            BillingDocument.objects.visible_to(request.user).filter(session=document.session_id)
+        )
         try:
             if document.awaits_agreement(today()) and document not in filter_awaiting_acceptance(
                 session_documents
@@ -113,12 +116,12 @@ class AcceptDocumentView(OwnBillingDocumentView):
                 raise BusinessRuleError(
                     "Une convention a pris la place de ce devis : donnez votre accord sur elle."
                 )
-            document = accept_document(paper=document, by=name, user=request.user)
+            document = accept_document(document=document, by=name, user=request.user)
         except BusinessRuleError as error:
             messages.error(request, str(error))
         else:
             messages.success(request, f"Votre accord sur « {document} » est noté.")
-        return redirect("espace_papers")
+        return redirect("espace_billing_documents")
 
 
 class CertificateView(PersonalAreaMixin, View):
@@ -131,8 +134,8 @@ class CertificateView(PersonalAreaMixin, View):
 # These URLs are included in Mon espace under « Mon organisation ».
 
 urlpatterns = [
-    path("", BillingDocumentListView.as_view(), name="espace_papers"),
-    path("<int:pk>/", BillingDocumentPdfView.as_view(), name="espace_paper"),
-    path("<int:pk>/accord/", AcceptDocumentView.as_view(), name="espace_paper_agree"),
+    path("", BillingDocumentListView.as_view(), name="espace_billing_documents"),
+    path("<int:pk>/", BillingDocumentPdfView.as_view(), name="espace_billing_document"),
+    path("<int:pk>/accord/", AcceptDocumentView.as_view(), name="espace_billing_document_accept"),
     path("certificats/<int:pk>/", CertificateView.as_view(), name="espace_employee_certificate"),
 ]

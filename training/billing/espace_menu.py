@@ -10,13 +10,13 @@ from association.people.espace.registry import (
     register_espace_panel,
 )
 from cms.core.french import euros
-from training.billing.models import Paper
+from training.billing.models import BillingDocument
 
 
 @cached_per_request
 def has_billing_documents(request: HttpRequest) -> bool:
     """Return whether the user, or an organisation they represent, has any billing document."""
-    return Paper.objects.visible_to(request.user).exists()
+    return BillingDocument.objects.visible_to(request.user).exists()
 
 
 @register_espace_panel(order=37)
@@ -27,12 +27,14 @@ def overdue_invoice_panels(request: HttpRequest) -> list[EspacePanel] | None:
         EspacePanel(
             f"{invoice} à payer : {euros(invoice.balance.outstanding)}",
             f"{invoice.session.course}, pour {invoice.payer_name}.",
-            reverse("espace_papers"),
+            reverse("espace_billing_documents"),
             action="Voir la facture",
             due=invoice.due_on,
         )
-        for invoice in Paper.objects.visible_to(request.user).late().select_related("session__course")
+        for invoice in BillingDocument.objects.visible_to(request.user)
+        .late()
+        .select_related("session__course")
     ]
 
 
-register_entry("Devis et factures", "espace_papers", order=43, shown=has_billing_documents)
+register_entry("Devis et factures", "espace_billing_documents", order=43, shown=has_billing_documents)

@@ -5,12 +5,12 @@ from cms.mail import kinds
 kinds.register(
     "billing.paper",
     "Devis, convention ou facture d’une formation",
-    permission="billing.view_paper",
+    permission="billing.view_billingdocument",
     instead="Renvoyez-le depuis sa fiche.",
 )
 kinds.register(
     "billing.agreement_noted",
     "Accord noté sur un devis ou une convention",
-    permission="billing.view_paper",
+    permission="billing.view_billingdocument",
     warning=True,
 )

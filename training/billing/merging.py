@@ -7,7 +7,7 @@ from association.merging import registry
 from association.merging.registry import Relation
 
 RELATION_LABELS = {"singular": "devis ou facture de formation", "plural": "devis et factures de formation"}
-registry.register_relations("people.Person", Relation("billing.Paper", "person", **RELATION_LABELS))
+registry.register_relations("people.Person", Relation("billing.BillingDocument", "person", **RELATION_LABELS))
 registry.register_relations(
-    "organisations.Organisation", Relation("billing.Paper", "organisation", **RELATION_LABELS)
+    "organisations.Organisation", Relation("billing.BillingDocument", "organisation", **RELATION_LABELS)
 )

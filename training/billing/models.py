@@ -110,7 +110,7 @@ class Fee(models.Model):
 # Billing documents, their numbering and their payments.
 
 
-class PaperBook(models.Model):
+class NumberSequence(models.Model):
     """The numbering sequence for one kind of billing document in one year.
 
     The row is locked while a number is assigned, so the sequence has no duplicates or gaps.
@@ -123,13 +123,13 @@ class PaperBook(models.Model):
         verbose_name = "carnet de facturation"
         verbose_name_plural = "carnets de facturation"
         default_permissions = ()
-        constraints = [models.UniqueConstraint(fields=["kind", "year"], name="paper_book_once")]
+        constraints = [models.UniqueConstraint(fields=["kind", "year"], name="number_sequence_once")]
 
     def __str__(self):
         return f"{self.get_kind_display()} {self.year}"
 
 
-class Paper(models.Model):
+class BillingDocument(models.Model):
     """A billing document (quote, agreement, invoice or credit note) for one payer of a session.
 
     Once it is issued, only the payer's acceptance and the signed copy can be added. `content` is a snapshot
@@ -137,10 +137,12 @@ class Paper(models.Model):
     """
 
     kind = models.CharField("nature", max_length=10, choices=BillingDocumentKind, editable=False)
-    book = models.ForeignKey(PaperBook, models.PROTECT, related_name="papers", verbose_name="carnet")
+    sequence = models.ForeignKey(
+        NumberSequence, models.PROTECT, related_name="documents", verbose_name="carnet"
+    )
     number = models.PositiveIntegerField("rang")
     session = models.ForeignKey(
-        CourseSession, models.PROTECT, related_name="papers", verbose_name="session de formation"
+        CourseSession, models.PROTECT, related_name="billing_documents", verbose_name="session de formation"
     )
     issued_on = models.DateField("date")
     #: The payment due date of an invoice, or the last day on which a quote can be accepted.
@@ -150,17 +152,21 @@ class Paper(models.Model):
     #: `organisation` and `person` decide who sees the document in Mon espace: the organisation's
     #: representatives, or the person.
     organisation = models.ForeignKey(
-        Organisation, models.SET_NULL, null=True, related_name="training_papers", verbose_name="organisation"
+        Organisation,
+        models.SET_NULL,
+        null=True,
+        related_name="billing_documents",
+        verbose_name="organisation",
     )
     person = models.ForeignKey(
-        Person, models.SET_NULL, null=True, related_name="training_papers", verbose_name="personne"
+        Person, models.SET_NULL, null=True, related_name="billing_documents", verbose_name="personne"
     )
     email = models.EmailField("adresse e-mail", blank=True)
     net = euro_field("hors taxes")
     vat = euro_field("dont TVA")
     total = euro_field("montant")
     content = models.JSONField("contenu")
-    corrects = models.ForeignKey(
+    corrected_invoice = models.ForeignKey(
         "self", models.PROTECT, null=True, related_name="credit_notes", verbose_name="corrige la facture"
     )
     reason = models.CharField("motif", max_length=300, blank=True)
@@ -178,16 +184,19 @@ class Paper(models.Model):
         verbose_name_plural = "devis et factures"
         ordering = ["-issued_on", "-pk"]
         default_permissions = ("view",)
-        permissions = [("manage_paper", "Gérer devis et factures")]
+        permissions = [("manage_billingdocument", "Gérer devis et factures")]
         constraints = [
-            models.UniqueConstraint(fields=["book", "number"], name="paper_number_once_a_year"),
-            models.CheckConstraint(
-                condition=Q(total=F("net") + F("vat"), net__gte=0, vat__gte=0), name="paper_adds_up"
+            models.UniqueConstraint(
+                fields=["sequence", "number"], name="billing_document_number_once_a_year"
             ),
             models.CheckConstraint(
-                condition=Q(kind="credit", corrects__isnull=False) & ~Q(reason="")
-                | ~Q(kind="credit") & Q(corrects=None, reason=""),
-                name="paper_credit_note_corrects_an_invoice",
+                condition=Q(total=F("net") + F("vat"), net__gte=0, vat__gte=0),
+                name="billing_document_adds_up",
+            ),
+            models.CheckConstraint(
+                condition=Q(kind="credit", corrected_invoice__isnull=False) & ~Q(reason="")
+                | ~Q(kind="credit") & Q(corrected_invoice=None, reason=""),
+                name="billing_document_credit_note_corrects_an_invoice",
             ),
         ]
 
@@ -225,7 +234,7 @@ class Paper(models.Model):
         return self.agreed_on is not None and not self.signed
 
     @property
-    def standing(self) -> str:
+    def status_display(self) -> str:
         """Return the status label, such as « En retard », « Accord reçu » or « Sur F2026-0001 ».
 
         An invoice must be loaded with `with_balance()`.
@@ -233,21 +242,23 @@ class Paper(models.Model):
         if self.kind == BillingDocumentKind.INVOICE:
             return InvoiceState(self.balance.state(timezone.localdate())).label
         if self.kind == BillingDocumentKind.CREDIT:
-            return f"Sur {self.corrects.full_number}"
+            return f"Sur {self.corrected_invoice.full_number}"
         return "Accord reçu" if self.agreed_on else "Sans réponse"
 
     def get_backoffice_url(self) -> str:
-        return reverse("paper:inspect", args=[self.pk])
+        return reverse("billingdocument:inspect", args=[self.pk])
 
 
-class PaperLine(models.Model):
+class BillingDocumentLine(models.Model):
     """The line for one trainee on a billing document, with their name as it was on the issue date."""
 
-    paper = models.ForeignKey(Paper, models.PROTECT, related_name="lines", verbose_name="devis ou facture")
+    document = models.ForeignKey(
+        BillingDocument, models.PROTECT, related_name="lines", verbose_name="devis ou facture"
+    )
     registration = models.ForeignKey(
         "registration.Registration",
         models.PROTECT,
-        related_name="paper_lines",
+        related_name="billing_lines",
         verbose_name="inscription",
     )
     label = models.CharField("désignation", max_length=200)
@@ -255,7 +266,7 @@ class PaperLine(models.Model):
     vat = euro_field("dont TVA")
     total = euro_field("montant")
     #: On a credit note, the invoice line that this line cancels. A line can be credited only once.
-    credits = models.OneToOneField(
+    credited_line = models.OneToOneField(
         "self", models.PROTECT, null=True, related_name="credited_by", verbose_name="annule la ligne"
     )
 
@@ -265,24 +276,30 @@ class PaperLine(models.Model):
         ordering = ["pk"]
         default_permissions = ()
         constraints = [
-            models.UniqueConstraint(fields=["paper", "registration"], name="paper_line_one_per_person"),
-            models.CheckConstraint(condition=Q(total=F("net") + F("vat")), name="paper_line_adds_up"),
+            models.UniqueConstraint(
+                fields=["document", "registration"], name="billing_document_line_one_per_person"
+            ),
+            models.CheckConstraint(
+                condition=Q(total=F("net") + F("vat")), name="billing_document_line_adds_up"
+            ),
         ]
 
     def __str__(self):
         return self.label
 
 
-class PaperPayment(models.Model):
+class InvoicePayment(models.Model):
     """A payment received for an invoice. A wrong entry is cancelled with a reason and remains visible."""
 
-    invoice = models.ForeignKey(Paper, models.PROTECT, related_name="payments", verbose_name="facture")
+    invoice = models.ForeignKey(
+        BillingDocument, models.PROTECT, related_name="payments", verbose_name="facture"
+    )
     amount = euro_field("montant")
     received_on = models.DateField("reçu le")
     means = models.CharField("moyen", max_length=10, choices=Payment.Means, default=Payment.Means.TRANSFER)
     reference = models.CharField("référence", max_length=100, blank=True)
     cancelled_on = models.DateField("annulé le", null=True)
-    cancelled_because = models.CharField("motif de l’annulation", max_length=300, blank=True)
+    cancellation_reason = models.CharField("motif de l’annulation", max_length=300, blank=True)
     recorded_by = account_field("saisi par")
 
     class Meta:
@@ -291,11 +308,11 @@ class PaperPayment(models.Model):
         ordering = ["received_on", "pk"]
         default_permissions = ()
         constraints = [
-            models.CheckConstraint(condition=Q(amount__gt=0), name="paper_payment_positive"),
+            models.CheckConstraint(condition=Q(amount__gt=0), name="invoice_payment_positive"),
             models.CheckConstraint(
-                condition=Q(cancelled_on=None, cancelled_because="")
-                | Q(cancelled_on__isnull=False) & ~Q(cancelled_because=""),
-                name="paper_payment_cancelled_for_a_reason",
+                condition=Q(cancelled_on=None, cancellation_reason="")
+                | Q(cancelled_on__isnull=False) & ~Q(cancellation_reason=""),
+                name="invoice_payment_cancelled_for_a_reason",
             ),
         ]
 

@@ -2,4 +2,9 @@
 
 from cms.backoffice.roles import Role, grant
 
-grant(Role.TRAINING_MANAGER, "billing.view_paper", "billing.manage_paper", "billing.change_billingsettings")
+grant(
+    Role.TRAINING_MANAGER,
+    "billing.view_billingdocument",
+    "billing.manage_billingdocument",
+    "billing.change_billingsettings",
+)

@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 from cms.privacy.mentions import Mentions
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
-from training.billing.models import Fee, Paper
+from training.billing.models import BillingDocument, Fee
 from training.billing.services.retention import purge_billing_documents
 from training.registration.personal_data import LABOUR_CODE
 
@@ -47,7 +47,7 @@ declare_table(
     first=True,  # Fees are erased first, while the registration is still linked to the person.
 )
 declare_table(
-    "billing.Paper",
+    "billing.BillingDocument",
     "Devis, conventions et factures de formation",
     person=("person", "lines__registration__person"),
     address=("email",),
@@ -57,17 +57,17 @@ declare_table(
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(
-    "billing.PaperLine",
+    "billing.BillingDocumentLine",
     "Personnes inscrites sur un devis, une convention ou une facture de formation",
     person=("registration__person",),
     texts=("label",),
     **ACCOUNTING_RECORD_POLICY,
 )
 declare_table(
-    "billing.PaperPayment",
+    "billing.InvoicePayment",
     "Paiements d’une formation dont la référence cite la personne",
-    texts=("reference", "cancelled_because"),
-    describe={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "cancelled_because"},
+    texts=("reference", "cancellation_reason"),
+    describe={"Sujet": str, "Référence": "reference", "Motif de l’annulation": "cancellation_reason"},
     related=("invoice",),
     **ACCOUNTING_RECORD_POLICY,
 )
@@ -89,7 +89,7 @@ declare_retention(
     months=120,
     least=120,
     basis="Code de commerce, art. L123-22 : pièces comptables, dix ans",
-    due=lambda cutoff: Paper.objects.filter(issued_on__lt=cutoff).exclude(
+    due=lambda cutoff: BillingDocument.objects.filter(issued_on__lt=cutoff).exclude(
         credit_notes__issued_on__gte=cutoff
     ),
     purge=purge_billing_documents,

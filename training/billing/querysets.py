@@ -40,11 +40,11 @@ def sum_subquery(rows: QuerySet, foreign_key: str, column: str) -> models.Expres
 
 class BillingDocumentQuerySet(models.QuerySet):
     def with_balance(self) -> Self:
-        """Annotate paid_sum and credited_sum, which Paper.balance reads."""
+        """Annotate paid_sum and credited_sum, which BillingDocument.balance reads."""
         payments = self.model._meta.get_field("payments").related_model.objects.filter(cancelled_on=None)
         return self.annotate(
             paid_sum=sum_subquery(payments, "invoice", "amount"),
-            credited_sum=sum_subquery(self.model.objects.all(), "corrects", "total"),
+            credited_sum=sum_subquery(self.model.objects.all(), "corrected_invoice", "total"),
         )
 
     def sales(self) -> Self:

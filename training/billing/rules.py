@@ -129,7 +129,7 @@ NUMBER_PREFIXES = {
 #: confirmed. An agreement requires a confirmed seat, and can still be issued after the session if it was
 #: forgotten. Only attendees are invoiced.
 ELIGIBLE_STATES_BY_KIND: dict[str, frozenset[State]] = {
-    BillingDocumentKind.QUOTE: State.ahead(),
+    BillingDocumentKind.QUOTE: State.upcoming(),
     BillingDocumentKind.AGREEMENT: frozenset({State.CONFIRMED, State.ATTENDED}),
     BillingDocumentKind.INVOICE: frozenset({State.ATTENDED}),
 }

@@ -30,7 +30,7 @@ def get_catalogue_url(request: HttpRequest | None = None) -> str:
 
 def has_several_parts(session: CourseSession) -> bool:
     """Return whether a session has several days or venues. If not, its half-days need not be loaded."""
-    return session.elsewhere or localdate(session.starts_at) != localdate(session.ends_at)
+    return session.has_other_venue or localdate(session.starts_at) != localdate(session.ends_at)
 
 
 def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.AgendaEntry:
@@ -45,7 +45,7 @@ def build_session_entry(session: CourseSession, catalogue_url: str) -> agenda.Ag
         kind="Formation",
         summary=session.course.summary,
         sittings=tuple(sittings),
-        place=get_common_place(sittings) if sittings else session.where,
+        place=get_common_place(sittings) if sittings else session.location_display,
         audience=Audience.PROFESSIONALS,
         organiser="" if session.course.provider.is_network else session.course.provider.name,
         cancelled=session.cancelled_on is not None,

@@ -18,7 +18,7 @@ def get_schedule_conflicts(session: CourseSession, slots: Collection[SessionSlot
         slots: The half-days of the session, which need not be saved.
     """
     days = {slot.day for slot in slots}
-    places = {(slot.day, slot.held_at.department_id) for slot in slots}
+    places = {(slot.day, slot.venue.department_id) for slot in slots}
     return [
         *get_holiday_warnings(places),
         *_get_room_warnings(session, slots),
@@ -34,8 +34,8 @@ def get_holiday_warnings(places: Iterable[tuple[date, str | None]]) -> Iterator[
 
 def _get_room_warnings(session: CourseSession, slots: Iterable[SessionSlot]) -> Iterator[str]:
     people = max(session.capacity or 0, session.taken)
-    rooms = [slot.held_at for slot in slots if slot.held_at.modality == slot.Modality.ON_SITE]
-    for where, seats in dict.fromkeys((room.where, room.room_seats) for room in rooms):
+    rooms = [slot.venue for slot in slots if slot.venue.modality == slot.Modality.ON_SITE]
+    for where, seats in dict.fromkeys((room.location_display, room.room_seats) for room in rooms):
         if seats is not None and seats < people:
             yield f"{where} : la salle contient {seats} personnes, la session en prend {people}."
 
@@ -48,7 +48,8 @@ def _get_trainer_warnings(
     expected = {trainer for slot in slots for trainer in _get_slot_trainers(slot, teams)}
     busy = others.filter(Q(trainers__in=expected) | Q(session__course__team__trainer__in=expected)).distinct()
     warnings = {
-        f"{trainer} intervient au même moment ailleurs : {other.session.course}, {other.held_at.where}."
+        f"{trainer} intervient au même moment ailleurs : {other.session.course}, "
+        f"{other.venue.location_display}."
         for other in busy.select_related("session__course").prefetch_related("trainers__person")
         for slot in slots
         if slot.starts_at < other.ends_at and other.starts_at < slot.ends_at

@@ -17,23 +17,23 @@ def plan_trainer_merge(sides: Sides) -> list[Move | Change | Drop | Collision]:
         return []
     if not sides.kept_rows:
         return [Move(sides.absorbed_rows)]
-    kept_trainer, absorbed_trainer = sides.kept_rows[0], sides.absorbed_rows[0]
-    kept_roles = {
-        (row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=kept_trainer)
+    surviving_trainer, absorbed_trainer = sides.kept_rows[0], sides.absorbed_rows[0]
+    surviving_roles = {
+        (row.course_id, row.role): row for row in CourseTrainer.objects.filter(trainer=surviving_trainer)
     }
     steps = [
-        _reassign(kept_trainer, row, kept_roles.get((row.course_id, row.role)))
+        _reassign(surviving_trainer, row, surviving_roles.get((row.course_id, row.role)))
         for row in CourseTrainer.objects.filter(trainer=absorbed_trainer)
     ]
     assignments = SessionSlot.trainers.through.objects
-    kept_assignments = {row.sessionslot_id: row for row in assignments.filter(trainer=kept_trainer)}
+    surviving_assignments = {row.sessionslot_id: row for row in assignments.filter(trainer=surviving_trainer)}
     steps += [
-        _reassign(kept_trainer, row, kept_assignments.get(row.sessionslot_id))
+        _reassign(surviving_trainer, row, surviving_assignments.get(row.sessionslot_id))
         for row in assignments.filter(trainer=absorbed_trainer)
     ]
-    steps += [Change.only(row, trainer_id=kept_trainer.pk) for row in absorbed_trainer.papers.all()]
+    steps += [Change.only(row, trainer_id=surviving_trainer.pk) for row in absorbed_trainer.documents.all()]
     notice = Collision(
-        f"Les deux fiches sont celles d’un intervenant : « {kept_trainer.qualifications} » reste."
+        f"Les deux fiches sont celles d’un intervenant : « {surviving_trainer.qualifications} » reste."
     )
     return [*steps, Drop(absorbed_trainer), notice]
 

@@ -33,7 +33,7 @@ class ThemeBalance:
     sessions: int = 0
 
     @property
-    def lacks(self) -> bool:
+    def is_unmet(self) -> bool:
         """Whether the theme has open needs but no upcoming session."""
         return self.needs > 0 and self.sessions == 0
 
@@ -70,7 +70,7 @@ def get_theme_balances(
     offer.add_departments(courses)
     taught = defaultdict(list)
     for item in courses:
-        dates = [date for date in item.held if not department or department in date.departments]
+        dates = [date for date in item.scheduled_sessions if not department or department in date.departments]
         if profession and profession not in item.signed.professions:
             continue
         for slug in item.signed.themes:
@@ -82,4 +82,4 @@ def get_theme_balances(
                 sum(map(len, sessions_per_course)),
             )
     relevant = [balance for balance in by_slug.values() if balance.needs or balance.courses]
-    return sorted(relevant, key=lambda item: (not item.lacks, -item.people, item.theme))
+    return sorted(relevant, key=lambda item: (not item.is_unmet, -item.people, item.theme))

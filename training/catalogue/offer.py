@@ -23,7 +23,7 @@ from training.catalogue.models.sessions import CourseSession
 from training.catalogue.models.slots import SessionSlot
 from training.catalogue.models.trainers import Trainer
 from training.catalogue.public_courses import SignedProgramme
-from training.catalogue.rules import SessionFacts, SessionStatus, get_session_status, places_left
+from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
 from training.catalogue.timetable import (
     Sitting,
     build_timetable,
@@ -49,7 +49,7 @@ class ListedSession(NamedTuple):
     ends_at: datetime
     modality: str
     registration_url: str
-    cancelled_because: str
+    cancellation_reason: str
     opens_at: datetime | None
     closes_at: datetime | None
     capacity: int | None
@@ -88,8 +88,8 @@ class ListedSession(NamedTuple):
 
 
 COLUMNS = (
-    "pk", "course", "starts_at", "ends_at", "modality", "registration_url", "cancelled_because",
-    "opens_at", "closes_at", "capacity", "taken_elsewhere",
+    "pk", "course", "starts_at", "ends_at", "modality", "registration_url", "cancellation_reason",
+    "opens_at", "closes_at", "capacity", "external_seats_taken",
 )  # fmt: skip
 
 
@@ -98,10 +98,12 @@ def get_listed_sessions(
 ) -> Iterator[ListedSession]:
     """Yield the sessions that end after `since` (by default `now`), in chronological order."""
     rows = sessions.filter(ends_at__gt=since or now).order_by("starts_at", "pk")
-    for row in rows.values_list(*COLUMNS, "registered", "cancelled_on", "department", "department__name"):
+    for row in rows.values_list(
+        *COLUMNS, "registered_seats", "cancelled_on", "department", "department__name"
+    ):
         *row, registered, cancelled_on, code, name = row
         row[-1] += registered
-        facts = SessionFacts(*row[2:4], *row[7:], cancelled_on is not None)
+        facts = SessionStatusInputs(*row[2:4], *row[7:], cancelled_on is not None)
         yield ListedSession(*row, get_session_status(facts, now), {code: name} if code else {}, [])
 
 
@@ -139,23 +141,23 @@ class OfferedCourse:
         return self.signed.title
 
     @property
-    def ahead(self) -> list[ListedSession]:
+    def upcoming_sessions(self) -> list[ListedSession]:
         """The sessions whose status is not past, including cancelled ones."""
         return [date for date in self.dates if date.status != SessionStatus.PAST]
 
     @property
-    def past(self) -> list[ListedSession]:
+    def past_sessions(self) -> list[ListedSession]:
         """The past sessions, most recent first."""
         return [date for date in reversed(self.dates) if date.status == SessionStatus.PAST]
 
     @property
-    def held(self) -> list[ListedSession]:
+    def scheduled_sessions(self) -> list[ListedSession]:
         """The sessions that are neither past nor cancelled."""
-        return [date for date in self.ahead if date.status != SessionStatus.CANCELLED]
+        return [date for date in self.upcoming_sessions if date.status != SessionStatus.CANCELLED]
 
     @property
-    def next(self) -> ListedSession | None:
-        return next(iter(self.held), None)
+    def next_session(self) -> ListedSession | None:
+        return next(iter(self.scheduled_sessions), None)
 
     @property
     def public_trainer_names(self) -> set[str]:
@@ -168,7 +170,7 @@ class OfferedCourse:
         """A (session, Timetable) pair for each session that is not past."""
         return [
             (date, build_timetable(date.sittings, allowed_names=self.public_trainer_names))
-            for date in self.ahead
+            for date in self.upcoming_sessions
         ]
 
 
@@ -205,7 +207,10 @@ def get_offered_course(slug: str, now: datetime) -> OfferedCourse | None:
         load_sittings(offered.dates)
         if offered.public_trainer_names:
             slots = [
-                slot for session in offered.ahead for sitting in session.sittings for slot in sitting.slots
+                slot
+                for session in offered.upcoming_sessions
+                for sitting in session.sittings
+                for slot in sitting.slots
             ]
             prefetch_related_objects(slots, Prefetch("trainers", Trainer.objects.select_related("person")))
     return offered
@@ -226,7 +231,7 @@ class CourseSearch:
             SearchRow(offered, date)
             for offered in self.all.values()
             if all(word in self._get_search_text(offered) for word in words)
-            for date in (offered.held or [None])
+            for date in (offered.scheduled_sessions or [None])
         ]
         self._facets = Facets(
             rows,
@@ -259,7 +264,10 @@ class CourseSearch:
         far_future = datetime.max.replace(tzinfo=timezone.get_default_timezone())
         return sorted(
             courses,
-            key=lambda offered: (offered.next.starts_at if offered.next else far_future, offered.title),
+            key=lambda offered: (
+                offered.next_session.starts_at if offered.next_session else far_future,
+                offered.title,
+            ),
         )
 
     @property

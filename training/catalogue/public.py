@@ -31,15 +31,15 @@ class AlertRequestView(VisitorFormView):
 
     def find(self, slug):
         require_section_access(self.request, CataloguePage)
-        self.shown = offer.get_offered_course(slug, timezone.now())
-        if self.shown is None:
+        self.offered_course = offer.get_offered_course(slug, timezone.now())
+        if self.offered_course is None:
             raise Http404
 
     def get_context_data(self, **kwargs):
-        return super().get_context_data(**kwargs) | {"shown": self.shown}
+        return super().get_context_data(**kwargs) | {"offered_course": self.offered_course}
 
     def take(self, data):
-        services.request_alert(course=self.shown.course, address=data["email"])
+        services.request_alert(course=self.offered_course.course, address=data["email"])
 
 
 class AlertRequestedView(AlertRequestView):

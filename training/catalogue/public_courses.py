@@ -39,5 +39,5 @@ class SignedProgramme:
     content: dict
 
     @classmethod
-    def of(cls, content: dict) -> Self:
+    def from_content(cls, content: dict) -> Self:
         return cls(content["title"], dict(content["themes"]), dict(content["professions"]), content)

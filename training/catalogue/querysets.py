@@ -21,10 +21,10 @@ class CourseQuerySet(models.QuerySet):
     def signed_programmes(self, on: date | None = None) -> dict[int, SignedProgramme]:
         """Return the signed programme of each course that is public on a date, by course id, in one query."""
         rows = self.online(on).values_list("pk", "charters__content")
-        return {course: SignedProgramme.of(content) for course, content in rows}
+        return {course: SignedProgramme.from_content(content) for course, content in rows}
 
     def with_next_session(self) -> Self:
-        """Annotate is_online, next_at (start of the next session, or None) and ahead (upcoming count)."""
+        """Annotate is_online, next_at (start of the next session, or None) and upcoming_count."""
         sessions = self.model._meta.get_field("sessions").related_model.objects.not_cancelled()
         upcoming = sessions.filter(course=OuterRef("pk"), starts_at__gt=timezone.now())
         session_count = upcoming.order_by().values("course").annotate(n=Count("pk")).values("n")
@@ -32,7 +32,7 @@ class CourseQuerySet(models.QuerySet):
         return self.annotate(
             is_online=Exists(online),
             next_at=Subquery(upcoming.order_by("starts_at").values("starts_at")[:1]),
-            ahead=Coalesce(Subquery(session_count), 0),
+            upcoming_count=Coalesce(Subquery(session_count), 0),
         )
 
 
@@ -46,9 +46,9 @@ class CourseSessionQuerySet(models.QuerySet):
         return self.filter(starts_at__isnull=False)
 
     def with_other_venue_flag(self) -> Self:
-        """Annotate `elsewhere`: whether any half-day has its own venue."""
+        """Annotate `has_other_venue`: whether any half-day has its own venue."""
         slots = self.model._meta.get_field("slots").related_model.objects.filter(session=OuterRef("pk"))
-        return self.annotate(elsewhere=Exists(slots.exclude(modality="")))
+        return self.annotate(has_other_venue=Exists(slots.exclude(modality="")))
 
     def not_cancelled(self) -> Self:
         return self.filter(cancelled_on=None)

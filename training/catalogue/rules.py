@@ -143,13 +143,13 @@ class SessionStatus(TextChoices):
     OPEN = "open", "Ouverte"
 
     @property
-    def takes(self) -> bool:
+    def accepts_registrations(self) -> bool:
         """Whether people can register, if only on the waiting list."""
         return self in (SessionStatus.OPEN, SessionStatus.FEW_PLACES, SessionStatus.FULL)
 
 
 @dataclass(frozen=True)
-class SessionFacts:
+class SessionStatusInputs:
     """The values that determine a session's status. Datetimes are timezone-aware.
 
     Attributes:
@@ -172,7 +172,7 @@ def places_left(capacity: int | None, taken: int) -> int | None:
     return None if capacity is None else max(0, capacity - taken)
 
 
-def get_session_status(facts: SessionFacts, now: datetime) -> SessionStatus:
+def get_session_status(facts: SessionStatusInputs, now: datetime) -> SessionStatus:
     """Return the status of a session at a given time. Cancellation comes first, then dates, then seats."""
     if facts.cancelled:
         return SessionStatus.CANCELLED

@@ -38,7 +38,7 @@ def get_course_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
 
 def get_charter_course_ids(charter: FundingCharter) -> list[int]:
     """Return the course to reindex when a signed charter changes, as it may have gone online or offline."""
-    return [charter.course_id] if charter.sealed else []
+    return [charter.course_id] if charter.is_signed else []
 
 
 registry.register(

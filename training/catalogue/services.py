@@ -248,11 +248,11 @@ def set_dates(session: CourseSession, slots: Collection[SessionSlot]) -> bool:
 
 
 @transaction.atomic
-def cancel_session(*, session: CourseSession, because: str, user: User | None = None) -> CourseSession:
+def cancel_session(*, session: CourseSession, reason: str, user: User | None = None) -> CourseSession:
     """Cancel a session and all its registrations.
 
     Args:
-        because: The reason, which is shown on the public course page.
+        reason: The reason, which is shown on the public course page.
 
     Raises:
         BusinessRuleError: The reason is blank, or the session is already cancelled, is past with seats taken,
@@ -270,9 +270,9 @@ def cancel_session(*, session: CourseSession, because: str, user: User | None = 
             "Des présences y sont déjà notées : elle ne s’annule plus. Retirez les demi-journées qui "
             "n’auront pas lieu."
         )
-    if not because.strip():
+    if not reason.strip():
         raise BusinessRuleError("Dites pourquoi : la page de la formation le montre.")
-    session.cancelled_on, session.cancelled_because = today(), because.strip()[:200]
+    session.cancelled_on, session.cancellation_reason = today(), reason.strip()[:200]
     session.save()
     audit.record(session, "catalogue.cancel_session", user=user, changes={"cancelled_on": [None, today()]})
     cancelling.cancel_all(session, user)

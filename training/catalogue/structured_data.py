@@ -37,7 +37,9 @@ def render_course_json_ld(offered: OfferedCourse, page_url: str) -> str:
             "priceCurrency": "EUR",
             "category": "Training",
         },
-        "hasCourseInstance": [_build_instance(offered, session, page_url) for session in offered.held],
+        "hasCourseInstance": [
+            _build_instance(offered, session, page_url) for session in offered.scheduled_sessions
+        ],
     }
     escaped = str(json_script(data))
     return mark_safe(escaped.replace("application/json", "application/ld+json", 1))  # noqa: S308 - it is escaped
@@ -72,7 +74,7 @@ def _build_instance(offered: OfferedCourse, session: ListedSession, page_url: st
 
 def _build_location(sitting: Sitting, page_url: str) -> dict[str, str]:
     """Return the Place of a sitting or, if it has no town, a VirtualLocation with the course page's URL."""
-    held_at = sitting.held_at
-    if held_at.city:
-        return {"@type": "Place", "name": held_at.place or held_at.city, "address": held_at.city}
+    venue = sitting.venue
+    if venue.city:
+        return {"@type": "Place", "name": venue.place or venue.city, "address": venue.city}
     return {"@type": "VirtualLocation", "url": page_url}

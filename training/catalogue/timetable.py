@@ -40,12 +40,12 @@ class Sitting:
         return self.slots[-1].ends_at
 
     @property
-    def held_at(self) -> Venue:
-        return self.slots[0].held_at
+    def venue(self) -> Venue:
+        return self.slots[0].venue
 
     @property
     def place(self) -> str:
-        return self.held_at.where
+        return self.venue.location_display
 
     @property
     def trainers(self) -> list[str]:
@@ -54,7 +54,7 @@ class Sitting:
 
     def is_continued_by(self, slot: SessionSlot) -> bool:
         near = self.day == slot.day and slot.starts_at - self.ends_at <= MAX_BREAK_DURATION
-        return near and self.place == slot.held_at.where
+        return near and self.place == slot.venue.location_display
 
 
 class Timetable(NamedTuple):
@@ -148,5 +148,5 @@ def format_sitting_days(sittings: Iterable[Sitting]) -> str:
 
 def format_towns(sittings: Iterable[Sitting]) -> str:
     """List the towns, as in « Albi, Rodez ». A sitting without a town shows its modality instead."""
-    names = [sitting.held_at.city or sitting.held_at.get_modality_display() for sitting in sittings]
+    names = [sitting.venue.city or sitting.venue.get_modality_display() for sitting in sittings]
     return ", ".join(dict.fromkeys(names))

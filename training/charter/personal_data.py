@@ -15,7 +15,7 @@ declare_table(
     kept="Sans limite : registre public des financements",
     erasure=Erasure.KEEP,
     reason=RETENTION_REASON,
-    account=("opened_by", "reviewed_by", "signed_by", "received_noted_by", "received_read_by"),
+    account=("opened_by", "reviewed_by", "signed_by", "received_noted_by", "received_confirmed_by"),
     texts=("content", "signatory", "budget_changes", "received_source"),
     describe={"Formation": "course", "Année": "year", "Version": "version", "État": "state"},
 )
@@ -30,11 +30,11 @@ declare_table(
         "Formation": "charter__course",
         "Demandé le": "asked_at",
         "Répondu le": "answered_at",
-        "Rapport avec le sujet": "bearing",
+        "Rapport avec le sujet": "relevance",
         "Ce qui est fait": "mitigation",
         "Précision": "note",
     },
-    cleared={"address": "", "note": ""},
+    cleared={"email": "", "note": ""},
 )
 declare_table(
     "charter.FunderSignature",
@@ -52,7 +52,7 @@ declare_table(
     kept="Aussi longtemps que le financeur",
     erasure=Erasure.ANONYMISE,
     account=("asked_by",),
-    texts=("notes", "asked_because"),
+    texts=("notes", "request_reason"),
     hidden=("search_text",),
 )
 declare_no_personal_data(

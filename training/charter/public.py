@@ -46,7 +46,7 @@ def get_open_data_rows(query: Mapping[str, str]) -> list[dict[str, str]]:
     network = NetworkSettings.current()
     search = register.RegisterSearch(query)
     network_references = {
-        line.reference for dossier in search.dossiers if dossier.own for line in dossier.lines
+        line.reference for dossier in search.dossiers if dossier.is_network_course for line in dossier.lines
     }
     budgets = {line.reference: dossier.budget for dossier in search.dossiers for line in dossier.lines}
     return [
@@ -105,7 +105,7 @@ def export_funding_json(request: HttpRequest, index: str) -> JsonResponse:
 def download_signed_charter(request: HttpRequest, index: str, pk: int) -> HttpResponseBase:
     """Serve <register>/charte-<pk>.pdf, the signed PDF of a charter that is or was published."""
     get_public_page_or_404(request, index, FundingRegisterPage)
-    charter = get_object_or_404(FundingCharter.objects.shown(), pk=pk)
+    charter = get_object_or_404(FundingCharter.objects.in_public_register(), pk=pk)
     response = document_response(
         charter.document, f"charte-{charter.year}-{charter.course_id}-v{charter.version}"
     )
@@ -135,7 +135,7 @@ class InterestsView(BaseDeclarationLinkView):
     invalid_link_template = "charter/interests_over.html"
 
     def get_context_data(self, **kwargs):
-        answered = self.given() is not None and "change" not in self.request.GET
+        answered = self.get_submitted_declaration() is not None and "change" not in self.request.GET
         return {
             "links": None if answered else self.initial_links(),
             "nothing": False,
@@ -146,16 +146,19 @@ class InterestsView(BaseDeclarationLinkView):
             **kwargs,
         }
 
-    def theirs(self) -> QuerySet[InterestDeclaration]:
+    def get_accessible_declarations(self) -> QuerySet[InterestDeclaration]:
         """Return the person's declarations made under the e-mail address that the link was sent to."""
-        return self.interest.person.declarations.readable_by_declarant([self.interest.address])
+        return self.interest.person.declarations.readable_by_declarant([self.interest.email])
 
-    def given(self) -> InterestDeclaration | None:
-        return self.theirs().filter(pk=self.interest.declaration_id or 0).first()
+    def get_submitted_declaration(self) -> InterestDeclaration | None:
+        return self.get_accessible_declarations().filter(pk=self.interest.declaration_id or 0).first()
 
     def initial_links(self):
         """Prefill the interests last declared for a course. The person's other declarations are private."""
-        last = self.given() or self.theirs().filter(source=InterestDeclaration.Source.PROGRAMME).first()
+        last = (
+            self.get_submitted_declaration()
+            or self.get_accessible_declarations().filter(source=InterestDeclaration.Source.PROGRAMME).first()
+        )
         rows = list(last.links.values(*LINK_FIELDS)) if last else []
         limit = today() - FIVE_YEARS
         return build_link_formset([row for row in rows if row["end_on"] is None or row["end_on"] >= limit])

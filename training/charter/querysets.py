@@ -39,9 +39,9 @@ class FundingCharterQuerySet(models.QuerySet):
         """Filter to the charters that make their course public on a date."""
         return self.filter(charter_in_force(on))
 
-    def shown(self) -> Self:
+    def in_public_register(self) -> Self:
         """Filter to the charters in the public register: those that are or were published."""
-        return self.filter(state__in=State.shown(), published_at__isnull=False)
+        return self.filter(state__in=State.public_states(), published_at__isnull=False)
 
 
 class ThresholdsQuerySet(models.QuerySet):

@@ -71,7 +71,7 @@ class RegisterLine:
         return promised if self.received is None else self.received
 
     @property
-    def said(self) -> tuple:
+    def compared_values(self) -> tuple:
         """The values compared between versions to detect a correction."""
         return self.payer, self.kind, self.amount, self.category, self.purpose, self.withdrawn
 
@@ -82,13 +82,13 @@ class Dossier:
 
     Attributes:
         charter: The id of the FundingCharter.
-        own: Whether the course is the network's rather than a partner's, or was earlier in the year.
+        is_network_course: Whether the network provides the course, or did earlier in the year.
     """
 
     charter: int
     course: int
     title: str
-    own: bool
+    is_network_course: bool
     year: int
     version: int
     budget: Decimal
@@ -96,7 +96,7 @@ class Dossier:
     lines: tuple
 
     @property
-    def paid(self) -> list[FunderContribution]:
+    def contributions(self) -> list[FunderContribution]:
         return [FunderContribution(line.payer, line.counted, line.industry) for line in self.lines]
 
     @property
@@ -116,24 +116,24 @@ class PublishedFunding:
     Attributes:
         lines: {reference: line, in the format of signed content}.
         received: {reference: euros received}.
-        own: Whether any version described the course as the network's own.
+        is_network_course: Whether any version described the course as the network's own.
     """
 
     lines: dict
     received: dict
-    own: bool = False
+    is_network_course: bool = False
 
     def add(self, content: dict, received: dict[str, str]) -> None:
         """Merge in the next version."""
         lines = merge_earlier_lines(content["funding"], self.lines)
         self.lines = {line["reference"]: line for line in lines}
         self.received = self.received | received
-        self.own = self.own or content["own"]
+        self.is_network_course = self.is_network_course or content["own"]
 
 
 def get_earlier_funding(charter: FundingCharter) -> PublishedFunding:
     """Return the funding published in earlier versions for the same course and year, in one query."""
-    earlier = FundingCharter.objects.shown().filter(
+    earlier = FundingCharter.objects.in_public_register().filter(
         course=charter.course_id, year=charter.year, version__lt=charter.version
     )
     funding = PublishedFunding({}, {})
@@ -150,7 +150,9 @@ def get_dossiers(**filters: object) -> list[Dossier]:
     Args:
         filters: Lookups on FundingCharter.
     """
-    rows = FundingCharter.objects.shown().filter(**filters).order_by("-year", "course", "version")
+    rows = (
+        FundingCharter.objects.in_public_register().filter(**filters).order_by("-year", "course", "version")
+    )
     columns = ("year", "course", "pk", "version", "published_at", "received", "content")
     results = []
     for _, versions in groupby(rows.values_list(*columns), key=lambda row: row[:2]):
@@ -163,7 +165,9 @@ def get_dossiers(**filters: object) -> list[Dossier]:
             )
             budget, nothing = Decimal(content["budget"]), content["nothing_received"]
             title = content["title"]
-            of_year.append(Dossier(key, course, title, funding.own, year, version, budget, nothing, lines))
+            of_year.append(
+                Dossier(key, course, title, funding.is_network_course, year, version, budget, nothing, lines)
+            )
         results += reversed(of_year)
     return results
 
@@ -210,7 +214,7 @@ def latest_versions(versions: Iterable[Dossier]) -> list[Dossier]:
 
 def measure_dossiers(versions: Collection[Dossier]) -> IndustryFunding:
     """Measure the share of industry funding in the combined budgets of some dossiers."""
-    paid = [payment for dossier in versions for payment in dossier.paid]
+    paid = [payment for dossier in versions for payment in dossier.contributions]
     return measure_industry_funding(sum((dossier.budget for dossier in versions), Decimal(0)), paid)
 
 
@@ -230,7 +234,7 @@ def get_line_history(reference: str) -> tuple[Dossier | None, list[RegisterLine]
         return None, []
     number, normalised = int(digits), f"FI{int(digits):05d}"
     has_line = Q(lines=number) | Q(lines__origin=number)
-    owner = FundingCharter.objects.shown().filter(has_line).values("course", "year").first()
+    owner = FundingCharter.objects.in_public_register().filter(has_line).values("course", "year").first()
     if owner is None:
         return None, []
     versions = get_dossiers(**owner)
@@ -238,7 +242,9 @@ def get_line_history(reference: str) -> tuple[Dossier | None, list[RegisterLine]
     # Skip the versions that left the line unchanged, except the latest one.
     pairs = zip(lines, [*lines[1:], None], strict=True)
     distinct_lines = [
-        line for line, before in pairs if line is lines[0] or before is None or line.said != before.said
+        line
+        for line, before in pairs
+        if line is lines[0] or before is None or line.compared_values != before.compared_values
     ]
     return versions[0], distinct_lines
 
@@ -248,7 +254,7 @@ def get_corrected_references(versions: Iterable[Dossier]) -> set[str]:
     values_by_reference = defaultdict(set)
     for dossier in versions:
         for line in dossier.lines:
-            values_by_reference[line.reference].add(line.said)
+            values_by_reference[line.reference].add(line.compared_values)
     return {reference for reference, values in values_by_reference.items() if len(values) > 1}
 
 

@@ -41,7 +41,7 @@ def get_funder_entries(ids: Collection[int]) -> Iterator[registry.Entry]:
 
 def get_charter_funder_ids(charter: FundingCharter) -> list[int]:
     """Return the funders to reindex when a signed charter changes, as on publication or receipt of funds."""
-    return list(charter.lines.values_list("funder", flat=True)) if charter.sealed else []
+    return list(charter.lines.values_list("funder", flat=True)) if charter.is_signed else []
 
 
 registry.register(

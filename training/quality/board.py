@@ -37,56 +37,57 @@ class IndicatorRow:
 
     Attributes:
         added: Its AddedProof rows.
-        held: The SessionProofs of the sessions of the past year.
+        sessions: The SessionProofs of the sessions of the past year.
     """
 
     indicator: Indicator
     evidence: Evidence = field(default_factory=Evidence)
     added: list = field(default_factory=list)
-    held: list = field(default_factory=list)
+    sessions: list = field(default_factory=list)
 
     @property
-    def without(self) -> int:
+    def incomplete_session_count(self) -> int:
         """The number of sessions that lack evidence required by this indicator."""
         proofs = SESSION_PROOFS_BY_INDICATOR.get(self.indicator.number, ())
-        return sum(not session_proofs.lacks.keys().isdisjoint(proofs) for session_proofs in self.held)
+        return sum(not session_proofs.gaps.keys().isdisjoint(proofs) for session_proofs in self.sessions)
 
     @property
     def label(self) -> str:
         """The status label or, if some sessions lack evidence, how many have it: « 3 sessions sur 15 »."""
-        if not self.without:
-            return self.standing.label
-        return f"{format_count(len(self.held) - self.without, 'session')} sur {len(self.held)}"
+        if not self.incomplete_session_count:
+            return self.status.label
+        complete_count = len(self.sessions) - self.incomplete_session_count
+        return f"{format_count(complete_count, 'session')} sur {len(self.sessions)}"
 
     @property
-    def lacks(self) -> list[tuple[str, str]]:
+    def gaps(self) -> list[tuple[str, str]]:
         """The gaps as (message, URL) pairs, including incomplete sessions and outdated added evidence."""
-        gaps = list(self.evidence.lacks)
+        gaps = list(self.evidence.gaps)
         for proof in SESSION_PROOFS_BY_INDICATOR.get(self.indicator.number, ()):
-            if number := sum(proof in item.lacks for item in self.held):
+            if number := sum(proof in item.gaps for item in self.sessions):
                 message = f"{format_count(number, 'session')} sans {proof.label}"
                 gaps.append((message, f"{reverse('training_quality')}#sessions"))
         outdated = [item for item in self.added if item.is_outdated]
         return gaps + [(f"« {item} » est à revoir", item.get_backoffice_url()) for item in outdated]
 
     @property
-    def asks(self) -> str:
+    def prompt(self) -> str:
         """The prompt to add evidence by hand, or an empty string once some has been added."""
-        return "" if self.added else self.evidence.asks
+        return "" if self.added else self.evidence.prompt
 
     @property
-    def standing(self) -> IndicatorStatus:
+    def status(self) -> IndicatorStatus:
         return get_indicator_status(
-            aside=bool(self.indicator.aside),
-            found=bool(self.evidence.where),
-            lacking=bool(self.lacks),
-            asked=bool(self.evidence.asks),
+            is_not_applicable=bool(self.indicator.not_applicable_reason),
+            has_evidence=bool(self.evidence.links),
+            has_gaps=bool(self.gaps),
+            needs_manual_evidence=bool(self.evidence.prompt),
             added=bool(self.added),
         )
 
     @property
     def is_settled(self) -> bool:
-        return self.standing in (IndicatorStatus.PROVED, IndicatorStatus.ASIDE)
+        return self.status in (IndicatorStatus.PROVED, IndicatorStatus.ASIDE)
 
 
 def get_indicator_rows(held: list[SessionProofs]) -> list[IndicatorRow]:

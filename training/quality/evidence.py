@@ -22,8 +22,8 @@ from training.quality.models import (
     Improvement,
     NeedsAnswer,
     PartnerOpinion,
-    TrainerPaper,
-    WelcomePaper,
+    TrainerDocument,
+    WelcomeDocument,
 )
 from training.quality.results import results_by_course
 from training.quality.services import get_unanswered_needs
@@ -41,14 +41,14 @@ class Evidence:
     """The computed evidence for one indicator.
 
     Attributes:
-        where: (label, URL) of each page that shows the evidence.
-        lacks: (message, URL of the page that fixes it) for each gap.
-        asks: A prompt for the evidence that staff must add by hand, or an empty string.
+        links: (label, URL) of each page that shows the evidence.
+        gaps: (message, URL of the page that fixes it) for each gap.
+        prompt: A prompt for the evidence that staff must add by hand, or an empty string.
     """
 
-    where: list = field(default_factory=list)
-    lacks: list = field(default_factory=list)
-    asks: str = ""
+    links: list = field(default_factory=list)
+    gaps: list = field(default_factory=list)
+    prompt: str = ""
 
 
 EVIDENCE_FUNCTIONS = {}
@@ -116,7 +116,7 @@ MANUAL_EVIDENCE_PROMPTS = {
     27: "Ajoutez les contrats de vos sous-traitants, ou notez que vous n’en avez pas.",
 }
 EVIDENCE_FUNCTIONS.update(
-    {number: partial(Evidence, asks=asked) for number, asked in MANUAL_EVIDENCE_PROMPTS.items()}
+    {number: partial(Evidence, prompt=asked) for number, asked in MANUAL_EVIDENCE_PROMPTS.items()}
 )
 
 
@@ -127,15 +127,15 @@ EVIDENCE_FUNCTIONS.update(
 def public_information() -> Evidence:
     courses = get_published_network_courses()
     catalogue = get_catalogue_url()
-    where = [("Le catalogue, tel que le public le lit", catalogue)] if catalogue else []
-    lacks = list_course_gaps(
+    links = [("Le catalogue, tel que le public le lit", catalogue)] if catalogue else []
+    gaps = list_course_gaps(
         courses.filter(evaluation=""), "ne dit pas comment les acquis sont évalués", "evaluation"
     )
     if not courses.exists():
-        lacks = [("Aucune de vos formations n’est en ligne", reverse("course:index"))]
+        gaps = [("Aucune de vos formations n’est en ligne", reverse("course:index"))]
     return Evidence(
-        [*where, get_courses_link()],
-        lacks,
+        [*links, get_courses_link()],
+        gaps,
         "Dites les délais d’accès et les financements possibles dans le catalogue, puis notez-le ici.",
     )
 
@@ -146,7 +146,7 @@ def needs() -> Evidence:
     waiting = TrainingNeed.objects.filter(state=TrainingNeed.State.NEW).count()
     index = reverse("trainingneed:index")
     if not total:
-        return Evidence(lacks=[("Aucun besoin de formation n’est noté", index)])
+        return Evidence(gaps=[("Aucun besoin de formation n’est noté", index)])
     waiting_text = f"{waiting} besoins attendent" if waiting > 1 else "Un besoin attend"
     return Evidence(
         [(f"Les besoins exprimés ({total})", index), ("Besoins et offre", reverse("training_adequacy"))],
@@ -162,19 +162,19 @@ def objectives() -> Evidence:
 
 @proves(6)
 def contents() -> Evidence:
-    lacks = list_course_gaps(
+    gaps = list_course_gaps(
         get_published_network_courses().filter(programme=""), "n’a pas de programme", "programme"
     )
-    return Evidence([get_courses_link()] if get_published_network_courses().exists() else [], lacks)
+    return Evidence([get_courses_link()] if get_published_network_courses().exists() else [], gaps)
 
 
 @proves(18)
 def coordination() -> Evidence:
     leads = CourseTrainer.objects.filter(course=OuterRef("pk"), role=CourseTrainer.Role.LEAD)
-    lacks = list_course_gaps(
+    gaps = list_course_gaps(
         get_published_network_courses().exclude(Exists(leads)), "n’a pas de responsable scientifique", "team"
     )
-    return Evidence([("Les intervenants et leurs formations", reverse("trainer:index"))], lacks)
+    return Evidence([("Les intervenants et leurs formations", reverse("trainer:index"))], gaps)
 
 
 @proves(21)
@@ -184,9 +184,9 @@ def trainers() -> Evidence:
         .exclude(courses__role="reviewer")
         .distinct()
     )
-    without_presentation = teaching.filter(presentation="", papers=None).select_related("person")
-    without_documents = teaching.filter(papers=None).select_related("person")
-    documents_link = (f"CV et diplômes ({TrainerPaper.objects.count()})", reverse("trainerpaper:index"))
+    without_presentation = teaching.filter(presentation="", documents=None).select_related("person")
+    without_documents = teaching.filter(documents=None).select_related("person")
+    documents_link = (f"CV et diplômes ({TrainerDocument.objects.count()})", reverse("trainerdocument:index"))
     return Evidence(
         [
             (f"Titres et qualités des intervenants ({teaching.count()})", reverse("trainer:index")),
@@ -200,7 +200,7 @@ def trainers() -> Evidence:
         + list_gaps(
             without_documents,
             lambda trainer: f"{trainer} : ni CV ni diplôme",
-            lambda trainer: reverse("trainerpaper:add", query={"intervenant": trainer.pk}),
+            lambda trainer: reverse("trainerdocument:add", query={"intervenant": trainer.pk}),
         ),
     )
 
@@ -218,10 +218,10 @@ def opinions() -> Evidence:
     )
     participant_count = sum(results.number for results in results_by_course().values())
     participants = (f"Avis des participants ({participant_count})", reverse("training_results"))
-    lacks = (
+    gaps = (
         [] if participant_count else [("Aucun avis de participant n’est encore recueilli", participants[1])]
     )
-    return Evidence([participants, partners], lacks)
+    return Evidence([participants, partners], gaps)
 
 
 @proves(31)
@@ -239,11 +239,11 @@ def improvements() -> Evidence:
     index = reverse("improvement:index")
     number = Improvement.objects.count()
     if not number:
-        return Evidence(lacks=[("Aucune action d’amélioration n’est notée", reverse("improvement:add"))])
-    lacks = list_gaps(Improvement.objects.overdue(), lambda improvement: f"« {improvement} » est en retard")
+        return Evidence(gaps=[("Aucune action d’amélioration n’est notée", reverse("improvement:add"))])
+    gaps = list_gaps(Improvement.objects.overdue(), lambda improvement: f"« {improvement} » est en retard")
     if not Improvement.objects.filter(origin=Improvement.Origin.RISK).exists():
-        lacks.append(("Aucune action ne vient de l’analyse des risques", reverse("improvement:add")))
-    return Evidence([(f"Les actions d’amélioration ({number})", index)], lacks)
+        gaps.append(("Aucune action ne vient de l’analyse des risques", reverse("improvement:add")))
+    return Evidence([(f"Les actions d’amélioration ({number})", index)], gaps)
 
 
 # Indicators 2, 8 and 11: participants' level before and after, and the published results.
@@ -289,7 +289,7 @@ def level_after() -> Evidence:
 
 # Criteria 3 and 4: welcome, support and teaching resources.
 
-Kind = WelcomePaper.Kind
+Kind = WelcomeDocument.Kind
 
 
 def get_past_year_sessions() -> QuerySet[CourseSession]:
@@ -306,13 +306,13 @@ def get_sessions_link() -> tuple[str, str]:
 @proves(9)
 def conditions() -> Evidence:
     """Check that the house rules and a welcome booklet go out with the convocations."""
-    kinds_in_use = set(WelcomePaper.objects.filter(in_use=True).values_list("kind", flat=True))
+    kinds_in_use = set(WelcomeDocument.objects.filter(in_use=True).values_list("kind", flat=True))
     return Evidence(
-        [("Les documents joints aux convocations", reverse("welcomepaper:index"))] if kinds_in_use else [],
+        [("Les documents joints aux convocations", reverse("welcomedocument:index"))] if kinds_in_use else [],
         [
             (
                 f"Aucun {kind.label.lower()} n’est joint aux convocations",
-                f"{reverse('welcomepaper:add')}?nature={kind}",
+                f"{reverse('welcomedocument:add')}?nature={kind}",
             )
             for kind in (Kind.RULES, Kind.WELCOME)
             if kind not in kinds_in_use
@@ -324,14 +324,14 @@ def conditions() -> Evidence:
 def adaptations() -> Evidence:
     answer_count = NeedsAnswer.objects.count()
     report_link = (f"Les aménagements demandés et leurs réponses ({answer_count})", reverse("training_needs"))
-    lacks = list_gaps(
+    gaps = list_gaps(
         get_unanswered_needs().select_related("person", "session__course"),
         lambda registration: (
             f"{registration.person.formal_name} attend une réponse à sa demande d’aménagement"
         ),
         lambda registration: reverse("training_needs_answer", args=[registration.pk]),
     )
-    return Evidence([report_link], lacks)
+    return Evidence([report_link], gaps)
 
 
 @proves(12)
@@ -345,7 +345,7 @@ def engagement() -> Evidence:
     label = f"Inscriptions de l’année : {count['came']} présents, {count['missed']} absents ou désistements"
     return Evidence(
         [(label, f"{reverse('registration:index')}?when=past")],
-        asks="Ajoutez comment vous prévenez et traitez les violences et les discriminations.",
+        prompt="Ajoutez comment vous prévenez et traitez les violences et les discriminations.",
     )
 
 
@@ -353,7 +353,7 @@ def engagement() -> Evidence:
 def places() -> Evidence:
     return Evidence(
         [get_sessions_link()],
-        asks="Ajoutez ce qui décrit vos salles : convention, registre d’accessibilité, matériel.",
+        prompt="Ajoutez ce qui décrit vos salles : convention, registre d’accessibilité, matériel.",
     )
 
 
@@ -361,7 +361,7 @@ def places() -> Evidence:
 def materials() -> Evidence:
     return Evidence(
         [("Vos formations, et les référentiels qu’elles utilisent", reverse("course:index"))],
-        asks="Ajoutez un exemple des supports remis aux participants, et dites comment ils les retrouvent.",
+        prompt="Ajoutez un exemple des supports remis aux participants, et dites comment ils les retrouvent.",
     )
 
 
@@ -370,5 +370,5 @@ def disability() -> Evidence:
     """Report no gaps: the accessibility contact is a required field of every course."""
     return Evidence(
         [("Les aménagements demandés et leurs réponses", reverse("training_needs"))],
-        asks="Ajoutez la liste de vos partenaires : Agefiph, Cap emploi, MDPH…",
+        prompt="Ajoutez la liste de vos partenaires : Agefiph, Cap emploi, MDPH…",
     )

@@ -93,7 +93,7 @@ class Complaint(models.Model):
         return self.answered_on is None and self.due_on < today()
 
     @property
-    def standing(self) -> str:
+    def status_display(self) -> str:
         if self.answered_on:
             return "Répondue"
         return "En retard" if self.is_late else "À répondre"
@@ -133,7 +133,7 @@ class Improvement(FollowUpTask):
     done_on = models.DateField("faite le", null=True, editable=False)
     effect = models.TextField("ce qu’elle a changé", max_length=1000, blank=True, editable=False)
     #: The due date for which a reminder was sent. Changing the due date causes a new reminder.
-    reminded_for = models.DateField(null=True, editable=False)
+    reminded_due_on = models.DateField(null=True, editable=False)
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
     class Meta:
@@ -158,13 +158,13 @@ class Improvement(FollowUpTask):
 class NeedsAnswer(models.Model):
     """An answer to a participant's accessibility request.
 
-    `asked` is a copy of the request that was answered. If the request changes, it needs a new answer.
+    `request` is a copy of the request that was answered. If the request changes, it needs a new answer.
     """
 
     registration = models.ForeignKey(
         Registration, models.CASCADE, related_name="needs_answers", verbose_name="inscription"
     )
-    asked = models.CharField("demande", max_length=300, blank=True)
+    request = models.CharField("demande", max_length=300, blank=True)
     answer = models.TextField("réponse", max_length=1000, blank=True)
     answered_at = models.DateTimeField("répondue le", auto_now_add=True)
     answered_by = account_field("répondue par")
@@ -179,7 +179,7 @@ class NeedsAnswer(models.Model):
         return f"{self.registration}"
 
     @property
-    def given(self) -> str:
+    def answered_display(self) -> str:
         """The date and author of the answer, for example « Le 3 mars 2026, par Camille Exemple »."""
         by = f", par {self.answered_by}" if self.answered_by else ""
         return f"Le {french_date(self.answered_at)}{by}"
@@ -188,7 +188,7 @@ class NeedsAnswer(models.Model):
 # Files: welcome documents for participants, and evidence added by hand.
 
 
-class WelcomePaper(models.Model):
+class WelcomeDocument(models.Model):
     """A document linked from the e-mails sent before a session, and from the registration page."""
 
     class Kind(models.TextChoices):
@@ -214,7 +214,7 @@ class WelcomePaper(models.Model):
         return self.title
 
     def get_absolute_url(self):
-        return reverse("training_welcome_paper", args=[self.pk])
+        return reverse("training_welcome_document", args=[self.pk])
 
 
 class AddedProof(models.Model):
@@ -303,7 +303,7 @@ class PartnerOpinion(models.Model):
         return self.answered_on is not None
 
 
-class TrainerPaper(models.Model):
+class TrainerDocument(models.Model):
     """A document that proves a trainer's qualifications: a CV, a diploma or a training certificate."""
 
     class Kind(models.TextChoices):
@@ -312,7 +312,7 @@ class TrainerPaper(models.Model):
         TRAINING = "training", "Formation suivie"
         OTHER = "other", "Autre justificatif"
 
-    trainer = models.ForeignKey(Trainer, models.PROTECT, related_name="papers", verbose_name="intervenant")
+    trainer = models.ForeignKey(Trainer, models.PROTECT, related_name="documents", verbose_name="intervenant")
     kind = models.CharField("nature", max_length=8, choices=Kind)
     title = models.CharField("intitulé", max_length=160, help_text="« DU de soins palliatifs ».")
     dated_on = models.DateField(
@@ -333,7 +333,7 @@ class TrainerPaper(models.Model):
         return f"{self.title}, {self.trainer}"
 
     def get_backoffice_url(self) -> str:
-        return reverse("trainerpaper:inspect", args=[self.pk])
+        return reverse("trainerdocument:inspect", args=[self.pk])
 
 
 # Data needed only for official declarations: trainee status and DPC session number.

@@ -45,7 +45,7 @@ class Indicator:
         return f"{self.number}. {self.title}"
 
     @property
-    def aside(self) -> str:
+    def not_applicable_reason(self) -> str:
         """Why the indicator does not apply to a network, or an empty string if it does."""
         return NOT_APPLICABLE_REASONS.get(self.concerns, "")
 

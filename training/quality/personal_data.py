@@ -8,7 +8,7 @@ from django.utils import timezone
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
-from training.quality.models import AddedProof, Complaint, NeedsAnswer, TrainerPaper
+from training.quality.models import AddedProof, Complaint, NeedsAnswer, TrainerDocument
 
 declare_table(
     "quality.Complaint",
@@ -29,7 +29,7 @@ declare_table(
     erasure=Erasure.ANONYMISE,
     account=("responsible",),
     texts=("action", "effect"),
-    hidden=("reminded_for",),
+    hidden=("reminded_due_on",),
     cleared={"responsible": None},
 )
 declare_table(
@@ -50,7 +50,7 @@ declare_table(
     texts=("title", "note"),
 )
 declare_table(
-    "quality.TrainerPaper",
+    "quality.TrainerDocument",
     "CV et diplômes des intervenants",
     why="Prouver la compétence de qui forme",
     kept="Aussi longtemps que l’intervenant est connu",
@@ -67,9 +67,9 @@ declare_table(
     texts=("comment",),
     cleared={"person": None},
 )
-connect_file_cleanup(TrainerPaper)
+connect_file_cleanup(TrainerDocument)
 connect_file_cleanup(AddedProof)
-declare_no_personal_data("quality", WelcomePaper="rules and welcome papers, the same for everybody")
+declare_no_personal_data("quality", WelcomeDocument="rules and welcome documents, the same for everybody")
 
 
 def session_ended_before(moment: datetime) -> Q:
@@ -85,8 +85,10 @@ declare_retention(
     "Réponses aux demandes d’aménagement",
     days=30,
     basis="RGPD, art. 5-1 c et e : elles ne servent qu’à l’accueil",
-    due=lambda cutoff: NeedsAnswer.objects.filter(session_ended_before(cutoff)).exclude(asked="", answer=""),
-    purge=lambda rows: rows.update(asked="", answer=""),
+    due=lambda cutoff: NeedsAnswer.objects.filter(session_ended_before(cutoff)).exclude(
+        request="", answer=""
+    ),
+    purge=lambda rows: rows.update(request="", answer=""),
 )
 declare_retention(
     "quality.complaints",

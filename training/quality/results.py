@@ -8,7 +8,7 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from cms.core.dated import today
-from training.registration.models import Opinion
+from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 from training.registration.rules import feedback as rules
 from training.registration.services.feedback import QUESTIONS
@@ -23,7 +23,7 @@ MAX_ANSWER_AGE = timedelta(days=730)
 
 @dataclass
 class CourseResults:
-    """The answers given before and at the end of a course's sessions, as dicts of Opinion values."""
+    """The answers given before and at the end of a course's sessions, as dicts of FeedbackAnswer values."""
 
     before: list = field(default_factory=list)
     after: list = field(default_factory=list)
@@ -39,7 +39,7 @@ class CourseResults:
 
     @property
     def averages(self) -> dict:
-        """The average rating for each question, by Opinion field name."""
+        """The average rating for each question, by FeedbackAnswer field name."""
         questions = QUESTIONS[QuestionnaireStage.HOT]
         return rules.compute_average_ratings([{name: row[name] for name in questions} for row in self.after])
 
@@ -47,7 +47,8 @@ class CourseResults:
     def progress(self) -> list[tuple]:
         """One (objective, average level before, average level after) tuple per objective."""
         return rules.compute_objective_progress(
-            [row["mastered"] for row in self.before], [row["mastered"] for row in self.after]
+            [row["objective_ratings"] for row in self.before],
+            [row["objective_ratings"] for row in self.after],
         )
 
 
@@ -55,15 +56,17 @@ def results_by_course(**filters) -> defaultdict[int, CourseResults]:
     """Return the results of the last two years by course primary key, in one query.
 
     Args:
-        filters: Extra lookups on Opinion.
+        filters: Extra lookups on FeedbackAnswer.
     """
-    rows = Opinion.objects.filter(answered_on__gte=today() - MAX_ANSWER_AGE, **filters).exclude(
-        moment=QuestionnaireStage.COLD
+    rows = FeedbackAnswer.objects.filter(answered_on__gte=today() - MAX_ANSWER_AGE, **filters).exclude(
+        stage=QuestionnaireStage.COLD
     )
     by_course = defaultdict(CourseResults)
-    for row in rows.values("session__course", "moment", "mastered", *QUESTIONS[QuestionnaireStage.HOT]):
+    for row in rows.values(
+        "session__course", "stage", "objective_ratings", *QUESTIONS[QuestionnaireStage.HOT]
+    ):
         results = by_course[row["session__course"]]
-        (results.before if row["moment"] == QuestionnaireStage.BEFORE else results.after).append(row)
+        (results.before if row["stage"] == QuestionnaireStage.BEFORE else results.after).append(row)
     return by_course
 
 

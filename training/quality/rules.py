@@ -47,43 +47,43 @@ class Proof(TextChoices):
 
 
 @dataclass
-class SessionFacts:
+class SessionEvidence:
     """The recorded data of a session that the evidence rules need, mostly counts.
 
     Attributes:
-        named: Participants known by name.
-        unnamed: Seats taken by unnamed participants.
-        not_agreed: Paying participants who are on no agreement.
-        unsigned_agreement: Paying participants whose agreement is not signed.
-        unsigned: Half-days whose attendance is not signed.
-        copied: Half-days whose signature was copied from a paper attendance sheet.
-        to_close: Participants whose attendance is not final.
-        before: Self-assessments made before the session.
-        after: Self-assessments made at the end of the session.
-        opinions: End-of-session questionnaires.
-        papers: The kinds of the uploaded signed documents.
+        named_participants: Participants known by name.
+        unnamed_seats: Seats taken by unnamed participants.
+        without_agreement: Paying participants who are on no agreement.
+        with_unsigned_agreement: Paying participants whose agreement is not signed.
+        unsigned_slots: Half-days whose attendance is not signed.
+        transcribed_slots: Half-days whose signature was copied from a paper attendance sheet.
+        open_attendances: Participants whose attendance is not final.
+        assessments_before: Self-assessments made before the session.
+        assessments_after: Self-assessments made at the end of the session.
+        feedback_answers: End-of-session questionnaires.
+        uploaded_kinds: The kinds of the uploaded signed documents.
         convened: Participants who were sent a convocation.
         unconvened: Participants who registered in advance and were sent none.
-        unproven: The names of the trainers without a CV or diploma.
-        unanswered: Unanswered complaints.
+        trainers_without_documents: The names of the trainers without a CV or diploma.
+        unanswered_complaints: Unanswered complaints.
         not_invoiced: Paying attendees who are on no invoice.
     """
 
-    named: int = 0
-    unnamed: int = 0
-    not_agreed: int = 0
-    unsigned_agreement: int = 0
-    unsigned: int = 0
-    copied: int = 0
-    to_close: int = 0
-    before: int = 0
-    after: int = 0
-    opinions: int = 0
-    papers: set[str] = field(default_factory=set)
+    named_participants: int = 0
+    unnamed_seats: int = 0
+    without_agreement: int = 0
+    with_unsigned_agreement: int = 0
+    unsigned_slots: int = 0
+    transcribed_slots: int = 0
+    open_attendances: int = 0
+    assessments_before: int = 0
+    assessments_after: int = 0
+    feedback_answers: int = 0
+    uploaded_kinds: set[str] = field(default_factory=set)
     convened: int = 0
     unconvened: int = 0
-    unproven: list[str] = field(default_factory=list)
-    unanswered: int = 0
+    trainers_without_documents: list[str] = field(default_factory=list)
+    unanswered_complaints: int = 0
     not_invoiced: int = 0
 
 
@@ -91,54 +91,57 @@ class SessionFacts:
 INDEPENDENT_OF_PARTICIPANTS = (Proof.TRAINERS, Proof.COMPLAINTS)
 
 
-def find_missing_proofs(facts: SessionFacts) -> dict[Proof, str]:
+def find_missing_proofs(evidence: SessionEvidence) -> dict[Proof, str]:
     """Return each missing kind of evidence with a short French message that says what to do.
 
     If no participant is named, all the evidence about participants is missing. Only NAMES then has a message,
     because it must be fixed first.
     """
     messages = {
-        Proof.NAMES: facts.unnamed and f"{format_count(facts.unnamed, 'place')} sans nom",
-        Proof.CONVOCATIONS: _check_convocations(facts),
-        Proof.AGREEMENT: _check_agreement(facts),
-        Proof.ATTENDANCE: _check_attendance(facts),
-        Proof.INVOICES: facts.not_invoiced and f"{format_count(facts.not_invoiced, 'place')} à facturer",
-        Proof.LEVELS: not (facts.before and facts.after) and "Acquis non évalués, avant ou après",
-        Proof.OPINIONS: not facts.opinions and "Aucun avis de participant",
-        Proof.TRAINERS: facts.unproven and f"CV ou diplôme à joindre pour {format_list(facts.unproven)}",
-        Proof.COMPLAINTS: facts.unanswered
-        and f"{format_count(facts.unanswered, 'réclamation')} sans réponse",
+        Proof.NAMES: evidence.unnamed_seats and f"{format_count(evidence.unnamed_seats, 'place')} sans nom",
+        Proof.CONVOCATIONS: _check_convocations(evidence),
+        Proof.AGREEMENT: _check_agreement(evidence),
+        Proof.ATTENDANCE: _check_attendance(evidence),
+        Proof.INVOICES: evidence.not_invoiced
+        and f"{format_count(evidence.not_invoiced, 'place')} à facturer",
+        Proof.LEVELS: not (evidence.assessments_before and evidence.assessments_after)
+        and "Acquis non évalués, avant ou après",
+        Proof.OPINIONS: not evidence.feedback_answers and "Aucun avis de participant",
+        Proof.TRAINERS: evidence.trainers_without_documents
+        and f"CV ou diplôme à joindre pour {format_list(evidence.trainers_without_documents)}",
+        Proof.COMPLAINTS: evidence.unanswered_complaints
+        and f"{format_count(evidence.unanswered_complaints, 'réclamation')} sans réponse",
     }
-    uploaded = facts.papers - {
+    uploaded = evidence.uploaded_kinds - {
         Proof.ATTENDANCE
     }  # An uploaded attendance sheet is not enough: it records neither who attended nor who signed.
     missing = {proof: message for proof, message in messages.items() if message and proof not in uploaded}
-    if not facts.named:
+    if not evidence.named_participants:
         missing |= {proof: "" for proof in Proof if proof not in INDEPENDENT_OF_PARTICIPANTS}
         missing[Proof.NAMES] = "Aucun participant n’est nommé"
     return {proof: missing[proof] for proof in Proof if proof in missing}
 
 
-def _check_convocations(facts: SessionFacts) -> str:
-    if not facts.convened:
+def _check_convocations(evidence: SessionEvidence) -> str:
+    if not evidence.convened:
         return "Convocations à joindre : aucune n’est partie du site"
-    people = format_count(facts.unconvened, "personne")
-    return f"Convocation à joindre pour {people}" if facts.unconvened else ""
+    people = format_count(evidence.unconvened, "personne")
+    return f"Convocation à joindre pour {people}" if evidence.unconvened else ""
 
 
-def _check_agreement(facts: SessionFacts) -> str:
-    if facts.not_agreed:
-        return f"Convention à faire pour {format_count(facts.not_agreed, 'personne')}"
-    people = format_count(facts.unsigned_agreement, "personne")
-    return f"Convention à faire signer pour {people}" if facts.unsigned_agreement else ""
+def _check_agreement(evidence: SessionEvidence) -> str:
+    if evidence.without_agreement:
+        return f"Convention à faire pour {format_count(evidence.without_agreement, 'personne')}"
+    people = format_count(evidence.with_unsigned_agreement, "personne")
+    return f"Convention à faire signer pour {people}" if evidence.with_unsigned_agreement else ""
 
 
-def _check_attendance(facts: SessionFacts) -> str:
-    if facts.unsigned:
-        return f"Présences à signer pour {format_count(facts.unsigned, 'demi-journée')}"
-    if facts.to_close:
-        return f"Présences à clore pour {format_count(facts.to_close, 'personne')}"
-    is_upload_missing = facts.copied and Proof.ATTENDANCE not in facts.papers
+def _check_attendance(evidence: SessionEvidence) -> str:
+    if evidence.unsigned_slots:
+        return f"Présences à signer pour {format_count(evidence.unsigned_slots, 'demi-journée')}"
+    if evidence.open_attendances:
+        return f"Présences à clore pour {format_count(evidence.open_attendances, 'personne')}"
+    is_upload_missing = evidence.transcribed_slots and Proof.ATTENDANCE not in evidence.uploaded_kinds
     return "Feuille de présence signée à joindre" if is_upload_missing else ""
 
 
@@ -153,22 +156,22 @@ class IndicatorStatus(TextChoices):
 
 
 def get_indicator_status(
-    *, aside: bool, found: bool, lacking: bool, asked: bool, added: bool
+    *, is_not_applicable: bool, has_evidence: bool, has_gaps: bool, needs_manual_evidence: bool, added: bool
 ) -> IndicatorStatus:
     """Return the status of a Qualiopi indicator.
 
     Args:
-        aside: The indicator concerns a kind of training that the network does not provide.
-        found: The site's records provide some evidence.
-        lacking: The records show a gap.
-        asked: The indicator needs evidence that only staff can add.
+        is_not_applicable: The indicator concerns a kind of training that the network does not provide.
+        has_evidence: The site's records provide some evidence.
+        has_gaps: The records show a gap.
+        needs_manual_evidence: The indicator needs evidence that only staff can add.
         added: Staff have added evidence by hand, which also means that the indicator applies.
     """
-    if aside and not added:
+    if is_not_applicable and not added:
         return IndicatorStatus.ASIDE
-    if lacking:
+    if has_gaps:
         return IndicatorStatus.LACKING
-    if added or (found and not asked):
+    if added or (has_evidence and not needs_manual_evidence):
         return IndicatorStatus.PROVED
     return IndicatorStatus.TO_DOCUMENT
 

@@ -83,7 +83,7 @@ def reopen_improvement(*, improvement: Improvement, user: User | None = None) ->
     """Mark an improvement action as not done. Its effect is cleared but stays in the audit log."""
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
     old_effect = improvement.effect
-    improvement.done_on, improvement.effect, improvement.reminded_for = None, "", None
+    improvement.done_on, improvement.effect, improvement.reminded_due_on = None, "", None
     improvement.save()
     audit.record(improvement, "quality.reopen_improvement", user=user, changes={"effect": [old_effect, ""]})
     return improvement
@@ -95,11 +95,11 @@ def send_improvement_reminders() -> int:
         due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE, responsible__is_active=True
     )
     sent_count = 0
-    for improvement in due_soon.exclude(reminded_for=F("due_on")).select_related("responsible"):
+    for improvement in due_soon.exclude(reminded_due_on=F("due_on")).select_related("responsible"):
         if not improvement.responsible.has_perm("quality.view_improvement"):
             continue
         with transaction.atomic():
-            Improvement.objects.filter(pk=improvement.pk).update(reminded_for=improvement.due_on)
+            Improvement.objects.filter(pk=improvement.pk).update(reminded_due_on=improvement.due_on)
             queue_email(
                 kind="quality.improvement_due",
                 to=improvement.responsible.email,
@@ -128,14 +128,14 @@ def get_registrations_with_needs() -> QuerySet[WithAnnotations[Registration, Nee
 
     An answer counts only if it was given to the current text of the request.
     """
-    answered = NeedsAnswer.objects.filter(registration=OuterRef("pk"), asked=OuterRef("needs"))
+    answered = NeedsAnswer.objects.filter(registration=OuterRef("pk"), request=OuterRef("needs"))
     return Registration.objects.exclude(needs="").annotate(is_answered=Exists(answered))
 
 
 def get_unanswered_needs() -> QuerySet[Registration]:
     """Return the upcoming registrations with an unanswered accessibility request, earliest session first."""
     upcoming = get_registrations_with_needs().filter(
-        state__in=State.ahead(), is_answered=False, person__isnull=False
+        state__in=State.upcoming(), is_answered=False, person__isnull=False
     )
     upcoming = upcoming.exclude(session__starts_at__lte=timezone.now())
     return upcoming.order_by(F("session__starts_at").asc(nulls_last=True), "pk")
@@ -144,7 +144,7 @@ def get_unanswered_needs() -> QuerySet[Registration]:
 def can_answer_needs(registration: Registration) -> bool:
     """Return whether there is a request, the registration is still active and the session has not started."""
     has_started = registration.session.has_started()
-    return bool(registration.needs) and registration.state in State.ahead() and not has_started
+    return bool(registration.needs) and registration.state in State.upcoming() and not has_started
 
 
 @transaction.atomic
@@ -161,7 +161,7 @@ def answer_needs(*, registration: Registration, answer: str, user: User | None =
     if not can_answer_needs(registration):
         raise BusinessRuleError(TOO_LATE_TO_ANSWER_MESSAGE)
     needs_answer = NeedsAnswer.objects.create(
-        registration=registration, asked=registration.needs, answer=answer.strip(), answered_by=user
+        registration=registration, request=registration.needs, answer=answer.strip(), answered_by=user
     )
     audit.record(registration, "quality.answer_needs", user=user)
     send_registration_email(registration, "needs_answer", needs_answer.pk, answer=needs_answer)

@@ -26,7 +26,7 @@ from training.billing.documents import render_billing_pdf
 from training.catalogue.models import CourseSession, Trainer
 from training.catalogue.rules import as_text
 from training.charter.models import FundingCharter
-from training.quality.models import Complaint, PartnerOpinion, WelcomePaper
+from training.quality.models import Complaint, PartnerOpinion, WelcomeDocument
 from training.quality.rules import Proof
 from training.quality.session_proofs import get_session_proofs
 from training.registration.documents import attendance_pdf, certificate_pdf
@@ -85,17 +85,19 @@ def _iter_files(session: CourseSession) -> Iterator[tuple[str, bytes]]:
             f"{certificate.content['person']}, {format_certificate_code(certificate.code)}"
         )
         yield f"Certificats/{name}.pdf", certificate_pdf(certificate)
-    for attachment in session.papers.select_related("corrects").prefetch_related("lines").order_by("pk"):
+    for attachment in (
+        session.billing_documents.select_related("corrected_invoice").prefetch_related("lines").order_by("pk")
+    ):
         name = _sanitize_file_name(f"{attachment}, {attachment.payer_name}")
         yield f"Conventions et factures/{name}.pdf", render_billing_pdf(attachment)
         if attachment.signed:
             yield _read_stored_file(f"Conventions et factures/{name}, signée", attachment.signed)
-    for attachment in session.signed_papers.all():
+    for attachment in session.signed_documents.all():
         yield _read_stored_file(
             f"Documents signés/{_sanitize_file_name(attachment.get_kind_display())}", attachment.file
         )
     for trainer in _get_trainer_roles(session):
-        for attachment in trainer.papers.all():
+        for attachment in trainer.documents.all():
             yield _read_stored_file(f"CV et diplômes/{_sanitize_file_name(str(attachment))}", attachment.file)
 
 
@@ -130,8 +132,8 @@ def _section(
 def _summary(session: CourseSession) -> Iterator[dict]:
     """Yield the table of what is missing for each kind of evidence."""
     [proofs] = get_session_proofs([session])
-    rows = [[capfirst(proof.label), proofs.lacks.get(proof, "Rien") or "Attend les noms"] for proof in Proof]
-    text = "Ce dossier est incomplet." if proofs.lacks else "Ce dossier est complet."
+    rows = [[capfirst(proof.label), proofs.gaps.get(proof, "Rien") or "Attend les noms"] for proof in Proof]
+    text = "Ce dossier est incomplet." if proofs.gaps else "Ce dossier est complet."
     text += (
         ""
         if _get_charter_in_force(session)
@@ -145,7 +147,7 @@ def _programme(session: CourseSession) -> Iterator[dict]:
     hours = f"{figure(session.hours)} heure{plural(session.hours)}"
     yield _section(course.public_title(), f"{course.provider.name}\n{hours}")
     texts = {
-        "Demi-journées": "\n".join(f"{slot} : {slot.held_at.where}" for slot in session.slots.all()),
+        "Demi-journées": "\n".join(f"{slot} : {slot.venue.location_display}" for slot in session.slots.all()),
         "Objectifs": course.objectives,
         "Pour qui": ", ".join(map(str, course.professions.all())) or "Tout professionnel.",
         "Prérequis": course.prerequisites or "Aucun.",
@@ -177,7 +179,7 @@ def _convocations(session: CourseSession) -> Iterator[dict]:
     text = _mention_attachment(session, SignedDocumentKind.CONVOCATIONS).strip()
     headings = ["Personne", "Convocation", "Dernier rappel", "Prix convenu"]
     yield _section("Qui a été convoqué, et quand", text, headings, rows)
-    course, welcome_documents = session.course, WelcomePaper.objects.filter(in_use=True)
+    course, welcome_documents = session.course, WelcomeDocument.objects.filter(in_use=True)
     email_rows = [
         ["Formation", course.public_title()],
         ["Jours, heures et lieux", "\n".join(session.timetable.lines)],
@@ -195,7 +197,7 @@ def _convocations(session: CourseSession) -> Iterator[dict]:
 
 def _mention_attachment(session: CourseSession, kind: SignedDocumentKind) -> str:
     """Return a sentence that refers to the uploaded documents of a kind, or "" if there are none."""
-    if not session.signed_papers.filter(kind=kind).exists():
+    if not session.signed_documents.filter(kind=kind).exists():
         return ""
     return f"\nVoir aussi le document joint à la session : « {kind.label} »."
 
@@ -210,7 +212,7 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
         "" if signatures else "Aucune demi-journée n’est signée.",
         ["Demi-journée", "Ce qui le prouve", "Présents", "Empreinte des présences"],
         [
-            [signature.slot, signature.describe_choice, signature.present, signature.checksum[:16]]
+            [signature.slot, signature.description, signature.present, signature.checksum[:16]]
             for signature in signatures
         ],
     )
@@ -224,9 +226,9 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
                 filter(
                     None,
                     [
-                        mark.get_how_display(),
+                        mark.get_method_display(),
                         mark.minutes is not None and f"{mark.minutes} minutes",
-                        mark.because,
+                        mark.reason,
                     ],
                 )
             ),
@@ -241,7 +243,7 @@ def _get_trainer_roles(session: CourseSession) -> dict[Trainer, str]:
     """Return the role of each trainer of the course's team or of the half-days, with documents prefetched."""
     team = {member.trainer_id: member.get_role_display() for member in session.course.team.running()}
     trainers = Trainer.objects.filter(Q(pk__in=team) | Q(slots__session=session)).distinct()
-    trainers = trainers.select_related("person").prefetch_related("papers__trainer__person")
+    trainers = trainers.select_related("person").prefetch_related("documents__trainer__person")
     return {trainer: team.get(trainer.pk, "Intervenant") for trainer in trainers}
 
 
@@ -249,7 +251,7 @@ def _trainers(session: CourseSession) -> Iterator[dict]:
     for trainer, role in _get_trainer_roles(session).items():
         qualifications = [
             f"{attachment.get_kind_display()} : {attachment.title}, {french_date(attachment.dated_on)}"
-            for attachment in trainer.papers.all()
+            for attachment in trainer.documents.all()
         ]
         paragraphs = [role, trainer.qualifications, trainer.presentation, *qualifications]
         yield _section(str(trainer), "\n".join(filter(None, paragraphs)))
@@ -269,20 +271,20 @@ def _get_charter_in_force(session: CourseSession) -> FundingCharter | None:
 
 def _feedback(session: CourseSession) -> Iterator[dict]:
     """Yield the ratings and progress of participants, if enough answered, then the partner feedback."""
-    for moment in (QuestionnaireStage.HOT, QuestionnaireStage.COLD):
-        summary = feedback.get_feedback_summary(session, moment)
+    for stage in (QuestionnaireStage.HOT, QuestionnaireStage.COLD):
+        summary = feedback.get_feedback_summary(session, stage)
         intro = f"Questionnaires remplis : {summary.number}." if summary.number else NO_ANSWERS_MESSAGE
         intro += (
             _mention_attachment(session, SignedDocumentKind.OPINIONS)
-            if moment == QuestionnaireStage.HOT
+            if stage == QuestionnaireStage.HOT
             else ""
         )
         yield _section(
-            f"Avis des participants, {moment.label.lower()}", intro, ["Question", "Réponse"], summary.rows
+            f"Avis des participants, {stage.label.lower()}", intro, ["Question", "Réponse"], summary.rows
         )
     before, after = (
-        [opinion.mastered for opinion in session.opinions.filter(moment=moment)]
-        for moment in (QuestionnaireStage.BEFORE, QuestionnaireStage.HOT)
+        [opinion.objective_ratings for opinion in session.feedback_answers.filter(stage=stage)]
+        for stage in (QuestionnaireStage.BEFORE, QuestionnaireStage.HOT)
     )
     rows = [
         [objective, localize(level_before), localize(level_after)]
@@ -317,7 +319,7 @@ def _complaints(session: CourseSession) -> Iterator[dict]:
             complaint.get_kind_display() if complaint.kind == complaint.Kind.VIOLENCE else complaint.subject,
             f"Répondue le {french_date(complaint.answered_on)}"
             if complaint.answered_on
-            else complaint.standing,
+            else complaint.status_display,
             "\n".join(map(str, complaint.improvements.all()))
             if complaint.kind != complaint.Kind.VIOLENCE
             else "",

@@ -10,7 +10,7 @@ from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Subquery
 from django.utils import timezone
 
 from association.people.models import Affiliation
-from training.billing.models import Paper, PaperLine
+from training.billing.models import BillingDocument, BillingDocumentLine
 from training.billing.rules import BillingDocumentKind
 from training.catalogue.models import CourseSession
 from training.charter import register
@@ -114,23 +114,27 @@ def _has_attended_remotely() -> Exists:
 def get_incomplete_sessions(year: int) -> QuerySet[CourseSession]:
     """Return the year's past sessions that have participants missing from the figures.
 
-    These have seats taken by unnamed participants (`taken_elsewhere`), or participants whose attendance is
+    These have seats taken by unnamed participants, or participants whose attendance is
     not final (annotated as `to_close`).
     """
     past_sessions = CourseSession.objects.not_cancelled().filter(
         starts_at__year=year, ends_at__lt=timezone.now(), course__provider__is_network=True
     )
     to_close = Count("registrations", filter=Q(registrations__state=State.CONFIRMED))
-    missing = past_sessions.annotate(to_close=to_close).filter(Q(taken_elsewhere__gt=0) | Q(to_close__gt=0))
+    missing = past_sessions.annotate(to_close=to_close).filter(
+        Q(external_seats_taken__gt=0) | Q(to_close__gt=0)
+    )
     return missing.select_related("course").order_by("starts_at")
 
 
 def get_invoiced_fees(year: int) -> dict[rules.RevenueSource, Decimal]:
     """Return the fees invoiced in a year, less credit notes, in euros excluding tax by revenue line."""
     totals = defaultdict(Decimal)
-    lines = PaperLine.objects.filter(paper__issued_on__year=year, paper__in=Paper.objects.sales())
+    lines = BillingDocumentLine.objects.filter(
+        document__issued_on__year=year, document__in=BillingDocument.objects.sales()
+    )
     for kind, net, payer, sector in lines.values_list(
-        "paper__kind", "net", "paper__content__payer_kind", "registration__organisation__sector"
+        "document__kind", "net", "document__content__payer_kind", "registration__organisation__sector"
     ):
         totals[rules.get_fee_revenue_source(payer, sector)] += (
             -net if kind == BillingDocumentKind.CREDIT else net
@@ -144,7 +148,7 @@ def get_funder_revenue(
     """Return the euros received from funders by revenue line, and the lines not yet confirmed as received."""
     received, promised = defaultdict(Decimal), []
     for dossier in register.latest_versions(register.get_dossiers()):
-        if dossier.own and dossier.year == year:
+        if dossier.is_network_course and dossier.year == year:
             for line in dossier.lines:
                 if line.received is not None:
                     received[REVENUE_SOURCE_BY_FUNDER_KIND.get(line.kind, rules.RevenueSource.OTHERS)] += (

@@ -36,7 +36,7 @@ class ConnectionLog:
     Attributes:
         minutes: For each registration found in the log, the minutes that they certainly attended.
         present: For each registration found, whether they attended, or None if the log cannot tell.
-        strangers: The names that match no registration.
+        unmatched_names: The names that match no registration.
         period: The date and hours of the log, in French; empty if it gives none.
         warnings: French sentences about what the user must check.
         proves_absence: Whether the log is complete enough to mark as absent those who are not in it.
@@ -44,7 +44,7 @@ class ConnectionLog:
 
     minutes: dict[Registration, int]
     present: dict[Registration, bool | None]
-    strangers: list[str]
+    unmatched_names: list[str]
     period: str
     warnings: list[str]
     proves_absence: bool
@@ -87,7 +87,7 @@ def read_log(file: UploadedFile, registrations: list[Registration], slot: Sessio
             f"Ce relevé ne couvre que {covered} minutes sur {length}. Vérifiez qu’il est complet et "
             "dans le bon fuseau horaire, puis cochez vous-même les présences."
         )
-    by_registration, strangers = _group_by_registration(report.lines, by_line, registrations)
+    by_registration, unmatched_names = _group_by_registration(report.lines, by_line, registrations)
     minutes, present = {}, {}
     for registration, own_connections in by_registration.items():
         bounds = count_minutes(own_connections, slot.starts_at, slot.ends_at)
@@ -101,7 +101,7 @@ def read_log(file: UploadedFile, registrations: list[Registration], slot: Sessio
             f"À cocher vous-même : {', '.join(undecided)}. Le relevé donne une durée de connexion, "
             "sans le détail des horaires ; seules les minutes certaines sont comptées."
         )
-    return ConnectionLog(minutes, present, strangers, period, warnings, is_complete and bool(minutes))
+    return ConnectionLog(minutes, present, unmatched_names, period, warnings, is_complete and bool(minutes))
 
 
 def _read_rows(file: UploadedFile) -> tuple[list, list[str]]:
@@ -134,16 +134,16 @@ def _group_by_registration(lines: list, connections: dict, registrations: list) 
     remark, as in « Anne Martin (Externe) », or the original name, as in « iPhone (Anne Martin) ».
     """
     by_email, by_name = _index_registrations(registrations)
-    grouped, strangers = {}, []
+    grouped, unmatched_names = {}, []
     for line in lines:
         name = line.name[:MAX_NAME_LENGTH]
         names = [_get_name_words(text) for text in (name, BRACKETS.sub(" ", name), *BRACKETS.findall(name))]
         registration = by_email.get(line.email) or next(filter(None, map(by_name.get, names)), None)
         if registration is None:
-            strangers.append(name or line.email)
+            unmatched_names.append(name or line.email)
         else:
             grouped.setdefault(registration, []).extend([connections[line]] if line in connections else [])
-    return grouped, list(dict.fromkeys(filter(None, strangers)))
+    return grouped, list(dict.fromkeys(filter(None, unmatched_names)))
 
 
 def _index_registrations(

@@ -36,9 +36,9 @@ def attendance_pdf(session: CourseSession) -> bytes:
                 {
                     "name": f"{french_date(slot.day, 'l j F Y')}, de {french_time(slot.starts_at)} à "
                     f"{french_time(slot.ends_at)}",
-                    "where": slot.held_at.where,
+                    "where": slot.venue.location_display,
                     "trainers": ", ".join(map(str, slot.trainers.all())) or ", ".join(dict.fromkeys(team)),
-                    "signature": slot.signature.describe_choice if hasattr(slot, "signature") else "",
+                    "signature": slot.signature.description if hasattr(slot, "signature") else "",
                     "rows": [
                         [
                             registration.person.formal_name,

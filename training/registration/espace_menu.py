@@ -27,7 +27,7 @@ def get_upcoming_registrations(request: HttpRequest) -> list[Registration]:
             session__starts_at__gt=timezone.now()
         )
         upcoming = registrations.filter(
-            Q(state__in=(State.OFFERED, State.CONFIRMED)) | Q(called_at__isnull=False)
+            Q(state__in=(State.OFFERED, State.CONFIRMED)) | Q(offered_to_all_at__isnull=False)
         )
         upcoming = upcoming.select_related("session__course")
         upcoming = upcoming.prefetch_related("session__slots__trainers__person")

@@ -33,7 +33,7 @@ class WelcomeForm(forms.Form):
         if not terms.asks_diet:
             del self.fields["diet"]
 
-    def said(self) -> dict:
+    def get_registration_values(self) -> dict:
         """Return the cleaned answers, keyed by Registration field name."""
         data = self.cleaned_data
         texts = {name: normalize_line(data[name]) for name in ("needs", "diet") if name in data}
@@ -120,10 +120,10 @@ class SignUpForm(PayerFields, WelcomeForm):
         for question in self.questions:
             self.fields[f"question_{question.pk}"] = build_question_field(question)
 
-    def said(self) -> dict:
+    def get_registration_values(self) -> dict:
         """Return the cleaned answers as keyword arguments for the registration service."""
         data = self.cleaned_data
-        return super().said() | {
+        return super().get_registration_values() | {
             "profession": data["profession"],
             "organisation": data["organisation"],
             "fee": self.fee(),
@@ -135,7 +135,7 @@ class SignUpForm(PayerFields, WelcomeForm):
 
 def build_question_field(question: Question) -> forms.Field:
     options = {"label": question.label, "required": question.required}
-    choices = [(choice, choice) for choice in question.offered]
+    choices = [(choice, choice) for choice in question.choice_list]
     if question.kind == Kind.YES_NO:
         return forms.ChoiceField(
             choices=[("Oui", "Oui"), ("Non", "Non")], widget=forms.RadioSelect, **options

@@ -4,7 +4,7 @@ from django.apps import apps
 
 from cms.site.page_cache.sql_statements import register_ignored_tables
 
-# The count of taken seats is stored on the session. Opinion is left out because course pages show the
+# The count of taken seats is stored on the session. FeedbackAnswer is left out because course pages show the
 # ratings.
 models = apps.get_app_config("registration").get_models()
 tables = (model._meta.db_table for model in models if model._meta.model_name != "opinion")

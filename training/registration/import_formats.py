@@ -68,7 +68,7 @@ class RegistrationReader(LineReader):
         has_organisation = any(cells.get(key) for key in IDENTIFIER_FIELDS)
         organisation = known.organisation(cells, finding) if has_organisation else None
         session = sessions.find(cells, finding)
-        finding.title = ", ".join(str(one) for one in (person, session) if one)[:250]
+        finding.title = ", ".join(str(record) for record in (person, session) if record)[:250]
         if finding.refused:
             return
         finding.keys = [f"registration:{session.pk}/{person.pk}"]
@@ -78,7 +78,7 @@ class RegistrationReader(LineReader):
             return
         status = session.status()
         past = status == SessionStatus.PAST
-        if not (status.takes or past or status in OPEN_TO_STAFF_ONLY):
+        if not (status.accepts_registrations or past or status in OPEN_TO_STAFF_ONLY):
             finding.refuse(CLOSED_SESSION_MESSAGES[status], SESSION_COLUMN_LABEL)
             return
         needs, diet = cells.get("needs") or "", cells.get("diet") or ""

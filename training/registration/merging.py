@@ -11,7 +11,7 @@ STATE_PRIORITY = (
 )  # fmt: skip
 
 #: These fields are cleared when a registration is cancelled.
-SEAT_FIELDS = ("seat", "offered_until", "called_at")
+SEAT_FIELDS = ("seat", "offered_until", "offered_to_all_at")
 
 
 def merge_registrations(sides):
@@ -20,10 +20,12 @@ def merge_registrations(sides):
     The most advanced registration stays. The other is cancelled but keeps its supporting records. In a tie,
     that of the recognised person stays, because anybody could have registered a namesake.
     """
-    kept_by_session = {row.session_id: row for row in sides.kept_rows if row.state not in State.over()}
+    surviving_by_session = {
+        row.session_id: row for row in sides.kept_rows if row.state not in State.withdrawn()
+    }
     moved, steps = [], []
     for row in sides.absorbed_rows:
-        other = kept_by_session.get(row.session_id) if row.state not in State.over() else None
+        other = surviving_by_session.get(row.session_id) if row.state not in State.withdrawn() else None
         if other is None:
             moved.append(row)
             continue

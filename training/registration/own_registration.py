@@ -27,8 +27,13 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-Leaving = Registration.Leaving
-PARTICIPANT_REASONS = (Leaving.WORK, Leaving.PERSONAL, Leaving.OTHER_DATE, Leaving.MISTAKE)
+CancellationReason = Registration.CancellationReason
+PARTICIPANT_REASONS = (
+    CancellationReason.WORK,
+    CancellationReason.PERSONAL,
+    CancellationReason.OTHER_DATE,
+    CancellationReason.MISTAKE,
+)
 SUCCESS_MESSAGES = {
     "accept": "La place est à vous.",
     "decline": "C’est noté : vous laissez cette place.",
@@ -39,7 +44,7 @@ SUCCESS_MESSAGES = {
 
 
 class CancelForm(forms.Form):
-    because = forms.ChoiceField(
+    reason = forms.ChoiceField(
         label="Pourquoi ?", choices=[(reason.value, reason.label) for reason in PARTICIPANT_REASONS]
     )
 
@@ -75,7 +80,8 @@ class RegistrationActionsMixin:
             "ended": is_dated and session.ends_at <= timezone.now(),
             "rank": waiting_ids.index(registration.pk) + 1 if registration.pk in waiting_ids else None,
             "rule": terms.get_priority_display(),
-            "may_cancel": registration.state in State.ahead() and cancelling.can_cancel_online(registration),
+            "may_cancel": registration.state in State.upcoming()
+            and cancelling.can_cancel_online(registration),
             "cancel_before": get_cancellation_deadline(registration),
             "certificate": registration.certificates.filter(revoked_at=None).first(),
             "badge": self._get_badge_qr_code(registration, session),
@@ -94,7 +100,7 @@ class RegistrationActionsMixin:
         registration: Registration, terms: SignUpTerms, data: QueryDict | None = None
     ) -> WelcomeForm | None:
         """Return the form for needs, diet and name sharing, or None if the registration has ended."""
-        if registration.state not in State.ahead():
+        if registration.state not in State.upcoming():
             return None
         initial = {name: getattr(registration, name) for name in ("needs", "diet", "shares_name")}
         return WelcomeForm(data, terms=terms, initial=initial)
@@ -150,7 +156,7 @@ class RegistrationActionsMixin:
         )
         if form is None or not form.is_valid():
             return self.render_to_response(self.get_context_data(welcome=form))
-        registering.update_preferences(registration=self.registration, **form.said())
+        registering.update_preferences(registration=self.registration, **form.get_registration_values())
         messages.success(self.request, SUCCESS_MESSAGES["say"])
         return self.done()
 
@@ -180,7 +186,7 @@ class RegistrationActionsMixin:
         user = self.account
         if action == "cancel":
             return cancelling.cancel(
-                registration=self.registration, because=form.cleaned_data["because"], user=user
+                registration=self.registration, reason=form.cleaned_data["reason"], user=user
             )
         if action == "take":
             return registering.claim_seat(registration=self.registration, user=user)

@@ -10,7 +10,7 @@ class RegistrationsEnding(DepartureHandler):
     code = "registrations"
 
     def held_by(self, person):
-        return Registration.objects.filter(person=person, state__in=State.ahead())
+        return Registration.objects.filter(person=person, state__in=State.upcoming())
 
     def lines(self, person):
         registrations = self.held_by(person).select_related("session__course")

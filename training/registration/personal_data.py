@@ -9,7 +9,7 @@ from cms.backoffice.personal_data import find_expired_batches, purge_batches
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
-from training.registration.models import Certificate, Registration, SessionPaper
+from training.registration.models import Certificate, Registration, SessionDocument
 from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import erase
 
@@ -32,8 +32,8 @@ declare_table(
     kept="Cinq ans ; les aménagements et le régime alimentaire, un mois après la session",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    tie=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.over()),
-    hidden=("moves", "untold", "told", "reminded_at", "priority"),
+    tie=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.withdrawn()),
+    hidden=("change_count", "needs_notification", "notified_snapshot", "reminded_at", "priority"),
     related=("session__course",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
 )
@@ -58,7 +58,7 @@ declare_table(
     hidden=("checksum",),
 )
 declare_table(
-    "registration.SessionPaper",
+    "registration.SessionDocument",
     "Feuilles de présence, conventions et questionnaires signés sur papier",
     why="Prouver qui a été formé",
     kept="Cinq ans",
@@ -70,7 +70,7 @@ declare_table(
     related=("session__course",),
 )
 declare_table(
-    "registration.OpinionAsked",
+    "registration.FeedbackInvitation",
     "Questionnaires envoyés à la personne, et si elle y a répondu ; pas ses réponses",
     why="Ne relancer que ceux qui n’ont pas répondu",
     kept="Aussi longtemps que l’inscription",
@@ -81,7 +81,7 @@ declare_table(
     confidential=True,  # Read next to the answers, these rows could reveal their authors.
 )
 declare_table(
-    "registration.Opinion",
+    "registration.FeedbackAnswer",
     "Avis anonymes sur une session, dont le commentaire cite la personne",
     why="Faire mieux ensuite",
     kept="Aussi longtemps que la session, sans le nom après l’effacement",
@@ -126,9 +126,9 @@ declare_retention(
     months=60,
     least=60,
     basis=LABOUR_CODE,
-    due=lambda cutoff: SessionPaper.objects.filter(session__ends_at__lt=cutoff),
+    due=lambda cutoff: SessionDocument.objects.filter(session__ends_at__lt=cutoff),
 )
-connect_file_cleanup(SessionPaper)
+connect_file_cleanup(SessionDocument)
 declare_retention(
     "registration.certificates",
     "Certificats de formation",

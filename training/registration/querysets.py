@@ -21,15 +21,15 @@ class RegistrationQuerySet(models.QuerySet):
 
     def not_withdrawn(self) -> Self:
         """Exclude cancelled and refused registrations."""
-        return self.exclude(state__in=State.over())
+        return self.exclude(state__in=State.withdrawn())
 
     def visible_to(self, user: User) -> Self:
         """Return the user's own registrations."""
         return self.filter(person__user=user)
 
-    def untold(self, now: datetime | None = None) -> Self:
+    def needing_notification(self, now: datetime | None = None) -> Self:
         """Return the registrations that still await a notification, for sessions that have not ended."""
-        return self.filter(untold=True).exclude(session__ends_at__lte=now or timezone.now())
+        return self.filter(needs_notification=True).exclude(session__ends_at__lte=now or timezone.now())
 
     def with_expired_offer(self, now: datetime | None = None) -> Self:
         """Return the registrations whose seat offer was not accepted in time."""

@@ -29,7 +29,7 @@ from observatory.sentinels.models import Answer, Difficulty
 from training.catalogue.models import CourseSession
 from training.charter import register
 from training.quality.yearly_figures import get_incomplete_sessions, get_trainee_rows
-from training.registration.models import Opinion
+from training.registration.models import FeedbackAnswer
 from training.registration.models.feedback import QuestionnaireStage
 
 
@@ -181,8 +181,8 @@ def sum_training_hours(year):
 
 
 def get_usefulness_ratio(year: Year) -> tuple[int, int] | None:
-    opinions = Opinion.objects.filter(
-        moment=QuestionnaireStage.HOT, session__starts_at__date__range=year.period
+    opinions = FeedbackAnswer.objects.filter(
+        stage=QuestionnaireStage.HOT, session__starts_at__date__range=year.period
     )
     totals = opinions.aggregate(marks=Sum("useful"), number=Count("useful"))
     return (totals["marks"], totals["number"]) if totals["number"] else None
@@ -192,7 +192,7 @@ def _get_funding_files(year: Year) -> list:
     return [
         dossier
         for dossier in register.latest_versions(register.get_dossiers(year=year.number))
-        if dossier.own
+        if dossier.is_network_course
     ]
 
 

@@ -23,7 +23,7 @@ from tests import factories
 from tests.training import making
 from tests.training.conftest import site as site
 from tests.training.registration.conftest import course as course
-from training.registration.models import Opinion
+from training.registration.models import FeedbackAnswer
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -75,9 +75,11 @@ def test_row_without_view_permission_is_only_a_number(staff_client):
 
 
 def test_name_is_redacted_from_trainee_feedback(course):
-    Opinion.objects.create(session=making.session(course), moment="hot", comment="Merci à Zoé Quillévéré.")
+    FeedbackAnswer.objects.create(
+        session=making.session(course), stage="hot", comment="Merci à Zoé Quillévéré."
+    )
     erase_person_named(first_name="Zoé", last_name="Quillévéré")
-    assert "Quillévéré" not in Opinion.objects.get().comment
+    assert "Quillévéré" not in FeedbackAnswer.objects.get().comment
 
 
 def test_erasing_former_staff_keeps_account_audit_trail():

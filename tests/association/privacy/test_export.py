@@ -53,9 +53,9 @@ def test_export_lists_every_table_with_purpose_and_content():
         "sessions.Session", "wagtailcore.PageSubscription", "account.EmailConfirmation",
         "wagtailadmin.EditingSession", "wagtailcore.Page", "mfa.Authenticator", "people.Affiliation",
         "socialaccount.SocialToken", "backoffice.ImportEffect", "merging.Merge", "merging.Suspicion",
-        "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionPaper", "care.Keeper",
+        "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionDocument", "care.Keeper",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin", "observatory.RefusedFile",
-        "observatory.Sentinel", "observatory.Answer", "steering.Reading", "registration.OpinionAsked",
+        "observatory.Sentinel", "observatory.Answer", "steering.Reading", "registration.FeedbackInvitation",
     }  # fmt: skip
 
 

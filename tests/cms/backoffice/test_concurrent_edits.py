@@ -52,10 +52,10 @@ def test_form_save_preserves_concurrent_action(manager, locks, cancelled):
     """Without the row lock, the form would save stale values and undo the cancellation."""
     session = making.session(making.course())
     url = reverse("coursesession:edit", args=[session.pk])
-    data = edit_data(manager, url, city="Foix", taken_elsewhere=0, **half_days(session))
+    data = edit_data(manager, url, city="Foix", external_seats_taken=0, **half_days(session))
 
     def act():
-        cancel_session(session=session, because="Salle indisponible")
+        cancel_session(session=session, reason="Salle indisponible")
         connections.close_all()
 
     cancel_thread, save = Thread(target=act), LoggedEditAction.execute

@@ -137,14 +137,14 @@ LISTS = {
     "mandate:index": (governance, 30),
     "meeting:index": (governance, 30),
     "ruleset:index": (governance, 30),
-    "paper:index": (create_quote, 24),
+    "billingdocument:index": (create_quote, 24),
     "othernetwork:index": (create_followed_network, 20),
     "shareditem:index": (create_followed_network, 20),
 }
 #: The role that opens each list that the membership administrator cannot view.
 READERS = {
     "declarations": Role.GOVERNANCE_SECRETARY,
-    "paper:index": Role.TRAINING_MANAGER,
+    "billingdocument:index": Role.TRAINING_MANAGER,
     "othernetwork:index": Role.COMMUNICATION_OFFICER,
     "shareditem:index": Role.COMMUNICATION_OFFICER,
     "meeting:index": Role.GOVERNANCE_SECRETARY,

@@ -28,7 +28,7 @@ from tests.knowledge import making
 from tests.public_site import add, document, picture
 from tests.queries import count_page_queries
 from tests.training.making import trainer
-from training.quality.models import TrainerPaper
+from training.quality.models import TrainerDocument
 
 pytestmark = pytest.mark.django_db
 
@@ -261,7 +261,7 @@ def test_deleter_cannot_restore_document_after_role_change(client, site, staff, 
 
 
 def test_history_of_inaccessible_trash_item_is_hidden(client, staff):
-    trainer_document = TrainerPaper.objects.create(
+    trainer_document = TrainerDocument.objects.create(
         trainer=trainer(), kind="cv", title="CV", dated_on="2026-01-05"
     )
     record = services.copy_to_trash(record=trainer_document, user=staff(Role.TRAINING_MANAGER))

@@ -17,7 +17,7 @@ from training.catalogue.models import Course, CourseSession
 from training.quality.session_folder import render_session_document
 from training.registration.services import cancelling, changes
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def get_last_email(number=1):
@@ -64,7 +64,7 @@ def test_offer_and_confirmation_emails_state_the_price_of_the_sign_up(session):
     CourseSession.objects.update(capacity=1)
     first, second = signed_up(session, professional(1), professional(2))
     Course.objects.update(price=450)
-    cancelling.cancel(registration=first, because="work")
+    cancelling.cancel(registration=first, reason="work")
     cancelling.accept(registration=second)
     _, offer, confirmation = mailed("pro2@exemple.invalid")
     assert "180 €" in offer.text and "180 €" in confirmation.text

@@ -40,7 +40,7 @@ def note(registration, slot, present):
     with time_machine.travel(registration.session.ends_at + timedelta(hours=1)):
         user = factories.UserFactory()
         attendance.record_attendance(
-            registration=registration, slot=slot, present=present, how="paper", because="Erreur", user=user
+            registration=registration, slot=slot, present=present, method="paper", reason="Erreur", user=user
         )
 
 
@@ -65,8 +65,8 @@ def squeeze(text):
     return "".join(text.split())
 
 
-def get_text(paper):
-    return squeeze(read(render_billing_pdf(paper)).words)
+def get_text(document):
+    return squeeze(read(render_billing_pdf(document)).words)
 
 
 def test_certificate_omits_the_day_of_absence(two_days):
@@ -115,7 +115,7 @@ def test_ten_hours_are_not_printed_in_scientific_notation(session):
 
 def test_manager_is_warned_of_partial_attendance_before_invoicing(two_days, staff_client):
     hold(two_days, "1110")
-    page = staff_client(Role.TRAINING_MANAGER).get(reverse("paper:session", args=[two_days.pk]))
+    page = staff_client(Role.TRAINING_MANAGER).get(reverse("billingdocument:session", args=[two_days.pk]))
     assert "n’ont suivi qu’une partie de la session" in page.text
     assert squeeze("10,5 heures suivies sur 14, soit 135,00 €") in squeeze(page.text)
 
@@ -134,10 +134,10 @@ def test_attendance_corrected_after_invoicing_needs_credit_note_and_new_invoice(
     assert "faire un avoir" not in client.get(session.get_backoffice_url()).text
     note(registration, session.slots.last(), False)
     assert "90,00 € dus d’après les présences" in client.get(session.get_backoffice_url()).text
-    issue_credit_note(paper=invoice, lines=list(invoice.lines.all()), reason="Présence corrigée")
+    issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Présence corrigée")
     assert fees_to_invoice().count() == 1
     invoice = make(session, "invoice")
-    issue_credit_note(paper=invoice, lines=list(invoice.lines.all()), reason="Offert")
+    issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Offert")
     assert (invoice.total, fees_to_invoice().count()) == (90, 0)
 
 
@@ -155,7 +155,7 @@ def test_yearly_report_keeps_invoice_under_its_original_payer(session):
     [payer] = get_session_payers(session)
     last_year = factories.today() - timedelta(days=366)
     invoice = issue(session=session, payer=payer.key, kind="invoice", on=last_year, sent=False)
-    issue_credit_note(paper=invoice, lines=list(invoice.lines.all()), reason="Autre payeur")
+    issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Autre payeur")
     correct_fee(fee=registration.fee, payer="person")
     revenue = get_invoiced_fees(last_year.year)
     assert sum(revenue.values()) == Decimal(180) and RevenueSource.INDIVIDUALS not in revenue

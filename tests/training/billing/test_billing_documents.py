@@ -22,7 +22,7 @@ from tests.queries import count_page_queries
 from tests.training.billing.selling import employer, mark_attended, register_employees
 from tests.training.registration.writing import professional
 from training.billing.documents import render_billing_pdf
-from training.billing.models import Fee, Paper, PaperPayment
+from training.billing.models import BillingDocument, Fee, InvoicePayment
 from training.billing.services.fees import correct_fee, fees_to_invoice
 from training.billing.services.issuing import accept_document, issue, issue_all, issue_credit_note
 from training.billing.services.payers import get_session_payers
@@ -31,7 +31,7 @@ from training.billing.services.sending import send_again
 from training.catalogue.models import CourseSession
 from training.registration.services.registering import register
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def make(session, kind):
@@ -52,7 +52,7 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     organisation, _ = employer()
     registrations = register_employees(organisation, session, 2)
     client = staff_client(Role.TRAINING_MANAGER)
-    url = reverse("paper:session", args=[session.pk])
+    url = reverse("billingdocument:session", args=[session.pk])
 
     def establish(kind):
         [payer] = get_session_payers(session)
@@ -65,12 +65,12 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
     CourseSession.objects.update(starts_at=ended_at - timedelta(hours=8), ends_at=ended_at)
     assert "Facturer les places suivies" in client.get(session.get_backoffice_url()).text
     assert "1 facture" in establish("invoice")
-    quote, agreement, invoice = Paper.objects.order_by("pk")
+    quote, agreement, invoice = BillingDocument.objects.order_by("pk")
     assert [document.full_number[0] for document in (quote, agreement, invoice)] == ["D", "C", "F"]
     assert [document.attachments.get().name for document in mailed("direction@exemple.invalid")] == [
         f"{document.full_number}.pdf" for document in (quote, agreement, invoice)
     ]
-    payment_url = reverse("paper:payer", args=[invoice.pk])
+    payment_url = reverse("billingdocument:payer", args=[invoice.pk])
     half_payment = {"amount": "180", "received_on": factories.today().isoformat(), "means": "transfer"}
     for _ in range(2):  # Each half is submitted twice, as by a double click.
         form = half_payment | {"owed": client.get(payment_url).context["form"]["owed"].value()}
@@ -79,7 +79,7 @@ def test_quote_to_payment_workflow_through_views(staff_client, session):
         assert "peut-être déjà enregistré" in page_text or "n’est pas possible" in page_text
     session_html = client.get(reverse("registration:session", args=[session.pk])).text
     assert "180,00 €, facture payée" in session_html
-    assert client.get(reverse("paper:pdf", args=[invoice.pk])).content.startswith(b"%PDF")
+    assert client.get(reverse("billingdocument:pdf", args=[invoice.pk])).content.startswith(b"%PDF")
 
 
 def test_person_is_quoted_only_once_unless_fee_changes(session):
@@ -114,14 +114,14 @@ def test_numbering_has_no_gap_after_refused_operations(session):
     keys = [session_payer.key for session_payer in get_session_payers(session)]
     result = issue_all(session=session, payers=[keys[0], "nobody", *keys[1:]], kind="quote")
     assert result.startswith("3 devis. Qui paie a changé")
-    assert sorted(Paper.objects.values_list("number", flat=True)) == [1, 2, 3]
+    assert sorted(BillingDocument.objects.values_list("number", flat=True)) == [1, 2, 3]
 
 
 def test_line_is_credited_once_and_can_be_invoiced_again(invoice):
     line = invoice.lines.first()
-    credit_note = issue_credit_note(paper=invoice, lines=[line], reason="Prix des adhérents")
+    credit_note = issue_credit_note(document=invoice, lines=[line], reason="Prix des adhérents")
     with pytest.raises(BusinessRuleError):
-        issue_credit_note(paper=invoice, lines=[line], reason="Encore")
+        issue_credit_note(document=invoice, lines=[line], reason="Encore")
     assert (credit_note.total, read(invoice).balance.outstanding) == (180, 180)
     correct_fee(fee=line.registration.fee, price=Decimal(100))
     assert make(invoice.session, "invoice").total == 100
@@ -130,8 +130,8 @@ def test_line_is_credited_once_and_can_be_invoiced_again(invoice):
 
 def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, staff_client):
     client, session = staff_client(Role.TRAINING_MANAGER), invoice.session
-    url = reverse("paper:session", args=[session.pk])
-    credit_note = issue_credit_note(paper=invoice, lines=list(invoice.lines.all()), reason="Offert")
+    url = reverse("billingdocument:session", args=[session.pk])
+    credit_note = issue_credit_note(document=invoice, lines=list(invoice.lines.all()), reason="Offert")
     page = client.get(url)
     assert page.context["form"]["kind"].value() == "agreement", "the forgotten agreement comes next"
     assert invoice.full_number in page.text and credit_note.full_number in page.text
@@ -144,21 +144,21 @@ def test_credited_person_is_not_auto_invoiced_and_documents_are_shown(invoice, s
 
 def test_payment_cannot_exceed_balance_and_cancelling_it_reopens_invoice(invoice):
     def pay(amount):
-        return record_payment(paper=invoice, amount=Decimal(amount), received_on=factories.today())
+        return record_payment(document=invoice, amount=Decimal(amount), received_on=factories.today())
 
     first = pay(300)
     with pytest.raises(BusinessRuleError, match="60,00"):
         pay(61)
     pay(60)
-    assert read(invoice).standing == "Payée"
+    assert read(invoice).status_display == "Payée"
     cancel_payment(payment=first, reason="Chèque sans provision")
-    assert read(invoice).standing == "Payée en partie"
-    assert PaperPayment.objects.count() == 2
+    assert read(invoice).status_display == "Payée en partie"
+    assert InvoicePayment.objects.count() == 2
 
 
 def test_documents_sum_their_lines_and_are_all_in_accounting_export(invoice, staff_client):
-    issue_credit_note(paper=invoice, lines=[invoice.lines.first()], reason="Erreur")
-    for document in Paper.objects.all():
+    issue_credit_note(document=invoice, lines=[invoice.lines.first()], reason="Erreur")
+    for document in BillingDocument.objects.all():
         assert document.lines.aggregate(sum=Sum("total"))["sum"] == document.total
         assert render_billing_pdf(document).startswith(b"%PDF")
     url = reverse("training_sales") + f"?annee={factories.today().year}"
@@ -187,7 +187,7 @@ def test_quote_is_refused_when_network_has_no_siren(session):
 
 def test_invoice_without_payment_instructions_is_issued_after_a_warning(staff_client, session):
     mark_attended(*register_employees(employer()[0], session))
-    client, url = staff_client(Role.TRAINING_MANAGER), reverse("paper:session", args=[session.pk])
+    client, url = staff_client(Role.TRAINING_MANAGER), reverse("billingdocument:session", args=[session.pk])
     warning = "Les factures n’indiqueront pas comment payer"
     assert warning not in client.get(url).text
     set_dues_settings(how_to_pay="")
@@ -201,16 +201,18 @@ def test_only_employer_can_view_and_accept_its_documents(client, session):
     register_employees(organisation, session)
     quote, agreement = make(session, "quote"), make(session, "agreement")
     with pytest.raises(BusinessRuleError, match="plus valable"):
-        accept_document(paper=quote, by="Claude Petit", on=quote.due_on + timedelta(days=1))
-    url = reverse("espace_paper", args=[agreement.pk])
+        accept_document(document=quote, by="Claude Petit", on=quote.due_on + timedelta(days=1))
+    url = reverse("espace_billing_document", args=[agreement.pk])
     client.force_login(professional(7).user)
     assert client.get(url).status_code == 404
     client.force_login(representative.user)
     assert "Devis et factures" in client.get(reverse("espace_home")).text
-    page = client.get(reverse("espace_papers")).text
+    page = client.get(reverse("espace_billing_documents")).text
     assert agreement.full_number in page
     assert client.get(url).content.startswith(b"%PDF")
-    accepted_html = client.post(reverse("espace_paper_agree", args=[agreement.pk]), follow=True).text
+    accepted_html = client.post(
+        reverse("espace_billing_document_accept", args=[agreement.pk]), follow=True
+    ).text
     assert "accord reçu" in accepted_html
     assert "Donner notre accord" not in accepted_html
 
@@ -219,14 +221,14 @@ def test_query_count_is_independent_of_number_of_payers(staff_client, session):
     client = staff_client(Role.TRAINING_MANAGER)
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
     register(session=session, person=professional(1), fee=self_paid)
-    baseline = count_page_queries(client, reverse("paper:session", args=[session.pk]))
+    baseline = count_page_queries(client, reverse("billingdocument:session", args=[session.pk]))
     for number in range(2, 11):
         register(session=session, person=professional(number), fee=self_paid)
-    assert count_page_queries(client, reverse("paper:session", args=[session.pk])) == baseline <= 30
+    assert count_page_queries(client, reverse("billingdocument:session", args=[session.pk])) == baseline <= 30
 
 
-def read(paper):
-    return Paper.objects.with_balance().get(pk=paper.pk)
+def read(document):
+    return BillingDocument.objects.with_balance().get(pk=document.pk)
 
 
 def test_stranger_using_hospital_siret_is_billed_separately_from_its_staff(session):
@@ -272,14 +274,14 @@ def test_typed_hospital_name_and_number_are_not_grouped_with_its_staff(session):
         None: 1,
     }
     result = issue_all(session=session, payers=[payers_by_organisation[None].key], kind="quote")
-    assert f"faute d’adresse e-mail : {Paper.objects.get().full_number}." in result
+    assert f"faute d’adresse e-mail : {BillingDocument.objects.get().full_number}." in result
 
 
 def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_client, session):
     organisation, representative = employer()
     register_employees(organisation, session)
     document, manager = make(session, "agreement"), staff_client(Role.TRAINING_MANAGER)
-    url = f"/admin/paper/accord/{document.pk}/"
+    url = f"/admin/billingdocument/accord/{document.pk}/"
     assert (
         "L’accord se date entre"
         in manager.post(url, {"by": "M. Petit", "on": "01/01/2020"}, follow=True).text
@@ -292,9 +294,9 @@ def test_acceptance_recorded_by_staff_is_labelled_and_payer_notified(staff_clien
 
 def test_bounced_invoice_is_flagged_until_it_is_sent_again(staff_client, invoice):
     client = staff_client(Role.TRAINING_MANAGER)
-    pages = (reverse("paper:index"), reverse("paper:inspect", args=[invoice.pk]))
+    pages = (reverse("billingdocument:index"), reverse("billingdocument:inspect", args=[invoice.pk]))
     drain(message_queue)
     message_queue.record_bounce(mailed("direction@exemple.invalid")[-1].pk, BounceKind.FULL)
     assert all("Non distribué" in client.get(url).text for url in pages)
-    send_again(paper=invoice)
+    send_again(document=invoice)
     assert not any("Non distribué" in client.get(url).text for url in pages)

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from cms.backoffice.roles import Role
 from tests.training.billing.selling import employer, mark_attended, register_employees
-from training.billing.models import Paper
+from training.billing.models import BillingDocument
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 
@@ -16,7 +16,7 @@ def test_dashboard_shows_sessions_to_invoice_then_late_invoices(staff_client, se
     assert "Formations à facturer" in manager.get("/admin/").text
 
     invoice = issue(session=session, payer=get_session_payers(session)[0].key, kind="invoice")
-    Paper.objects.update(due_on=invoice.due_on - timedelta(days=365))
+    BillingDocument.objects.update(due_on=invoice.due_on - timedelta(days=365))
     dashboard = manager.get("/admin/").text
     assert "Factures de formation en retard" in dashboard
     assert "Formations à facturer" not in dashboard

@@ -23,7 +23,7 @@ from training.registration.services import colleagues
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def sign_up(client, session, person, **answers):
@@ -89,12 +89,12 @@ def test_staff_can_complete_payer_later(staff_client, session):
     client, person = staff_client(Role.TRAINING_MANAGER), professional()
     client.post(reverse("registration:sign_up", args=[session.pk]), {"person": person.pk})
     registration = Registration.objects.get()
-    page = client.get(reverse("paper:session", args=[session.pk])).text
+    page = client.get(reverse("billingdocument:session", args=[session.pk])).text
     assert "Qui paie reste à dire" in page
     assert "Établir et envoyer" not in page
-    url = reverse("paper:fee", args=[registration.pk])
+    url = reverse("billingdocument:fee", args=[registration.pk])
     client.post(url, {"price": "150", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})
-    assert "Établir et envoyer" in client.get(reverse("paper:session", args=[session.pk])).text
+    assert "Établir et envoyer" in client.get(reverse("billingdocument:session", args=[session.pk])).text
     assert "150,00" in client.get(registration.get_backoffice_url()).text
 
 
@@ -127,7 +127,7 @@ def test_staff_are_warned_before_invoicing_hospital_for_unknown_person(client, s
     person = professional()
     sign_up(client, session, person, payer="employer", siret=SIRET)
     client.force_login(staff(Role.TRAINING_MANAGER))
-    billing_url = reverse("paper:session", args=[session.pk])
+    billing_url = reverse("billingdocument:session", args=[session.pk])
     assert "Payeur à vérifier" in client.get(billing_url).text
     factories.affiliation(person, hospital)
     assert "Payeur à vérifier" not in client.get(billing_url).text
@@ -139,7 +139,7 @@ def test_hospital_named_by_unverified_account_is_not_preselected(client, session
     client.force_login(staff(Role.TRAINING_MANAGER))
     for to_confirm, is_ticked in (("", True), ("identity", False)):
         Person.objects.filter(pk=registration.person_id).update(to_confirm=to_confirm)
-        (row,) = client.get(reverse("paper:session", args=[session.pk])).context["rows"]
+        (row,) = client.get(reverse("billingdocument:session", args=[session.pk])).context["rows"]
         assert row["ticked"] is is_ticked
 
 
@@ -187,7 +187,7 @@ def test_typed_payer_name_must_be_checked_by_staff(client, session, staff):
     register_employees(employer()[0], session)
     Fee.objects.update(siret="", billed_to="CHU de Toulouse\n31000 Toulouse")
     client.force_login(staff(Role.TRAINING_MANAGER))
-    page = client.get(reverse("paper:session", args=[session.pk]))
+    page = client.get(reverse("billingdocument:session", args=[session.pk]))
     assert "Payeur à vérifier" in page.text
     assert [row["ticked"] for row in page.context["rows"]] == [False]
 

@@ -42,7 +42,7 @@ def test_only_courses_with_signed_charter_are_listed(offer, client):
 
 
 @pytest.mark.parametrize(
-    ("query", "found", "said"),
+    ("query", "expected", "message"),
     [
         ("theme=medicaments", "Traitements oraux", "1 formation "),
         ("profession=60", "Annoncer une maladie grave", "1 formation "),
@@ -53,10 +53,10 @@ def test_only_courses_with_signed_charter_are_listed(offer, client):
         ("theme=x&mois=13&organisme=-1&page=zz", "Traitements oraux", "2 formations"),
     ],
 )
-def test_course_is_found_by_filter(offer, client, query, found, said):
+def test_course_is_found_by_filter(offer, client, query, expected, message):
     text = client.get(f"/formations/?{query}").text
-    assert found in text
-    assert said in text
+    assert expected in text
+    assert message in text
 
 
 def test_course_page_shows_trainers_and_funders(offer, client):
@@ -87,7 +87,7 @@ def test_cancelled_session_shows_reason(offer, client):
     course = making.course("Annulable")
     making.online(course)
     session = making.session(course)
-    services.cancel_session(session=session, because="Salle inondée")
+    services.cancel_session(session=session, reason="Salle inondée")
     text = client.get(f"/formations/{course.slug}/").text
     assert "Annulée" in text and "Salle inondée" in text
     assert "S’inscrire" not in text
@@ -97,8 +97,8 @@ def test_cancelled_session_shows_reason(offer, client):
 def test_each_session_shows_available_action(offer, client):
     course = making.course("Quatre dates")
     making.online(course)
-    making.session(course, taken_elsewhere=20)
-    making.session(course, taken_elsewhere=18)
+    making.session(course, external_seats_taken=20)
+    making.session(course, external_seats_taken=18)
     making.session(course, opens_at=timezone.now() + timedelta(days=9))
     making.session(course, closes_at=timezone.now() - timedelta(days=1))
     text = client.get(f"/formations/{course.slug}/").text

@@ -31,14 +31,14 @@ def test_course_shows_status_of_its_guidelines(site, manager):
     course.guidelines = [guideline_status.page]
     course.save()
 
-    def sheet():
+    def get_detail_page():
         return manager.get(reverse("course:inspect", args=[course.pk])).text
 
-    assert "enseigné ici" not in sheet()
+    assert "enseigné ici" not in get_detail_page()
     GuidelineVersion.objects.update(review_due=today() - timedelta(days=1))
-    assert "enseigné ici, devait être révisé avant le" in sheet()
+    assert "enseigné ici, devait être révisé avant le" in get_detail_page()
     publication.withdraw(standing=GuidelineStanding.objects.get(), reason="Dépassé")
-    assert "enseigné ici, est retiré depuis le" in sheet()
+    assert "enseigné ici, est retiré depuis le" in get_detail_page()
 
 
 def test_selected_choices_come_first_in_long_list(manager):

@@ -170,7 +170,7 @@ def test_reimporting_export_changes_nothing(institute):
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "message"),
     [
         (
             {"Organisme": "Inconnu"},
@@ -194,10 +194,10 @@ def test_reimporting_export_changes_nothing(institute):
     ],
 )
 @pytest.mark.slow
-def test_invalid_row_is_refused_with_reason(institute, cells, said):
+def test_invalid_row_is_refused_with_reason(institute, cells, message):
     row = staged(line(**cells)).rows.get()
     assert row.state == "refused"
-    assert said in join_row_messages(row)
+    assert message in join_row_messages(row)
 
 
 def test_duplicate_course_in_file_is_imported_once(institute):
@@ -255,7 +255,7 @@ def test_title_change_after_signature_requires_amendment(institute):
     assert "un avenant à sa charte sera ouvert" in join_row_messages(batch.rows.get())
     confirm(batch=batch, user=None)
     amendment = FundingCharter.objects.get(course=course, version=2)
-    assert (amendment.state, amendment.because) == ("draft", "Changement du programme : le titre.")
+    assert (amendment.state, amendment.reason) == ("draft", "Changement du programme : le titre.")
     assert offer.get_offered_course(course.slug, timezone.now()).title == "Annoncer une maladie grave"
 
 

@@ -113,7 +113,9 @@ def test_trainer_records_can_be_merged_and_unmerged(session):
 
 
 HOURS = st.sampled_from([(8, 12), (13, 17), (18, 21)])
-HALF_DAYS = st.lists(st.tuples(st.integers(0, 3), HOURS, st.booleans()), unique_by=lambda one: one[:2])
+HALF_DAYS = st.lists(
+    st.tuples(st.integers(0, 3), HOURS, st.booleans()), unique_by=lambda half_day: half_day[:2]
+)
 
 
 @given(HALF_DAYS)
@@ -128,24 +130,24 @@ def test_sittings_cover_each_half_day_once_and_no_night(typed):
     assert sorted(map(id, slots)) == sorted(id(slot) for sitting in sittings for slot in sitting.slots)
     for sitting in sittings:
         assert sitting.starts_at.date() == sitting.ends_at.date()
-        assert len({slot.held_at.where for slot in sitting.slots}) == 1
+        assert len({slot.venue.location_display for slot in sitting.slots}) == 1
     assert [sitting.starts_at for sitting in sittings] == sorted(sitting.starts_at for sitting in sittings)
 
 
 def test_short_format_of_session_days():
-    def said(*days):
+    def format_dates(*days):
         slots = [SessionSlot(session=CourseSession(), day=day, start=time(9), end=time(12)) for day in days]
         return format_sitting_days(group_into_sittings(slots))
 
-    assert said(date(2027, 1, 28)) == "28 janvier 2027"
-    assert said(date(2027, 1, 28), date(2027, 1, 29)) == "28 et 29 janvier 2027"
-    assert said(date(2027, 1, 28), date(2027, 2, 1)) == "28 janvier et 1er février 2027"
-    assert said(date(2026, 12, 28), date(2027, 1, 4)) == "28 décembre 2026 et 4 janvier 2027"
+    assert format_dates(date(2027, 1, 28)) == "28 janvier 2027"
+    assert format_dates(date(2027, 1, 28), date(2027, 1, 29)) == "28 et 29 janvier 2027"
+    assert format_dates(date(2027, 1, 28), date(2027, 2, 1)) == "28 janvier et 1er février 2027"
+    assert format_dates(date(2026, 12, 28), date(2027, 1, 4)) == "28 décembre 2026 et 4 janvier 2027"
 
 
 def build_form_data(course, *half_days, **fields):
     """Return the POST data of the session form."""
-    data = {"course": course.pk, "modality": "on_site", "city": "Albi", "taken_elsewhere": 0}
+    data = {"course": course.pk, "modality": "on_site", "city": "Albi", "external_seats_taken": 0}
     data |= {"slots-TOTAL_FORMS": len(half_days), "slots-INITIAL_FORMS": 0}
     for number, half_day_data in enumerate(half_days):
         data |= {f"slots-{number}-{name}": value for name, value in half_day_data.items()}

@@ -54,5 +54,5 @@ def test_requested_topics_without_course_come_first(site):
     services.record_need(person=factories.person(), subject="Annoncer", theme=theme, people=4)
     services.record_need(person=factories.person(), subject="Prélever", people=2)
     first, second = get_theme_balances(timezone.now())
-    assert (first.theme, first.lacks, first.people) == ("Sans thème", True, 2)
+    assert (first.theme, first.is_unmet, first.people) == ("Sans thème", True, 2)
     assert (second.theme, second.needs, second.sessions) == (theme.name, 1, 1)

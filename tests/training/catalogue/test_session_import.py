@@ -68,7 +68,7 @@ def test_row_creates_session_with_half_days(course):
     confirm(batch=batch, user=None)
     session = CourseSession.objects.get()
     assert (session.course, session.modality, session.department_id) == (course, "remote", "09")
-    assert (session.capacity, session.taken_elsewhere, session.places_left) == (20, 3, 17)
+    assert (session.capacity, session.external_seats_taken, session.places_left) == (20, 3, 17)
     assert (session.starts_at, session.ends_at) == (paris(2027, 3, 12, 9), paris(2027, 3, 12, 17))
     assert (session.opens_at, session.closes_at) == (paris(2027, 2, 1, 9), paris(2027, 3, 10, 23, 59))
     assert session.registration_url == "https://institut.invalid/inscription"
@@ -98,7 +98,7 @@ def test_free_form_half_days_are_parsed(course, typed):
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "message"),
     [
         ({"Demi-journées": "le matin"}, "« le matin » ne se lit pas. Écrivez le jour, puis les heures"),
         ({"Demi-journées": "12/03/2027"}, "ne se lit pas"),
@@ -129,10 +129,10 @@ def test_free_form_half_days_are_parsed(course, typed):
     ],
 )
 @pytest.mark.slow
-def test_invalid_row_is_refused_with_reason(course, cells, said):
+def test_invalid_row_is_refused_with_reason(course, cells, message):
     row = staged(line(course, **cells)).rows.get()
     assert row.state == "refused"
-    assert said in join_row_messages(row)
+    assert message in join_row_messages(row)
 
 
 def test_course_is_matched_by_provider_reference_or_title(course):
@@ -210,7 +210,7 @@ def test_xlsx_datetime_cell_keeps_its_time(course):
 def test_preview_warns_of_unusual_values(course):
     distant_day = date(today().year + 10, 3, 12)
     session = making.session(course, code="S1")
-    cancel_session(session=session, because="Salle fermée")
+    cancel_session(session=session, reason="Salle fermée")
     for cells, expected_text in (
         (line(course, f"{distant_day:%d/%m/%Y} 9:00-12:00"), "vérifiez l’année"),
         (line(course, ""), "n’a pas de date"),
@@ -234,7 +234,7 @@ def test_undo_reverts_import_while_unmodified(course):
     undo(batch=batch, user=None)
     assert snapshot_database() == before
     batch = imported(*lines)
-    cancel_session(session=session, because="Salle fermée")
+    cancel_session(session=session, reason="Salle fermée")
     with pytest.raises(ImportUndoBlockedError) as blocked:
         undo(batch=batch, user=None)
     assert "a été modifiée depuis" in " ".join(blocked.value.reasons)
@@ -264,7 +264,7 @@ def test_import_adds_and_removes_half_days_at_other_venue(course):
         "Hôpital, Rodez",
         "À distance",
     )
-    assert (other.trainers, other.held_at.room_seats) == ([str(trainer)], 30)
+    assert (other.trainers, other.venue.room_seats) == ([str(trainer)], 30)
     undo(batch=batch, user=None)
     assert [slot.connection for slot in CourseSession.objects.get().slots.all()][
         0

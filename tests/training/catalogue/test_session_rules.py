@@ -5,14 +5,14 @@ from datetime import UTC, date, datetime, time, timedelta
 import pytest
 
 from training.catalogue import rules
-from training.catalogue.rules import SessionFacts, SessionStatus, get_session_status, places_left
+from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
 
 DAY = datetime(2027, 3, 12, 9, tzinfo=UTC)
 NOW = DAY - timedelta(days=20)
 
 
 def session(**facts):
-    return SessionFacts(**{"starts_at": DAY, "ends_at": DAY + timedelta(hours=8)} | facts)
+    return SessionStatusInputs(**{"starts_at": DAY, "ends_at": DAY + timedelta(hours=8)} | facts)
 
 
 @pytest.mark.parametrize(
@@ -45,7 +45,7 @@ def half_day(start, end, day=date(2027, 3, 12)):
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("typed", "message"),
     [
         ([half_day(9, 12), half_day(13, 17)], ""),
         ([half_day(9, 17)], "dure plus de cinq heures"),
@@ -54,6 +54,6 @@ def half_day(start, end, day=date(2027, 3, 12)):
         ([half_day(9, 13), half_day(12, 16, date(2027, 3, 13))], ""),
     ],
 )
-def test_half_days_are_validated_together(typed, said):
+def test_half_days_are_validated_together(typed, message):
     error = rules.get_slots_error(typed)
-    assert said in error if said else error == ""
+    assert message in error if message else error == ""

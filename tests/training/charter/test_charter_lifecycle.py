@@ -104,7 +104,7 @@ def test_only_paper_declaration_can_be_reused_and_its_reading_is_logged():
 def test_link_replaced_during_submission_records_no_declaration():
     charter = latest_charter(making.course())
     stale_interest = charter.interests.get()
-    charter.interests.update(address="autre@exemple.invalid", asked_at=timezone.now())
+    charter.interests.update(email="autre@exemple.invalid", asked_at=timezone.now())
     with pytest.raises(BusinessRuleError, match="vient d’être remplacé"):
         interests.answer_by_link(interest=stale_interest, nothing_to_declare=True)
     assert charter.interests.get().declaration is None
@@ -115,12 +115,12 @@ def test_interest_related_to_subject_requires_mitigation():
     interest = latest_charter(course).interests.get()
     interests.answer_by_link(interest=interest, nothing_to_declare=False, links=[LINK])
     assert "mitigation" not in [
-        missing_item.lack for missing_item in get_unmet_requirements(latest_charter(course))
+        missing_item.requirement for missing_item in get_unmet_requirements(latest_charter(course))
     ]
     with pytest.raises(BusinessRuleError, match="demande de dire"):
-        interests.examine(interest=interest, bearing="related")
+        interests.examine(interest=interest, relevance="related")
     with pytest.raises(BusinessRuleError, match="déclaré de nouveau"):
-        interests.examine(interest=interest, bearing="related", mitigation="announced", seen=0)
+        interests.examine(interest=interest, relevance="related", mitigation="announced", seen=0)
 
 
 def test_blocking_board_threshold_prevents_signature():
@@ -176,7 +176,9 @@ def test_review_is_refused_if_content_changed_since_display():
     course.title = "Un titre que personne n’a relu"
     course.save()
     with pytest.raises(BusinessRuleError, match="a changé pendant que vous la lisiez"):
-        approval.review(charter=latest_charter(course), seen=displayed_checksum, user=UserFactory())
+        approval.review(
+            charter=latest_charter(course), expected_checksum=displayed_checksum, user=UserFactory()
+        )
 
 
 def test_change_after_review_requires_new_review_before_signature():

@@ -11,10 +11,10 @@ from association.records.working_days import is_working_day, working_days_before
 from training.charter.rules import completeness
 from training.charter.rules.checksum import checksum
 from training.charter.rules.completeness import (
-    CharterFacts,
+    CharterChecklist,
     CharterRequirement,
-    FundingFacts,
-    TeamMemberFacts,
+    FundingLineStatus,
+    TeamMemberStatus,
     find_unmet_requirements,
 )
 from training.charter.rules.independence import (
@@ -35,21 +35,22 @@ from training.charter.rules.lifecycle import (
     next_state,
 )
 
-WHOLE = CharterFacts(
+WHOLE = CharterChecklist(
     text=True, title="Annoncer une maladie grave", themes=True, objectives=True, team=True, lead=True,
-    budget=Decimal(5000), nothing_received=True, ties=(TeamMemberFacts("Dr Martin", True, True, True),),
+    budget=Decimal(5000), nothing_received=True,
+    team_members=(TeamMemberStatus("Dr Martin", True, True, True),),
 )  # fmt: skip
 PAID_BY_A_COMPANY = {"industry": True, "nothing_received": False}
 FINE = Share(Decimal(100), Decimal(1000), Limit(blocking=Decimal(40)))
 BLOCKED = Share(Decimal(459), Decimal(1000), Limit(blocking=Decimal(40)))
 
 
-def get_states_reachable_without(act):
+def get_states_reachable_without(skipped_action):
     """Return every state that a charter can reach without the given action."""
     reached, pending = {State.DRAFT}, [State.DRAFT]
     while pending:
         state = pending.pop()
-        for action in set(CharterAction) - {act}:
+        for action in set(CharterAction) - {skipped_action}:
             target = next_state(state, action)
             if target and target not in reached:
                 reached.add(target)
@@ -58,7 +59,7 @@ def get_states_reachable_without(act):
 
 
 @pytest.mark.parametrize(
-    "act",
+    "skipped_action",
     [
         CharterAction.DECLARE_FUNDING,
         CharterAction.COMPLETE_INTERESTS,
@@ -67,21 +68,21 @@ def get_states_reachable_without(act):
         CharterAction.PUBLISH,
     ],
 )
-def test_no_transition_path_to_publication_skips_a_step(act):
-    assert State.PUBLISHED not in get_states_reachable_without(act)
+def test_no_transition_path_to_publication_skips_a_step(skipped_action):
+    assert State.PUBLISHED not in get_states_reachable_without(skipped_action)
 
 
 def test_every_state_is_reachable():
     assert {target for _, target in TRANSITIONS.values()} | {State.DRAFT} == set(State)
 
 
-@pytest.mark.parametrize("state", sorted(State.sealed()))
+@pytest.mark.parametrize("state", sorted(State.signed_states()))
 def test_signed_charter_never_returns_to_earlier_state(state):
     with pytest.raises(ValueError, match="sealed"):
         get_state_after_change(state, ChangedPart.FUNDING)
 
 
-@given(st.sampled_from(sorted(State.prepared())), st.sampled_from(ChangedPart))
+@given(st.sampled_from(sorted(State.unsigned_states())), st.sampled_from(ChangedPart))
 def test_change_always_requires_new_review(state, touched):
     assert get_state_after_change(state, touched) in (State.DRAFT, State.FUNDING_DECLARED)
 
@@ -91,7 +92,7 @@ def test_complete_charter_has_no_missing_item():
 
 
 @pytest.mark.parametrize(
-    ("changes", "lack"),
+    ("changes", "requirement"),
     [
         ({"text": False}, CharterRequirement.TEXT),
         ({"themes": False}, CharterRequirement.THEMES),
@@ -103,21 +104,37 @@ def test_complete_charter_has_no_missing_item():
         ({"commitments": ("Aucun logo",)}, CharterRequirement.COMMITMENT),
         ({"budget": None}, CharterRequirement.BUDGET),
         ({"nothing_received": False}, CharterRequirement.FUNDING),
-        ({"lines": (FundingFacts("Agence", Decimal(6000), True, True),)}, CharterRequirement.OVER_BUDGET),
-        ({"lines": (FundingFacts("Exemple", Decimal(10), False, True),)}, CharterRequirement.UNSIGNED_FUNDER),
-        ({"lines": (FundingFacts("Exemple", Decimal(10), True, False),)}, CharterRequirement.AGREEMENT),
-        ({"ties": (TeamMemberFacts("Dr Martin", False, False, False),)}, CharterRequirement.DECLARATION),
-        ({"ties": (TeamMemberFacts("Dr Martin", True, False, True),)}, CharterRequirement.EXAMINATION),
-        ({"ties": (TeamMemberFacts("Dr Martin", True, True, False),)}, CharterRequirement.MITIGATION),
+        (
+            {"lines": (FundingLineStatus("Agence", Decimal(6000), True, True),)},
+            CharterRequirement.OVER_BUDGET,
+        ),
+        (
+            {"lines": (FundingLineStatus("Exemple", Decimal(10), False, True),)},
+            CharterRequirement.UNSIGNED_FUNDER,
+        ),
+        ({"lines": (FundingLineStatus("Exemple", Decimal(10), True, False),)}, CharterRequirement.AGREEMENT),
+        (
+            {"team_members": (TeamMemberStatus("Dr Martin", False, False, False),)},
+            CharterRequirement.DECLARATION,
+        ),
+        (
+            {"team_members": (TeamMemberStatus("Dr Martin", True, False, True),)},
+            CharterRequirement.EXAMINATION,
+        ),
+        (
+            {"team_members": (TeamMemberStatus("Dr Martin", True, True, False),)},
+            CharterRequirement.MITIGATION,
+        ),
         (PAID_BY_A_COMPANY | {"shares": (BLOCKED, FINE, FINE)}, CharterRequirement.COURSE_SHARE),
         (PAID_BY_A_COMPANY | {"shares": (FINE, BLOCKED, FINE)}, CharterRequirement.YEAR_SHARE),
         (PAID_BY_A_COMPANY | {"shares": (FINE, FINE, BLOCKED)}, CharterRequirement.PAYER_SHARE),
     ],
 )
-def test_each_missing_item_is_reported(changes, lack):
+def test_each_missing_item_is_reported(changes, requirement):
     assert [
-        missing_item.lack for missing_item in find_unmet_requirements(CharterFacts(**vars(WHOLE) | changes))
-    ] == [lack]
+        missing_item.requirement
+        for missing_item in find_unmet_requirements(CharterChecklist(**vars(WHOLE) | changes))
+    ] == [requirement]
 
 
 def test_excess_funding_is_reported_in_euros():
@@ -125,12 +142,14 @@ def test_excess_funding_is_reported_in_euros():
 
 
 def test_course_without_company_funding_is_not_blocked_by_others():
-    assert find_unmet_requirements(CharterFacts(**vars(WHOLE) | {"shares": (FINE, BLOCKED, BLOCKED)})) == []
+    assert (
+        find_unmet_requirements(CharterChecklist(**vars(WHOLE) | {"shares": (FINE, BLOCKED, BLOCKED)})) == []
+    )
 
 
 def test_company_name_inside_longer_word_is_not_a_match():
     title = {"title": "L’approche palliative", "companies": ("Roche",)}
-    assert find_unmet_requirements(CharterFacts(**vars(WHOLE) | title)) == []
+    assert find_unmet_requirements(CharterChecklist(**vars(WHOLE) | title)) == []
 
 
 def test_later_step_includes_requirements_of_earlier_steps():

@@ -80,10 +80,13 @@ def renamed(scene):
 
 
 def of_another_nature(scene, second):
-    change_request = {"kind": "foundation", "siren": "732829320", "because": "Erreur de saisie"}
+    change_request = {"kind": "foundation", "siren": "732829320", "reason": "Erreur de saisie"}
     funder = funders.request_kind_change(funder=scene.payer, user=scene.author, **change_request)
     funders.decide_kind_change(
-        funder=funder, agrees=True, seen=checksum(funders.get_kind_change_request(funder)), user=second
+        funder=funder,
+        agrees=True,
+        expected_checksum=checksum(funders.get_kind_change_request(funder)),
+        user=second,
     )
     making.published_again(scene.course)
 
@@ -92,7 +95,7 @@ def changed_while_read(scene):
     charter = making.ready_again(scene.course)
     displayed_checksum = checksum(build_content_to_sign(charter))
     FundingLine.objects.filter(charter=charter).update(amount=1)
-    approval.review(charter=charter, seen=displayed_checksum, user=scene.reader)
+    approval.review(charter=charter, expected_checksum=displayed_checksum, user=scene.reader)
 
 
 def signed_by(scene, *, officer=None, signatory=None):
@@ -118,7 +121,9 @@ def of_a_partner(scene):
     scene.course.save()
     update_charter(course=scene.course, user=scene.author)
     making.published_again(scene.course)
-    assert register.get_online_dossier(scene.course).own, "its money stays in the year of the network"
+    assert register.get_online_dossier(scene.course).is_network_course, (
+        "its money stays in the year of the network"
+    )
 
 
 def under_the_charter_of_next_year(scene):
@@ -136,9 +141,9 @@ def one_company_after_another(scene):
     withdrawn(scene)
     making.line(scene.course, making.funder("Deuxième laboratoire"), GIVEN)
     [share] = [
-        missing_item.of
+        missing_item.subject
         for missing_item in get_unmet_requirements(latest_charter(scene.course))
-        if missing_item.lack == "course_share"
+        if missing_item.requirement == "course_share"
     ]
     assert share.percentage == 80
 
@@ -278,10 +283,10 @@ versions = st.lists(
 )
 
 
-def content_of(found):
+def build_content(lines):
     funding = [
         {"reference": key, "amount": str(amount), "industry": company, "payer": name, "siren": "", "kind": ""}
-        for key, (amount, company, name) in found.items()
+        for key, (amount, company, name) in lines.items()
     ]
     return {"funding": funding, "own": True}
 
@@ -292,7 +297,7 @@ def test_public_share_is_never_below_signed_and_received_amounts(history):
     statement = register.PublishedFunding({}, {})
     for funding_lines, received_amounts in history:
         statement.add(
-            content_of(funding_lines),
+            build_content(funding_lines),
             {key: str(amount) for key, amount in received_amounts.items() if key in funding_lines},
         )
     companies = {

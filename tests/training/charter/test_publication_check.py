@@ -45,29 +45,29 @@ def assert_published_courses_are_signed():
 
 
 #: Every way to attempt publication: the service actions, and what someone with a shell could try.
-DOORS = {
-    "declare": lambda charter, who: funding.declare_funding(charter=charter, user=who[0]),
-    "complete": lambda charter, who: interests.complete(charter=charter, user=who[0]),
-    "review": lambda charter, who: approval.review(charter=charter, user=who[1]),
-    "review by its author": lambda charter, who: approval.review(charter=charter, user=who[0]),
-    "send back": lambda charter, who: approval.send_back(charter=charter, note="Non", user=who[1]),
-    "sign": lambda charter, who: approval.sign(
-        charter=charter, signatory=making.president(), user=who[-1]
+ACTIONS = {
+    "declare": lambda charter, actors: funding.declare_funding(charter=charter, user=actors[0]),
+    "complete": lambda charter, actors: interests.complete(charter=charter, user=actors[0]),
+    "review": lambda charter, actors: approval.review(charter=charter, user=actors[1]),
+    "review by its author": lambda charter, actors: approval.review(charter=charter, user=actors[0]),
+    "send back": lambda charter, actors: approval.send_back(charter=charter, note="Non", user=actors[1]),
+    "sign": lambda charter, actors: approval.sign(
+        charter=charter, signatory=making.president(), user=actors[-1]
     ),
-    "publish": lambda charter, who: approval.publish(charter=charter, user=who[0]),
-    "sign by its reviewer": lambda charter, who: approval.sign(
-        charter=charter, signatory=making.president(), user=who[1]
+    "publish": lambda charter, actors: approval.publish(charter=charter, user=actors[0]),
+    "sign by its reviewer": lambda charter, actors: approval.sign(
+        charter=charter, signatory=making.president(), user=actors[1]
     ),
-    "close": lambda charter, who: approval.close(charter=charter, user=who[0]),
-    "amend": lambda charter, who: versions.open_version(course=charter.course, user=who[0]),
-    "another title": lambda charter, who: _retitled(charter.course),
-    "another trainer": lambda charter, who: _with_another_trainer(charter.course),
-    "shell: state": lambda charter, who: _forced(charter, state="published"),
-    "shell: save": lambda charter, who: _saved_as_published(charter),
-    "shell: title": lambda charter, who: Course.objects.update(title="Promotion"),
-    "review by who declared": lambda charter, who: approval.review(charter=charter, user=who[2]),
-    "money": lambda charter, who: making.line(charter.course, who[3], user=who[2]),
-    "a year later": lambda charter, who: _forced(charter, valid_until=today()),
+    "close": lambda charter, actors: approval.close(charter=charter, user=actors[0]),
+    "amend": lambda charter, actors: versions.open_version(course=charter.course, user=actors[0]),
+    "another title": lambda charter, actors: _retitled(charter.course),
+    "another trainer": lambda charter, actors: _with_another_trainer(charter.course),
+    "shell: state": lambda charter, actors: _forced(charter, state="published"),
+    "shell: save": lambda charter, actors: _saved_as_published(charter),
+    "shell: title": lambda charter, actors: Course.objects.update(title="Promotion"),
+    "review by who declared": lambda charter, actors: approval.review(charter=charter, user=actors[2]),
+    "money": lambda charter, actors: making.line(charter.course, actors[3], user=actors[2]),
+    "a year later": lambda charter, actors: _forced(charter, valid_until=today()),
 }  # fmt: skip
 
 
@@ -93,7 +93,7 @@ def _saved_as_published(charter):
 
 
 @few_examples
-@given(st.lists(st.sampled_from(sorted(DOORS)), min_size=3, max_size=14))
+@given(st.lists(st.sampled_from(sorted(ACTIONS)), min_size=3, max_size=14))
 def test_no_action_sequence_publishes_unsigned_course(history):
     with transaction.atomic():
         actors = UserFactory(), UserFactory(), UserFactory(), making.funder(), UserFactory()
@@ -103,7 +103,7 @@ def test_no_action_sequence_publishes_unsigned_course(history):
         for action in history:
             try:
                 with transaction.atomic():
-                    DOORS[action](latest_charter(course), actors)
+                    ACTIONS[action](latest_charter(course), actors)
             except (BusinessRuleError, ValidationError, DatabaseError):
                 pass
             assert_published_courses_are_signed()
@@ -130,7 +130,7 @@ def test_normal_workflow_publishes_course():
     making.ready(course, by=author)
     for action in ("review", "sign", "publish"):
         assert not Course.objects.online().exists()
-        DOORS[action](latest_charter(course), (author, reader, officer))
+        ACTIONS[action](latest_charter(course), (author, reader, officer))
     assert Course.objects.online().get() == course
 
 

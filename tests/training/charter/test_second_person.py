@@ -62,7 +62,7 @@ def test_funder_type_is_confirmed_by_colleague(line, client, manager, secretary)
         reverse(f"funder:{action}", args=[line.funder_id]) for action in ("nature", "confirmer-nature")
     )
     client.force_login(manager)
-    request_data = {"kind": "foundation", "siren": "123 456 789", "because": "Erreur de saisie"}
+    request_data = {"kind": "foundation", "siren": "123 456 789", "reason": "Erreur de saisie"}
     assert "clé de contrôle" in client.post(request_url, request_data).text
     client.post(request_url, request_data | {"siren": "732 829 320", "kind": "public"})
     colleague = Client()
@@ -73,7 +73,7 @@ def test_funder_type_is_confirmed_by_colleague(line, client, manager, secretary)
     assert "La demande a changé depuis" in colleague.post(confirm_url, confirm_data).text
     colleague.post(confirm_url, confirm_data | {"seen": seen(colleague, confirm_url)})
     funder = Funder.objects.get()
-    assert (funder.kind, funder.siren, funder.asked_kind) == ("foundation", "732829320", "")
+    assert (funder.kind, funder.siren, funder.requested_kind) == ("foundation", "732829320", "")
 
 
 def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
@@ -83,7 +83,7 @@ def test_reviewer_sees_changes_and_items_to_check(line, client, secretary):
         charter=charter,
         budget=20_000,
         nothing_received=False,
-        because="Deux journées",
+        reason="Deux journées",
         commitments=list(charter.commitments),
     )
     making.ready_again(charter.course)
@@ -106,7 +106,7 @@ def test_missing_item_links_to_its_field(site, client, manager):
     line = making.line(course, making.funder(), agreement="")
     charter = latest_charter(course)
     links = {
-        missing_item.lack: render_missing_item_link(missing_item, charter)
+        missing_item.requirement: render_missing_item_link(missing_item, charter)
         for missing_item in get_unmet_requirements(charter)
     }
     url = reverse("fundingcharter:line", args=[line.pk])

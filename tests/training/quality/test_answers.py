@@ -13,10 +13,10 @@ from tests.cms.mail.reading import link_in, mailed
 from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.quality import services
-from training.quality.models import Complaint, Improvement, WelcomePaper
+from training.quality.models import Complaint, Improvement, WelcomeDocument
 from training.quality.services import get_unanswered_needs
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once", "site")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications", "site")]
 
 
 @pytest.fixture
@@ -53,8 +53,8 @@ def test_request_is_not_answered_after_cancellation(manager, asking):
 
 
 def test_house_rules_are_sent_with_convocation(course):
-    document = WelcomePaper.objects.create(kind="rules", title="Règlement intérieur", file="x.pdf")
-    WelcomePaper.objects.create(kind="welcome", title="Ancien livret", file="y.pdf", in_use=False)
+    document = WelcomeDocument.objects.create(kind="rules", title="Règlement intérieur", file="x.pdf")
+    WelcomeDocument.objects.create(kind="welcome", title="Ancien livret", file="y.pdf", in_use=False)
     signed_up(making.session(course), professional())
     (message,) = mailed("pro1@exemple.invalid")
     assert link_in(message, "/accueil-formation/").startswith(document.get_absolute_url())

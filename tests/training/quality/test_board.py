@@ -9,14 +9,14 @@ from hypothesis import strategies as some
 from tests.queries import CapturedQueries
 from tests.training import making
 from training.quality import board
-from training.quality.models import AddedProof, WelcomePaper
+from training.quality.models import AddedProof, WelcomeDocument
 from training.quality.national_reference import CRITERIA, indicators
 from training.quality.results import results_by_course
 from training.quality.rules import IndicatorStatus, get_indicator_status
 from training.quality.session_proofs import get_past_year_proofs
-from training.registration.models import Opinion
+from training.registration.models import FeedbackAnswer
 
-MOST_QUERIES = 75
+MAX_QUERIES = 75
 
 
 def line(number):
@@ -27,15 +27,23 @@ def test_national_standard_has_33_indicators_of_which_23_apply():
     rows = indicators().values()
     assert [board_row.number for board_row in rows] == list(range(1, 34))
     assert {board_row.criterion for board_row in rows} == set(CRITERIA)
-    assert sum(not board_row.aside for board_row in rows) == 23
+    assert sum(not board_row.not_applicable_reason for board_row in rows) == 23
 
 
 @given(*[some.booleans()] * 5)
-def test_indicator_is_unproven_with_defect_or_without_evidence(aside, found, lacking, asked, added):
-    status = get_indicator_status(aside=aside, found=found, lacking=lacking, asked=asked, added=added)
+def test_indicator_is_unproven_with_defect_or_without_evidence(
+    is_not_applicable, has_evidence, has_gaps, needs_manual_evidence, added
+):
+    status = get_indicator_status(
+        is_not_applicable=is_not_applicable,
+        has_evidence=has_evidence,
+        has_gaps=has_gaps,
+        needs_manual_evidence=needs_manual_evidence,
+        added=added,
+    )
     if status == IndicatorStatus.PROVED:
-        assert not lacking and (added or (found and not asked))
-    assert (status == IndicatorStatus.ASIDE) == (aside and not added)
+        assert not has_gaps and (added or (has_evidence and not needs_manual_evidence))
+    assert (status == IndicatorStatus.ASIDE) == (is_not_applicable and not added)
 
 
 @pytest.mark.django_db
@@ -43,18 +51,18 @@ def test_each_defect_links_to_its_fix_and_clears_once_fixed(manager, site, cours
     for path in [
         url
         for board_row in board.get_indicator_rows(get_past_year_proofs())
-        for _, url in board_row.lacks + board_row.evidence.where
+        for _, url in board_row.gaps + board_row.evidence.links
     ]:
         assert manager.get(path.partition("#")[0]).status_code == 200, path
-    sentence, url = line(6).lacks[0]
+    sentence, url = line(6).gaps[0]
     assert "n’a pas de programme" in sentence and url.endswith("#id_programme")
     type(course).objects.update(programme="<p>Une journée</p>")
-    assert line(6).standing == IndicatorStatus.PROVED
+    assert line(6).status == IndicatorStatus.PROVED
 
 
 @pytest.mark.django_db
 def test_manual_evidence_counts_until_its_review_date(manager, site, course):
-    assert line(23).standing == IndicatorStatus.TO_DOCUMENT
+    assert line(23).status == IndicatorStatus.TO_DOCUMENT
     page = manager.get(reverse("training_quality"), {"voir": "manque"}).text
     assert "Ajoutez vos sources" in page
     url = reverse("addedproof:add", query={"indicateur": 23})
@@ -65,34 +73,34 @@ def test_manual_evidence_counts_until_its_review_date(manager, site, course):
     assert "Ce fichier n’est ni un PDF" in manager.post(url, invalid_data).text
     manager.post(url, form_data | {"file": SimpleUploadedFile("veille.pdf", b"%PDF-1.4 veille")})
     proof = AddedProof.objects.get()
-    assert line(23).standing == IndicatorStatus.PROVED
+    assert line(23).status == IndicatorStatus.PROVED
     detail_html = manager.get(proof.get_backoffice_url()).text
     assert "23. Veille légale" in detail_html and ", all, " not in detail_html
     file = manager.get(reverse("addedproof:file", args=[proof.pk]))
     assert b"".join(file.streaming_content) == b"%PDF-1.4 veille"
     AddedProof.objects.update(review_on="2026-06-01")
-    assert line(23).lacks[0][0] == "« Veille de mars » est à revoir"
+    assert line(23).gaps[0][0] == "« Veille de mars » est à revoir"
 
 
 @pytest.mark.django_db
 def test_evaluations_are_counted_once_wherever_shown(site, course):
     session = making.session(course)
-    Opinion.objects.bulk_create(
-        Opinion(session=session, moment=moment, useful=5)
-        for moment in ("pre", "hot", "cold")
+    FeedbackAnswer.objects.bulk_create(
+        FeedbackAnswer(session=session, stage=stage, useful=5)
+        for stage in ("pre", "hot", "cold")
         for _ in range(8)
     )
-    assert "Avis des participants (8)" in [label for label, _ in line(30).evidence.where]
+    assert "Avis des participants (8)" in [label for label, _ in line(30).evidence.links]
     assert results_by_course()[course.pk].number == 8
 
 
 @pytest.mark.django_db
 def test_trainer_needs_cv(manager, site, course):
-    [url] = [url for label, url in line(21).lacks if "ni CV ni diplôme" in label]
+    [url] = [url for label, url in line(21).gaps if "ni CV ni diplôme" in label]
     trainer = manager.get(url).context["form"].instance.trainer
     document_data = {"trainer": trainer.pk, "kind": "cv", "title": "CV", "dated_on": "2026-01-05"}
     manager.post(url, document_data | {"file": SimpleUploadedFile("cv.pdf", b"%PDF-1.4 cv")})
-    assert not any("ni CV ni diplôme" in label for label, _ in line(21).lacks)
+    assert not any("ni CV ni diplôme" in label for label, _ in line(21).gaps)
     assert "Télécharger" in manager.get(reverse("trainer:inspect", args=[trainer.pk])).text
 
 
@@ -101,7 +109,7 @@ def test_board_stays_within_query_budget_and_can_be_exported(manager, site, cour
     manager.get(reverse("training_quality"))
     with CapturedQueries() as queries:
         page = manager.get(reverse("training_quality")).text
-    assert len(queries) <= MOST_QUERIES
+    assert len(queries) <= MAX_QUERIES
     assert "indicateurs prouvés sur 23" in page and "décret n° 2026-728" in page
     csv_text = manager.get(reverse("training_quality"), {"export": "csv"}).text
     assert "Réclamations et aléas" in csv_text and "Ne vous concerne pas" in csv_text
@@ -109,8 +117,8 @@ def test_board_stays_within_query_budget_and_can_be_exported(manager, site, cour
 
 @pytest.mark.django_db
 def test_house_rules_are_available_by_url_while_in_use(client):
-    document = WelcomePaper.objects.create(kind="rules", title="Règlement intérieur")
+    document = WelcomeDocument.objects.create(kind="rules", title="Règlement intérieur")
     document.file.save("x.pdf", SimpleUploadedFile("x.pdf", b"%PDF-1.4 regles"))
     assert b"regles" in b"".join(client.get(document.get_absolute_url()).streaming_content)
-    WelcomePaper.objects.update(in_use=False)
+    WelcomeDocument.objects.update(in_use=False)
     assert client.get(document.get_absolute_url()).status_code == 404

@@ -16,7 +16,7 @@ from tests.training.registration.writing import professional, signed_up
 from training.catalogue.models import CourseSession
 from training.quality import services
 from training.quality.models import PartnerOpinion
-from training.registration.models import Opinion, Registration
+from training.registration.models import FeedbackAnswer, Registration
 from training.registration.rules.feedback import (
     MIN_ANSWERS_TO_PUBLISH,
     compute_average_ratings,
@@ -39,7 +39,9 @@ def test_average_needs_enough_responses_and_lies_within_their_range(before, afte
 
 
 @pytest.mark.django_db
-def test_participant_self_assesses_and_course_page_shows_progress(client, site, course, told_at_once):
+def test_participant_self_assesses_and_course_page_shows_progress(
+    client, site, course, immediate_notifications
+):
     session = making.session(course, days=3)
     signed_up(session, *map(professional, range(1, 6)))
     assert [feedback.send_pre_session_questionnaires(), feedback.send_pre_session_questionnaires()] == [5, 0]
@@ -50,16 +52,18 @@ def test_participant_self_assesses_and_course_page_shows_progress(client, site, 
         assert "Je sais : Choisir ses mots" in page and "influence" not in page
         assert "Merci" in client.post(link, {"objective_0": 2, "objective_1": 1, "comment": ""}).text
     assert "Ce qu’en disent" not in client.get(course_url).text
-    mastered = {"Choisir ses mots": 4, "Accueillir une émotion": 5}
+    objective_ratings = {"Choisir ses mots": 4, "Accueillir une émotion": 5}
     for _ in range(5):
-        Opinion.objects.create(session=session, moment="hot", useful=4, reached=5, mastered=mastered)
+        FeedbackAnswer.objects.create(
+            session=session, stage="hot", useful=4, reached=5, objective_ratings=objective_ratings
+        )
     page = client.get(course_url).text
     assert "de 2 à 4 sur 5" in page and "Moyennes de 5 questionnaires anonymes" in page
 
 
 @pytest.mark.django_db
 def test_trainer_is_surveyed_next_day_and_employer_after_three_months(
-    client, manager, site, course, told_at_once
+    client, manager, site, course, immediate_notifications
 ):
     employer = factories.OrganisationFactory(email="direction@exemple.invalid")
     session = making.session(course)

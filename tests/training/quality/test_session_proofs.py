@@ -17,15 +17,15 @@ from tests import factories
 from tests.training import making
 from tests.training.billing.selling import configure_invoicing
 from tests.training.registration.writing import professional, signed_up
-from training.billing.models import Fee, Paper
+from training.billing.models import BillingDocument, Fee
 from training.billing.services.issuing import issue
 from training.billing.services.payers import get_session_payers
 from training.catalogue.models import Trainer
 from training.quality.models import Complaint
-from training.quality.rules import SessionFacts, find_missing_proofs
+from training.quality.rules import SessionEvidence, find_missing_proofs
 from training.quality.session_folder import DOCUMENTS
 from training.quality.session_proofs import get_past_year_proofs
-from training.registration.models import SessionPaper, SlotSignature
+from training.registration.models import SessionDocument, SlotSignature
 from training.registration.rules.signed_documents import SignedDocumentKind
 from training.registration.services import attendance
 from training.registration.services.changes import mark_as_notified
@@ -33,13 +33,15 @@ from training.registration.services.notifications import notify
 from training.registration.services.walk_ins import add_walk_in
 
 numbers = some.integers(0, 2)
-kept = some.sets(some.sampled_from([str(one) for one in SignedDocumentKind]))
+uploaded_kinds = some.sets(some.sampled_from([str(kind) for kind in SignedDocumentKind]))
 
 
-@given(some.builds(SessionFacts, *[numbers] * 10, kept))
-def test_attachment_does_not_replace_unrecorded_names_or_attendance(facts):
-    if not find_missing_proofs(facts):
-        assert facts.named and not (facts.unnamed or facts.unsigned or facts.to_close)
+@given(some.builds(SessionEvidence, *[numbers] * 10, uploaded_kinds))
+def test_attachment_does_not_replace_unrecorded_names_or_attendance(evidence):
+    if not find_missing_proofs(evidence):
+        assert evidence.named_participants and not (
+            evidence.unnamed_seats or evidence.unsigned_slots or evidence.open_attendances
+        )
 
 
 @pytest.fixture
@@ -48,7 +50,7 @@ def forgotten(site):
     configure_invoicing()
     course = making.course(price=Decimal(180))
     making.online(course)
-    session = making.session(course, taken_elsewhere=3)
+    session = making.session(course, external_seats_taken=3)
     with time_machine.travel(session.ends_at + timedelta(days=2), tick=False):
         yield session
 
@@ -58,7 +60,7 @@ def pdf(name="signe.pdf"):
 
 
 @pytest.mark.django_db
-@pytest.mark.usefixtures("told_at_once")
+@pytest.mark.usefixtures("immediate_notifications")
 def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
     url_args, slots = [forgotten.pk], list(forgotten.slots.all())
@@ -76,11 +78,13 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     first, second = professional(1), professional(2)
     walk_in_data = {"person": first.pk, "person_2": second.pk, "slots": [slot.pk for slot in slots]}
     url = reverse("registration:walk_in", args=url_args)
-    page = manager.post(url, walk_in_data | {"because": "Leur signature sur la feuille"}, follow=True)
+    page = manager.post(url, walk_in_data | {"reason": "Leur signature sur la feuille"}, follow=True)
     assert "2 présences sont notées" in page.text
     forgotten.refresh_from_db()
-    assert (forgotten.taken_elsewhere, forgotten.registered, forgotten.taken) == (1, 2, 3), "counted once"
-    type(forgotten).objects.update(taken_elsewhere=0)
+    assert (forgotten.external_seats_taken, forgotten.registered_seats, forgotten.taken) == (1, 2, 3), (
+        "counted once"
+    )
+    type(forgotten).objects.update(external_seats_taken=0)
     assert board()[1] == [
         "Convocations à joindre : aucune n’est partie du site",
         "Convention à faire pour 2 personnes",
@@ -97,26 +101,28 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     for slot in slots:
         manager.post(f"{reverse('registration:roll', args=url_args)}?demi-journee={slot.pk}", form_data)
     signature = SlotSignature.objects.first()
-    assert signature.describe_choice.startswith("D’après la feuille signée par Dr Anne Martin, saisie par ")
+    assert signature.description.startswith("D’après la feuille signée par Dr Anne Martin, saisie par ")
     manager.post(reverse("registration:close", args=url_args))
     assert "Feuille de présence signée à joindre" in board()[1]
     manager.post(reverse("registration:roll", args=url_args), form_data | {"sheet": pdf()})
 
     for fee in (row.fee for row in forgotten.registrations.all()):
-        url = reverse("paper:fee", args=[fee.registration_id])
+        url = reverse("billingdocument:fee", args=[fee.registration_id])
         manager.post(url, {"price": "180", "payer": "person", "billed_to": "1 rue X\n31000 Toulouse"})
     payers = [past_session.key for past_session in get_session_payers(forgotten)]
-    manager.post(reverse("paper:session", args=url_args), {"payers": payers, "kind": "agreement"})
+    manager.post(reverse("billingdocument:session", args=url_args), {"payers": payers, "kind": "agreement"})
     assert "Convention à faire signer pour 2 personnes" in board()[1]
-    for document in Paper.objects.all():
+    for document in BillingDocument.objects.all():
         acceptance_data = {"by": "Elle-même", "on": document.issued_on.isoformat()}
-        manager.post(reverse("paper:accord", args=[document.pk]), acceptance_data | {"signed": pdf()})
-        signed = manager.get(reverse("paper:signed", args=[document.pk]))
+        manager.post(
+            reverse("billingdocument:accord", args=[document.pk]), acceptance_data | {"signed": pdf()}
+        )
+        signed = manager.get(reverse("billingdocument:signed", args=[document.pk]))
         assert b"".join(signed.streaming_content) == b"%PDF-1.4 signature"
 
     assert "2 places à facturer" in board()[1]
-    manager.post(reverse("registration:keep_paper", args=url_args), {"kind": "invoices", "file": pdf()})
-    billing_page = manager.get(reverse("paper:session", args=url_args))
+    manager.post(reverse("registration:add_document", args=url_args), {"kind": "invoices", "file": pdf()})
+    billing_page = manager.get(reverse("billingdocument:session", args=url_args))
     assert "une seconde fois" in billing_page.text and not billing_page.context["form"].initial, (
         "made elsewhere"
     )
@@ -136,17 +142,17 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
 
 
 @pytest.mark.django_db
-@pytest.mark.usefixtures("told_at_once")
+@pytest.mark.usefixtures("immediate_notifications")
 def test_removing_attachment_deletes_its_file(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
-    url = reverse("registration:keep_paper", args=[forgotten.pk])
+    url = reverse("registration:add_document", args=[forgotten.pk])
     invalid_data = {"kind": "other", "file": SimpleUploadedFile("x.pdf", b"MZ")}
     assert "n’est ni un PDF" in manager.post(url, invalid_data).text
     manager.post(url, {"kind": "other", "file": pdf()})
-    attachment = SessionPaper.objects.get()
+    attachment = SessionDocument.objects.get()
     assert "Autre document" in manager.get(forgotten.get_backoffice_url()).text
-    manager.post(reverse("registration:remove_paper", args=[attachment.pk]))
-    assert not SessionPaper.objects.exists() and not attachment.file.storage.exists(attachment.file.name)
+    manager.post(reverse("registration:remove_document", args=[attachment.pk]))
+    assert not SessionDocument.objects.exists() and not attachment.file.storage.exists(attachment.file.name)
 
 
 @pytest.mark.django_db
@@ -155,7 +161,7 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
     user = factories.UserFactory()
     for number in range(7):
         person = factories.person(email=f"pro{number}@exemple.invalid")
-        add_walk_in(session=forgotten, person=person, slots=slots, because="Sa signature", user=user)
+        add_walk_in(session=forgotten, person=person, slots=slots, reason="Sa signature", user=user)
     self_paid = {"payer": "person", "billed_to": "1 rue X\n31000 Toulouse"}
     Fee.objects.update(**self_paid)
     for slot in slots:
@@ -173,7 +179,7 @@ def test_session_archive_has_certificate_and_agreement_per_attendee(staff_client
 def test_session_page_file_and_board_report_same_missing_items(staff_client, forgotten):
     manager, user = staff_client(Role.TRAINING_MANAGER), factories.UserFactory()
     slots = list(forgotten.slots.all())
-    add_walk_in(session=forgotten, person=professional(), slots=slots, because="Sa signature", user=user)
+    add_walk_in(session=forgotten, person=professional(), slots=slots, reason="Sa signature", user=user)
     Complaint.objects.create(session=forgotten, subject="Convocation reçue trop tard")
     [proofs] = get_past_year_proofs()
     page = manager.get(forgotten.get_backoffice_url()).text
@@ -195,7 +201,7 @@ def test_convocation_method_is_recorded_and_missing_ones_reported(site):
     making.online(course)
     session = making.session(course)
     emailed, phoned, _ = signed_up(session, *map(professional, (1, 2, 3)))
-    session.registrations.update(untold=True, convened_at=None)
+    session.registrations.update(needs_notification=True, convened_at=None)
     notify(emailed.pk)
     mark_as_notified(registration=phoned)
     with time_machine.travel(session.ends_at + timedelta(days=1)):
@@ -209,8 +215,8 @@ def test_past_session_without_registrations_can_be_cancelled(staff_client, forgo
     manager = staff_client(Role.TRAINING_MANAGER)
     cancel_url = reverse("coursesession:annuler", args=[forgotten.pk])
     assert cancel_url not in manager.get(forgotten.get_backoffice_url()).text
-    type(forgotten).objects.update(taken_elsewhere=0)
-    manager.post(cancel_url, {"because": "Trop peu de personnes inscrites."})
+    type(forgotten).objects.update(external_seats_taken=0)
+    manager.post(cancel_url, {"reason": "Trop peu de personnes inscrites."})
     assert get_past_year_proofs() == []
 
 

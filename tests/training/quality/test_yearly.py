@@ -40,7 +40,7 @@ def test_report_rows_account_for_every_hour(rows):
 
 
 @pytest.fixture
-def held(site, course, told_at_once):
+def held(site, course, immediate_notifications):
     """A past session with two attendees: one invoiced to a public hospital, one with an unknown status."""
     Course.objects.update(price=180, dpc_action="99 12 345")
     configure_invoicing()
@@ -121,7 +121,7 @@ def test_credit_notes_that_exceed_the_invoices_of_a_year_lower_its_total(manager
 def test_report_warns_of_seats_without_named_attendee(manager, held):
     url = reverse("training_yearly", query={"annee": held.starts_at.year})
     assert "incomplet" not in manager.get(url).text
-    CourseSession.objects.update(taken_elsewhere=12)
+    CourseSession.objects.update(external_seats_taken=12)
     assert "12 places sans nom" in manager.get(url).text
 
 

@@ -24,7 +24,7 @@ from training.catalogue.services import cancel_session as cancel_session
 from training.quality.session_folder import MANIFEST, build_session_zip
 from training.quality.yearly_figures import get_trainee_rows
 from training.registration.documents import certificate_pdf
-from training.registration.models import AttendanceMark, Certificate, Opinion, SlotSignature
+from training.registration.models import AttendanceMark, Certificate, FeedbackAnswer, SlotSignature
 from training.registration.services import attendance, cancelling, feedback
 from training.registration.services.attendance_sheet_link import (
     AttendanceSheetLink,
@@ -33,7 +33,7 @@ from training.registration.services.attendance_sheet_link import (
 )
 from training.registration.services.session_documents import add_session_document
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture
@@ -66,7 +66,9 @@ def complete_session(session, *presences):
     rows = list(attendance.get_expected_registrations(session))
     for slot in session.slots.all():
         for row, present in zip(rows, presences, strict=True):
-            attendance.record_attendance(registration=row, slot=slot, present=present, how="paper", user=user)
+            attendance.record_attendance(
+                registration=row, slot=slot, present=present, method="paper", user=user
+            )
         attendance.sign(slot=slot, signatory="Dr Anne Martin")
     return attendance.close(session=session, user=user)
 
@@ -171,10 +173,12 @@ def test_correction_after_signature_requires_reason(session):
         row, slot = attendance.get_expected_registrations(session)[0], session.slots.first()
         user = factories.UserFactory()
         with pytest.raises(BusinessRuleError, match="dites pourquoi"):
-            attendance.record_attendance(registration=row, slot=slot, present=False, how="paper", user=user)
-        because = "Partie à dix heures"
+            attendance.record_attendance(
+                registration=row, slot=slot, present=False, method="paper", user=user
+            )
+        reason = "Partie à dix heures"
         attendance.record_attendance(
-            registration=row, slot=slot, present=False, how="paper", because=because, user=user
+            registration=row, slot=slot, present=False, method="paper", reason=reason, user=user
         )
     certificates = Certificate.objects.filter(registration=row).order_by("pk")
     in_force = [(issued.content["hours"], issued.revoked_at is None) for issued in certificates]
@@ -187,7 +191,7 @@ def test_attendance_correction_is_notified_once_a_day(session):
         with after(session, **later):
             row = attendance.get_expected_registrations(session)[1]
             for slot in session.slots.all():
-                correction = {"present": present, "how": "paper", "because": "Homonyme", "user": user}
+                correction = {"present": present, "method": "paper", "reason": "Homonyme", "user": user}
                 attendance.record_attendance(registration=row, slot=slot, **correction)
         subjects = [
             email.subject for email in mailed("pro2@exemple.invalid") if "Certificat corrigé" in email.subject
@@ -271,16 +275,18 @@ def test_evaluation_is_submitted_once_and_anonymous(client, session):
         assert "Merci" in client.post(link, ratings).text
         assert "Merci" in client.get(link).text
         client.post(link, ratings)
-    opinion = Opinion.objects.get()
-    columns = {field.name for field in Opinion._meta.get_fields()}
+    opinion = FeedbackAnswer.objects.get()
+    columns = {field.name for field in FeedbackAnswer._meta.get_fields()}
     assert opinion.useful == 5
     assert not columns & {"registration", "person", "user"}
 
 
 def test_two_responses_show_no_statistics(session):
-    Opinion.objects.bulk_create(Opinion(session=session, moment="hot", useful=5) for _ in range(2))
+    FeedbackAnswer.objects.bulk_create(
+        FeedbackAnswer(session=session, stage="hot", useful=5) for _ in range(2)
+    )
     assert feedback.get_feedback_summary(session, "hot").rows == []
-    Opinion.objects.create(session=session, moment="hot", useful=2, influence=True)
+    FeedbackAnswer.objects.create(session=session, stage="hot", useful=2, influence=True)
     summary = feedback.get_feedback_summary(session, "hot")
     assert [value for _, value in summary.rows] == ["4,0 sur 5", "1 sur 3"]
     assert summary.is_alarming
@@ -325,12 +331,12 @@ def test_attended_session_cannot_be_cancelled(session):
     registration, *_ = attendance.get_expected_registrations(session)
     with during(session):
         attendance.record_attendance(
-            registration=registration, slot=session.slots.first(), present=True, how="paper"
+            registration=registration, slot=session.slots.first(), present=True, method="paper"
         )
         with pytest.raises(BusinessRuleError, match="présences y sont déjà notées"):
-            cancel_session(session=session, because="Salle indisponible")
+            cancel_session(session=session, reason="Salle indisponible")
         with pytest.raises(BusinessRuleError, match="présence est déjà notée"):
-            cancelling.cancel(registration=registration, because="staff", by_staff=True)
+            cancelling.cancel(registration=registration, reason="staff", by_staff=True)
 
 
 def test_video_link_stays_available_until_session_ends(client, session):

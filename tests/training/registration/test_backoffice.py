@@ -11,7 +11,7 @@ from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.registration.models import SignUpTerms
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture
@@ -22,7 +22,7 @@ def manager(staff_client):
 @pytest.fixture
 def asking(site, course):
     """A two-seat session of a moderated course, with three pending requests."""
-    SignUpTerms.objects.create(course=course, moderated=True)
+    SignUpTerms.objects.create(course=course, is_moderated=True)
     session = making.session(course, capacity=2)
     signed_up(session, *map(professional, (1, 2, 3)))
     return session
@@ -49,7 +49,7 @@ def test_seat_added_for_person_bypasses_waiting_list(manager, site, course):
     states = session.registrations.order_by("pk").values_list("state", flat=True)
     assert list(states) == ["confirmed", "waiting", "confirmed"]
     session.refresh_from_db()
-    assert session.capacity == session.registered == 2
+    assert session.capacity == session.registered_seats == 2
 
 
 def test_message_is_sent_to_selected_people(manager, asking):

@@ -79,7 +79,7 @@ def test_fifty_concurrent_requests_register_person_once(session):
 def test_seat_freed_during_sign_up_is_assigned_once(session):
     *people, third = create_people(3)
     first, second = signed_up(session, *people)
-    cancel_first = partial(cancelling.cancel, registration=first, because="work")
+    cancel_first = partial(cancelling.cancel, registration=first, reason="work")
     assert run_concurrently(cancel_first, *signing_up(session, third)) == ["done", "done"]
     assert count_held_seats(session) == 1
     second.refresh_from_db()
@@ -98,7 +98,7 @@ def test_two_staff_members_assign_last_seat_once(session):
 
 def test_offer_is_accepted_or_expires_but_not_both(session):
     first, offer = signed_up(session, *create_people(2))
-    cancelling.cancel(registration=first, because="work")
+    cancelling.cancel(registration=first, reason="work")
     offer.refresh_from_db()
     run_concurrently(
         partial(cancelling.accept, registration=offer),
@@ -114,7 +114,7 @@ def test_seat_freed_day_before_goes_to_one_waiting_person(session):
     tomorrow = making.session(session.course, days=1, capacity=1)
     *people, newcomer = create_people(4)
     leaving, *waiting = signed_up(tomorrow, *people)
-    cancelling.cancel(registration=leaving, because="work", by_staff=True)
+    cancelling.cancel(registration=leaving, reason="work", by_staff=True)
     claims = [partial(registering.claim_seat, registration=row) for row in waiting]
     assert run_concurrently(*claims, *signing_up(tomorrow, newcomer)) == ["done", "done", "refused"]
     assert count_held_seats(tomorrow) == 1
@@ -135,4 +135,4 @@ def test_seat_count_stays_consistent_if_capacity_is_lowered_during_sign_up(sessi
     assert run_concurrently(lower, *signing_up(session, second)) == ["done", "done"]
     session.refresh_from_db()
     assert count_held_seats(session) <= 2
-    assert session.registered == count_held_seats(session)
+    assert session.registered_seats == count_held_seats(session)

@@ -131,7 +131,7 @@ def get_results(log):
 def test_report_is_read_as_downloaded_and_only_for_its_own_day(read, text, encoding):
     log = read(text, encoding=encoding)
     assert get_results(log) == {"Martin": (True, 210), "Durand": (False, 90)}
-    assert (log.strangers, log.warnings, log.proves_absence) == ([], [], True)
+    assert (log.unmatched_names, log.warnings, log.proves_absence) == ([], [], True)
     with pytest.raises(BusinessRuleError, match=r"n’est pas celui de cette demi-journée.*29.janvier 2027"):
         read(text, encoding=encoding, day=date(2027, 1, 22))
 
@@ -180,7 +180,7 @@ def test_log_in_another_time_zone_marks_nobody_absent(read):
 
 def test_log_that_matches_nobody_marks_nobody_absent(read):
     log = read(ZOOM_HEADINGS, HOST)
-    assert (log.strangers, log.proves_absence) == (["Réseau"], False)
+    assert (log.unmatched_names, log.proves_absence) == (["Réseau"], False)
 
 
 def test_ambiguous_date_read_month_first_gives_warning(read):

@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def session(site, course, told_at_once):
+def session(site, course, immediate_notifications):
     CourseTrainer.objects.create(course=course, trainer=making.trainer(email="autre@exemple.invalid"))
     return making.two_days(course)
 
@@ -78,7 +78,7 @@ def test_attendance_sheets_and_certificates_list_each_day(session, client):
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         for slot in session.slots.all():
             attendance.record_attendance(
-                registration=registration, slot=slot, present=True, how="paper", user=manager
+                registration=registration, slot=slot, present=True, method="paper", user=manager
             )
             attendance.sign(slot=slot, signatory="Dr Anne Martin")
         attendance.close(session=session)

@@ -19,7 +19,7 @@ from training.registration.services import attendance, cancelling, colleagues, r
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace_by_colleague
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def test_finished_session_seat_cannot_be_taken(session):
 
 def test_waiting_person_without_email_gets_freed_seat_and_is_flagged(session, client, staff):
     first, without_email = signed_up(session, professional(), factories.person(last_name="Sans-Adresse"))
-    cancelling.cancel(registration=first, because="work")
+    cancelling.cancel(registration=first, reason="work")
     without_email.refresh_from_db()
     assert without_email.state == "confirmed"
     client.force_login(staff(Role.TRAINING_MANAGER))
@@ -163,7 +163,7 @@ def test_duplicate_attendee_records_are_merged(site, course):
         for slot in session.slots.all():
             for row in rows:
                 attendance.record_attendance(
-                    registration=row, slot=slot, present=True, how="paper", user=user
+                    registration=row, slot=slot, present=True, method="paper", user=user
                 )
             attendance.sign(slot=slot, signatory="Dr Anne Martin", user=user)
         attendance.close(session=session, user=user)
@@ -177,7 +177,11 @@ def test_attendance_evidence_survives_erasure(site, course):
     with time_machine.travel(session.ends_at + timedelta(hours=1)):
         for slot in session.slots.all():
             attendance.record_attendance(
-                registration=registration, slot=slot, present=True, how="paper", user=factories.UserFactory()
+                registration=registration,
+                slot=slot,
+                present=True,
+                method="paper",
+                user=factories.UserFactory(),
             )
         cancelling.erase(Registration.objects.filter(pk=registration.pk), {})
     registration.refresh_from_db()

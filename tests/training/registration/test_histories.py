@@ -43,7 +43,7 @@ class History:
 
     def cancel(self, number):
         if row := self.of(number):
-            cancelling.cancel(registration=row, because="work")
+            cancelling.cancel(registration=row, reason="work")
 
     def accept(self, number):
         if row := self.of(number):
@@ -66,34 +66,34 @@ class History:
         update_session_dates(self.session)
 
     def elsewhere(self, number):
-        CourseSession.objects.filter(pk=self.session.pk).update(taken_elsewhere=number % 2)
+        CourseSession.objects.filter(pk=self.session.pk).update(external_seats_taken=number % 2)
         update_session_dates(self.session)
 
 
-ACTS = ["register"] * 3 + ["cancel", "accept", "decline", "place", "lapse", "capacity", "elsewhere"]
+ACTIONS = ["register"] * 3 + ["cancel", "accept", "decline", "place", "lapse", "capacity", "elsewhere"]
 
 
-def check(session, most):
+def check(session, max_seats):
     session.refresh_from_db()
     rows = list(session.registrations.all())
     held = [row for row in rows if row.state in State.holding()]
-    assert len(held) <= most
-    assert session.registered == len(held)
+    assert len(held) <= max_seats
+    assert session.registered_seats == len(held)
     assert len({row.seat for row in held}) == len(held)
-    active_people = [row.person_id for row in rows if row.state not in State.over()]
+    active_people = [row.person_id for row in rows if row.state not in State.withdrawn()]
     assert len(set(active_people)) == len(active_people)
-    free_seats = session.capacity - session.taken_elsewhere - len(held)
+    free_seats = session.capacity - session.external_seats_taken - len(held)
     assert free_seats <= 0 or not any(row.state == State.WAITING for row in rows)
 
 
 @few_examples
-@given(st.lists(st.tuples(st.sampled_from(ACTS), st.integers(0, PEOPLE - 1)), min_size=4, max_size=24))
+@given(st.lists(st.tuples(st.sampled_from(ACTIONS), st.integers(0, PEOPLE - 1)), min_size=4, max_size=24))
 @pytest.mark.slow
-def test_no_action_sequence_overbooks_or_loses_registration(acts):
+def test_no_action_sequence_overbooks_or_loses_registration(actions):
     with transaction.atomic():
         history, registered_people = History(), set()
         max_seats = history.session.capacity
-        for action, number in acts:
+        for action, number in actions:
             held = history.session.registrations.holding().count()
             try:
                 with transaction.atomic():
@@ -104,7 +104,7 @@ def test_no_action_sequence_overbooks_or_loses_registration(acts):
                 registered_people.add(history.people[number].pk)
             history.session.refresh_from_db()
             # Lowering the capacity below the number of held seats removes nobody.
-            max_seats = max(held, history.session.capacity - history.session.taken_elsewhere)
+            max_seats = max(held, history.session.capacity - history.session.external_seats_taken)
             check(history.session, max_seats)
         assert registered_people == set(history.session.registrations.values_list("person", flat=True))
         transaction.set_rollback(True)

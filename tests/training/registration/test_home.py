@@ -19,7 +19,7 @@ from training.registration.services import attendance
 from training.registration.services.changes import notify_session_changes
 from training.registration.services.notifications import send_missed_notifications
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once", "site")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications", "site")]
 HOME = "/admin/"
 
 
@@ -99,7 +99,7 @@ def test_person_without_email_is_listed_to_call_again_after_change(manager, cour
     assert get_panel(manager, title).count == 1
     PersonEmail.objects.create(person=person, address="petit@exemple.invalid")
     assert get_panel(manager, title) is None
-    Registration.objects.update(moved_at=factories.now() - timedelta(hours=1))
+    Registration.objects.update(changed_at=factories.now() - timedelta(hours=1))
     assert send_missed_notifications() == 1
     assert "Rodez" in mailed("petit@exemple.invalid")[0].text
 

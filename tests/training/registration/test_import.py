@@ -23,7 +23,7 @@ from training.registration.models import Registration
 from training.registration.services import cancelling
 from training.registration.services.registering import register
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 staged, imported = partial(files.staged, "registrations"), partial(files.imported, "registrations")
 
 
@@ -75,7 +75,7 @@ def test_special_needs_are_also_purged_from_imported_file(session, people):
 def test_special_needs_are_purged_after_undated_session_is_cancelled(session, people):
     register(session=session, person=people[0], needs="Fauteuil roulant")
     CourseSession.objects.update(starts_at=None, ends_at=None)
-    cancel_session(session=session, because="Pas de salle")
+    cancel_session(session=session, reason="Pas de salle")
     purge()
     assert Registration.objects.get().needs
     CourseSession.objects.update(cancelled_on=factories.today() - timedelta(days=32))
@@ -94,7 +94,7 @@ def test_existing_registration_is_kept(session, people):
 
 
 @pytest.mark.parametrize(
-    ("cells", "said"),
+    ("cells", "message"),
     [
         ({"Formation : référence": "F99999"}, "n’a pas de session du réseau"),
         ({"Session": "01/02/2019"}, "n’a pas de session du réseau"),
@@ -103,15 +103,15 @@ def test_existing_registration_is_kept(session, people):
         ({"Adresse e-mail": "inconnue@exemple.invalid"}, "Aucune personne enregistrée"),
     ],
 )
-def test_row_with_unknown_reference_is_reported(session, people, cells, said):
+def test_row_with_unknown_reference_is_reported(session, people, cells, message):
     batch = staged(line(session, people[0], **cells), line(session, people[1]))
     assert states(batch) == {"refused": 1, "new": 1}
-    assert said in texts(batch.rows.get(state="refused"))[0]
+    assert message in texts(batch.rows.get(state="refused"))[0]
 
 
 def test_session_cancelled_since_preview_registers_nobody(session, people):
     batch = staged(line(session, people[0]), line(session, people[1]))
-    cancel_session(session=session, because="Salle fermée")
+    cancel_session(session=session, reason="Salle fermée")
     with pytest.raises(StaleRowsError):
         confirm(batch=batch, user=None)
     assert signed_up() == []
@@ -135,21 +135,21 @@ def test_undo_cancels_imported_registrations(session, people):
 
 def test_attendees_imported_afterwards_are_counted_once(session, people):
     """The seats were recorded without names. Nobody is e-mailed months after the session."""
-    CourseSession.objects.update(capacity=2, taken_elsewhere=2)
+    CourseSession.objects.update(capacity=2, external_seats_taken=2)
     with time_machine.travel(session.ends_at + timedelta(days=60), tick=False):
         batch = imported(*(line(session, person) for person in people))
         session.refresh_from_db()
-        assert (session.taken_elsewhere, session.registered, session.capacity) == (0, 3, 3)
+        assert (session.external_seats_taken, session.registered_seats, session.capacity) == (0, 3, 3)
         assert signed_up() == [("Anne", "confirmed"), ("Bea", "confirmed"), ("Cleo", "confirmed")]
         undo(batch=batch, user=None)
         session.refresh_from_db()
-        assert (session.taken_elsewhere, session.registered) == (2, 0)
+        assert (session.external_seats_taken, session.registered_seats) == (2, 0)
     assert not any(mailed(person.preferred_email) for person in people)
 
 
 def test_undo_is_refused_after_attendance(session, people):
     batch = imported(line(session, people[0]))
-    Registration.objects.get().marks.create(slot=session.slots.first(), present=True, how="paper")
+    Registration.objects.get().marks.create(slot=session.slots.first(), present=True, method="paper")
     with pytest.raises(ImportUndoBlockedError) as blocked:
         undo(batch=batch, user=None)
     assert "présence de" in blocked.value.reasons[0]
@@ -158,7 +158,7 @@ def test_undo_is_refused_after_attendance(session, people):
 def test_undo_leaves_already_cancelled_registration_unchanged(session, people):
     batch = imported(line(session, people[0]))
     registration = Registration.objects.get()
-    cancelling.cancel(registration=registration, because="work")
+    cancelling.cancel(registration=registration, reason="work")
     undo(batch=batch, user=None)
     registration.refresh_from_db()
-    assert registration.left_because == "work"
+    assert registration.cancellation_reason == "work"

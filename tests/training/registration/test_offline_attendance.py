@@ -14,7 +14,7 @@ from training.registration.models import AttendanceMark
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture
@@ -60,7 +60,7 @@ def test_offline_entries_are_applied_in_order_and_once(client, session, sheet):
         for _ in range(2):  # The first response was lost.
             assert "alert--error" not in client.post(sheet, {"tap": taps}).text.partition('id="waiting"')[0]
         assert get_attendance_marks() == [(first.pk, True), (second.pk, True), (second.pk, False)]
-        assert "Notée sans réseau le" in AttendanceMark.objects.first().because
+        assert "Notée sans réseau le" in AttendanceMark.objects.first().reason
         late = client.post(sheet, {"tap": [tap(first, "absent", seen=99, hours=2)]})
         assert "se note pendant la demi-journée : demandez" in late.text
 
@@ -69,7 +69,7 @@ def test_conflicting_entry_by_someone_else_is_reported_and_kept(client, session,
     first, second = attendance.get_expected_registrations(session)
     with morning(session, minutes=30):
         slot, user = session.slots.first(), factories.UserFactory()
-        attendance.record_attendance(registration=first, slot=slot, present=False, how="paper", user=user)
+        attendance.record_attendance(registration=first, slot=slot, present=False, method="paper", user=user)
         page = client.post(sheet, {"tap": [tap(first, "present", minutes=20), tap(second, "present")]})
         assert "« absent » a été noté entre-temps par le réseau, à 9 h 30" in page.text
         assert get_attendance_marks() == [(first.pk, False), (second.pk, True)]
@@ -104,7 +104,7 @@ def test_staff_roll_call_does_not_overwrite_trainer_entries(client, staff, sessi
         page = client.get(url)
         assert "Signée par" not in page.text, "the morning is not over"
         seen = page.context["seen"]
-        attendance.record_attendance(registration=first, slot=slot, present=False, how="list")
+        attendance.record_attendance(registration=first, slot=slot, present=False, method="list")
         form_data = {f"came_{first.pk}": "oui", f"came_{second.pk}": "oui", "demi-journee": slot.pk}
         page = client.post(url, form_data | {"seen": seen})
         assert "a été noté entre-temps sur la feuille des intervenants" in page.text

@@ -19,7 +19,7 @@ from training.charter.models import FundingCharter
 from training.charter.services import approval
 from training.registration.services import cancelling, changes
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture
@@ -72,7 +72,7 @@ def test_staff_see_free_seat_when_waiting_list_is_empty(tomorrow, manager):
 def test_offer_expires_without_email_once_session_has_started(site, course):
     session = making.session(course, capacity=1)
     leaving, offered = signed_up(session, professional(1), professional(2))
-    cancelling.cancel(registration=leaving, because="work")
+    cancelling.cancel(registration=leaving, reason="work")
     CourseSession.objects.filter(pk=session.pk).update(starts_at=timezone.now() - timedelta(hours=1))
     with pytest.raises(BusinessRuleError, match="a commencé"):
         cancelling.accept(registration=offered)
@@ -100,7 +100,7 @@ def test_change_is_notified_automatically_and_allows_late_cancellation(site, cou
         assert expected_text in text
     link = link_in(last_mail(1), "/inscription/")
     assert "vous pouvez annuler jusqu’à son début" in client.get(link).text
-    assert "est annulée" in client.post(link, {"act": "cancel", "because": "other_date"}, follow=True).text
+    assert "est annulée" in client.post(link, {"act": "cancel", "reason": "other_date"}, follow=True).text
 
 
 def test_quickly_reverted_change_notifies_nobody(site, course):
@@ -130,8 +130,8 @@ def test_cancellation_notice_lists_other_dates_and_no_health_data(site, course, 
     session, other = making.session(course), making.session(course, days=40, city="Rodez")
     signed_up(session, professional())
     url = reverse("coursesession:annuler", args=[session.pk])
-    assert "Sélectionnez un choix valide" in manager.post(url, {"because": "Intervenante souffrante"}).text
-    manager.post(url, {"because": CANCELLATION_REASONS[1]})
+    assert "Sélectionnez un choix valide" in manager.post(url, {"reason": "Intervenante souffrante"}).text
+    manager.post(url, {"reason": CANCELLATION_REASONS[1]})
     assert CANCELLATION_REASONS[1] in last_mail(1).text
     assert "Rodez" in last_mail(1).text
     assert reverse("espace_sign_up", args=[other.pk]) in last_mail(1).text
@@ -150,6 +150,6 @@ def test_offer_made_friday_evening_lasts_until_tuesday(site, course):
     with time_machine.travel("2027-03-05 18:00+01:00", tick=False):
         session = making.session(course, days=30, capacity=1)
         leaving, offered = signed_up(session, professional(1), professional(2))
-        cancelling.cancel(registration=leaving, because="work")
+        cancelling.cancel(registration=leaving, reason="work")
         offered.refresh_from_db()
         assert f"{timezone.localtime(offered.offered_until):%A %H:%M}" == "Tuesday 18:00"

@@ -107,16 +107,16 @@ def test_changing_signed_half_day_requires_reason(manager, session):
     url = f"{address(session)}?demi-journee={session.slots.first().pk}"
     form_data[f"came_{rows[0].pk}"] = "non"
     assert "dites pourquoi" in manager.post(url, form_data).text
-    manager.post(url, form_data | {"because": "Partie à dix heures"})
+    manager.post(url, form_data | {"reason": "Partie à dix heures"})
     last = rows[0].marks.order_by("pk").last()
-    assert (last.present, last.because) == (False, "Partie à dix heures")
+    assert (last.present, last.reason) == (False, "Partie à dix heures")
 
 
 def test_half_day_with_attendance_cannot_be_changed(manager, session):
     rows = attendance.get_expected_registrations(session)
     manager.post(address(session), {f"came_{row.pk}": "oui" for row in rows})
     url = reverse("coursesession:edit", args=[session.pk])
-    data = edit_data(manager, url, taken_elsewhere=0, **half_days(session))
+    data = edit_data(manager, url, external_seats_taken=0, **half_days(session))
     assert manager.post(url, data).status_code == 302
     page = manager.post(url, data | {"slots-0-end": "11:00"})
     assert "est notée" in page.text

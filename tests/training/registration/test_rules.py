@@ -13,7 +13,7 @@ from training.registration.rules.deadlines import DeadlineSettings
 
 #: A Thursday, with no public holiday in the week before.
 START = datetime(2027, 3, 18, 8, tzinfo=UTC)
-TERMS = DeadlineSettings(offer_hours=48, calls_until=2, cancels_until=3)
+TERMS = DeadlineSettings(offer_hours=48, offer_to_all_days=2, cancellation_notice_days=3)
 
 
 def before(**span):

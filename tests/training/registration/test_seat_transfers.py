@@ -68,7 +68,7 @@ def test_walk_in_attendee_gets_certificate(session, committed, staff):
     with time_machine.travel(morning.starts_at + timedelta(minutes=5), tick=False):
         client = signed_in(manager)
         assert url in client.get(session.get_backoffice_url()).text
-        form_data = {"person": professional(3).pk, "slots": [morning.pk], "because": "A signé la feuille"}
+        form_data = {"person": professional(3).pk, "slots": [morning.pk], "reason": "A signé la feuille"}
         assert "sa présence est notée" in client.post(url, form_data, follow=True).text
         assert "a déjà une place" in client.post(url, form_data).text
     with time_machine.travel(session.ends_at + timedelta(hours=2), tick=False), committed():
@@ -76,12 +76,12 @@ def test_walk_in_attendee_gets_certificate(session, committed, staff):
         for slot in (morning, afternoon):
             for row in attendance.get_expected_registrations(session):
                 attendance.record_attendance(
-                    registration=row, slot=slot, present=True, how="paper", user=manager
+                    registration=row, slot=slot, present=True, method="paper", user=manager
                 )
             attendance.sign(slot=slot, signatory="Dr Anne Martin")
         assert attendance.close(session=session) == 2
         assert "aussitôt" in client.get(url).text
-        both_slots_data = {"slots": [morning.pk, afternoon.pk], "because": "Le dit l’intervenante"}
+        both_slots_data = {"slots": [morning.pk, afternoon.pk], "reason": "Le dit l’intervenante"}
         client.post(url, both_slots_data | {"person": session.registrations.get(state="waiting").person_id})
     assert [certificate.content["hours"] for certificate in Certificate.objects.order_by("pk")] == [
         "7",
@@ -91,7 +91,7 @@ def test_walk_in_attendee_gets_certificate(session, committed, staff):
     assert len(get_trainee_rows(session.starts_at.year)) == 3
     assert "Votre certificat" in mailed("pro2@exemple.invalid")[-1].subject
     session.refresh_from_db()
-    assert session.capacity == session.registered == 3
+    assert session.capacity == session.registered_seats == 3
 
 
 def test_participant_transfers_seat_to_colleague(client, session, committed):

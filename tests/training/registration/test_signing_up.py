@@ -19,7 +19,7 @@ from training.catalogue.models import CataloguePage, CourseSession
 from training.registration.models import Question, Registration, SignUpTerms
 from training.registration.services import cancelling, notifications
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture
@@ -52,7 +52,7 @@ def test_full_session_adds_to_waiting_list_and_shows_rank(client, session):
 
 def test_next_in_line_accepts_seat_through_email_link(client, session):
     first, second = signed_up(session, professional(1), professional(2))
-    cancelling.cancel(registration=first, because="work")
+    cancelling.cancel(registration=first, reason="work")
     link = link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/")
     assert "Une place est pour vous" in client.get(link).text
     second.refresh_from_db()
@@ -64,7 +64,7 @@ def test_next_in_line_accepts_seat_through_email_link(client, session):
 
 def test_expired_offer_is_shown_as_expired(client, session):
     first, second = signed_up(session, professional(1), professional(2))
-    cancelling.cancel(registration=first, because="work")
+    cancelling.cancel(registration=first, reason="work")
     Registration.objects.filter(pk=second.pk).update(offered_until=timezone.now() - timedelta(minutes=1))
     link = link_in(mailed("pro2@exemple.invalid")[-1], "/inscription/")
     assert "n’est plus valable" in client.post(link, {"act": "accept"}).text
@@ -83,7 +83,7 @@ def test_registration_of_another_user_is_not_found(client, session):
     client.force_login(professional(2).user)
     url = reverse("espace_registration", args=[other_registration.pk])
     assert client.get(url).status_code == 404
-    assert client.post(url, {"act": "cancel", "because": "work"}).status_code == 404
+    assert client.post(url, {"act": "cancel", "reason": "work"}).status_code == 404
 
 
 def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
@@ -92,9 +92,9 @@ def test_cancellation_with_reason_is_allowed_until_deadline(client, session):
     url = reverse("espace_registration", args=[person.registrations.get().pk])
     assert "Champ requis" in client.post(url, {"act": "cancel"}).text
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=2))
-    assert "trop tard" in client.post(url, {"act": "cancel", "because": "work"}).text
+    assert "trop tard" in client.post(url, {"act": "cancel", "reason": "work"}).text
     CourseSession.objects.update(starts_at=timezone.now() + timedelta(days=9))
-    assert "annulée" in client.post(url, {"act": "cancel", "because": "work"}, follow=True).text
+    assert "annulée" in client.post(url, {"act": "cancel", "reason": "work"}, follow=True).text
 
 
 def test_course_questions_must_be_answered(client, session):
@@ -119,12 +119,12 @@ def test_unpublished_course_refuses_sign_up(client, site):
 
 def test_session_cancellation_notifies_everybody(session):
     signed_up(session, professional(1), professional(2))
-    services.cancel_session(session=session, because="Intervenante empêchée")
+    services.cancel_session(session=session, reason="Intervenante empêchée")
     for number in (1, 2):
         message = mailed(f"pro{number}@exemple.invalid")[-1]
         assert "Session annulée" in message.subject
         assert "Intervenante empêchée" in message.text
-    assert CourseSession.objects.get().registered == 0
+    assert CourseSession.objects.get().registered_seats == 0
 
 
 def test_reminders_are_sent_one_week_and_one_day_before(session):
@@ -140,7 +140,7 @@ def test_reminders_are_sent_one_week_and_one_day_before(session):
 def test_reminder_is_skipped_if_due_before_the_sign_up_or_a_day_late(session, signed_up_days, job_days):
     signed_up(session, professional())
     start = CourseSession.objects.get().starts_at
-    Registration.objects.update(moved_at=start - timedelta(days=signed_up_days))
+    Registration.objects.update(changed_at=start - timedelta(days=signed_up_days))
     assert notifications.send_session_reminders(start - timedelta(days=job_days)) == 0
 
 

@@ -26,7 +26,7 @@ from cms.core.french import euros, french_date
 from training.billing.backoffice.fee_form import FeeView
 from training.billing.backoffice.session_sales import SessionSalesView
 from training.billing.documents import render_billing_pdf
-from training.billing.models import Paper, PaperLine, PaperPayment
+from training.billing.models import BillingDocument, BillingDocumentLine, InvoicePayment
 from training.billing.rules import BillingDocumentKind, InvoiceState
 from training.billing.services import issuing, payments, sending
 
@@ -35,7 +35,7 @@ from training.billing.services import issuing, payments, sending
 
 class BillingDocumentTransition(TransitionView):
     permission_required = "manage"
-    subject = "paper"
+    subject = "document"
 
 
 class PayView(BillingDocumentTransition):
@@ -46,8 +46,8 @@ class PayView(BillingDocumentTransition):
     done_message = "le paiement est enregistré."
 
     @classmethod
-    def possible(cls, paper):
-        return paper.kind == BillingDocumentKind.INVOICE and paper.balance.outstanding > 0
+    def possible(cls, document):
+        return document.kind == BillingDocumentKind.INVOICE and document.balance.outstanding > 0
 
     def get_initial(self):
         return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.balance.outstanding)
@@ -81,10 +81,10 @@ class RecordAcceptanceView(BillingDocumentTransition):
     ]
 
     @classmethod
-    def possible(cls, paper):
+    def possible(cls, document):
         return (
-            paper.kind in (BillingDocumentKind.QUOTE, BillingDocumentKind.AGREEMENT)
-            and paper.agreed_on is None
+            document.kind in (BillingDocumentKind.QUOTE, BillingDocumentKind.AGREEMENT)
+            and document.agreed_on is None
         )
 
 
@@ -101,12 +101,12 @@ class AttachSignedCopyView(BillingDocumentTransition):
     outcome = ["Il reste avec ce document, et ne se remplace pas : vérifiez que c’est le bon."]
 
     @classmethod
-    def possible(cls, paper):
-        return paper.lacks_signed_copy
+    def possible(cls, document):
+        return document.lacks_signed_copy
 
 
 class SignedCopyDownloadView(FileView):
-    model = Paper
+    model = BillingDocument
     column = "signed"
 
 
@@ -147,12 +147,12 @@ class CreditView(BillingDocumentTransition):
     ]
 
     @classmethod
-    def possible(cls, paper):
-        return paper.kind == BillingDocumentKind.INVOICE and paper.credited_sum < paper.total
+    def possible(cls, document):
+        return document.kind == BillingDocumentKind.INVOICE and document.credited_sum < document.total
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {
-            "lines": PaperLine.objects.filter(paper=self.object, credited_by=None)
+            "lines": BillingDocumentLine.objects.filter(document=self.object, credited_by=None)
         }
 
 
@@ -167,8 +167,8 @@ class CancelPaymentView(ActionView):
     done_message = "le paiement est annulé."
 
     @cached_property
-    def payment(self) -> PaperPayment:
-        return get_object_or_404(PaperPayment.objects.select_related("invoice"), pk=self.kwargs["pk"])
+    def payment(self) -> InvoicePayment:
+        return get_object_or_404(InvoicePayment.objects.select_related("invoice"), pk=self.kwargs["pk"])
 
     def consequences(self):
         description = f"{euros(self.payment.amount)} reçus le {french_date(self.payment.received_on)}"
@@ -188,44 +188,50 @@ class CancelPaymentView(ActionView):
 
 
 class PdfView(PermissionCheckedMixin, View):
-    model = Paper
+    model = BillingDocument
     permission_required = "view"
 
     def get(self, request, pk):
-        paper = get_object_or_404(Paper.objects.select_related("corrects"), pk=pk)
-        return pdf_response(render_billing_pdf(paper), paper.full_number)
+        document = get_object_or_404(BillingDocument.objects.select_related("corrected_invoice"), pk=pk)
+        return pdf_response(render_billing_pdf(document), document.full_number)
 
 
-def format_total(document: Paper) -> str:
+def format_total(document: BillingDocument) -> str:
     return euros(document.total)
 
 
-def format_outstanding(document: Paper) -> str:
+def format_outstanding(document: BillingDocument) -> str:
     """Return an invoice's formatted outstanding amount, or "" if it is zero or for other documents."""
     owed = document.balance.outstanding if document.kind == BillingDocumentKind.INVOICE else 0
     return euros(owed) if owed else ""
 
 
-def is_pending(paper: Paper) -> bool:
+def is_pending(document: BillingDocument) -> bool:
     """Return whether the payer still needs the document, unlike a paid invoice or an accepted quote."""
     return (
-        bool(format_outstanding(paper)) if paper.kind == BillingDocumentKind.INVOICE else not paper.agreed_on
+        bool(format_outstanding(document))
+        if document.kind == BillingDocumentKind.INVOICE
+        else not document.agreed_on
     )
 
 
-def pdf_link(document: Paper) -> str:
-    return format_html('<a href="{}">Télécharger (PDF)</a>', reverse("paper:pdf", args=[document.pk]))
+def pdf_link(document: BillingDocument) -> str:
+    return format_html(
+        '<a href="{}">Télécharger (PDF)</a>', reverse("billingdocument:pdf", args=[document.pk])
+    )
 
 
-def signed_copy_link(document: Paper) -> str:
-    url = reverse("paper:signed", args=[document.pk])
+def signed_copy_link(document: BillingDocument) -> str:
+    url = reverse("billingdocument:signed", args=[document.pk])
     return format_html('<a href="{}">Télécharger</a>', url) if document.signed else ""
 
 
 class BillingDocumentInspectView(RecordInspectView):
     def get_summary(self):
-        paper = self.object
-        return " · ".join(filter(None, [paper.payer_name, format_total(paper), paper.standing]))
+        document = self.object
+        return " · ".join(
+            filter(None, [document.payer_name, format_total(document), document.status_display])
+        )
 
     def get_notices(self):
         return get_undelivered_notices(self.object) if is_pending(self.object) else []
@@ -239,13 +245,18 @@ class BillingDocumentInspectView(RecordInspectView):
                     "issued_on",
                     ("Au nom de", "payer"),
                     "siret",
-                    ("Session", lambda paper: link_to_record(paper.session)),
-                    ("Corrige", lambda paper: link_to_record(paper.corrects) if paper.corrects else ""),
+                    ("Session", lambda document: link_to_record(document.session)),
+                    (
+                        "Corrige",
+                        lambda document: (
+                            link_to_record(document.corrected_invoice) if document.corrected_invoice else ""
+                        ),
+                    ),
                     "reason",
                     (
                         "Avoirs",
-                        lambda paper: [
-                            link_to_record(credit_note) for credit_note in paper.credit_notes.all()
+                        lambda document: [
+                            link_to_record(credit_note) for credit_note in document.credit_notes.all()
                         ],
                     ),
                     "due_on",
@@ -284,13 +295,13 @@ class BillingDocumentInspectView(RecordInspectView):
         return TableSection("Paiements", headings, rows, "Aucun paiement.")
 
 
-def render_payment_cancellation(payment: PaperPayment, can_cancel: bool) -> str:
+def render_payment_cancellation(payment: InvoicePayment, can_cancel: bool) -> str:
     """Return the date and reason of a payment's cancellation, or else a link to cancel it if allowed."""
     if payment.cancelled_on:
-        return f"annulé le {french_date(payment.cancelled_on)} : {payment.cancelled_because}"
+        return f"annulé le {french_date(payment.cancelled_on)} : {payment.cancellation_reason}"
     if not can_cancel:
         return ""
-    url = reverse("paper:cancel_payment", args=[payment.pk])
+    url = reverse("billingdocument:cancel_payment", args=[payment.pk])
     return format_html(
         '<a href="{}">Annuler<span class="w-sr-only"> {}</span></a>', url, euros(payment.amount)
     )
@@ -303,20 +314,28 @@ class BillingDocumentFilterSet(WagtailFilterSet):
     late = checkbox_filter("Factures en retard", "filter_late")
 
     class Meta:
-        model = Paper
+        model = BillingDocument
         fields = []
 
     def filter_unpaid(self, queryset, name, value):
-        return queryset.filter(pk__in=Paper.objects.unpaid().order_by().values("pk")) if value else queryset
+        return (
+            queryset.filter(pk__in=BillingDocument.objects.unpaid().order_by().values("pk"))
+            if value
+            else queryset
+        )
 
     def filter_late(self, queryset, name, value):
-        return queryset.filter(pk__in=Paper.objects.late().order_by().values("pk")) if value else queryset
+        return (
+            queryset.filter(pk__in=BillingDocument.objects.late().order_by().values("pk"))
+            if value
+            else queryset
+        )
 
 
 class BillingDocumentViewSet(RecordViewSet):
     """The viewset for billing documents, which are issued from a session and cannot be edited."""
 
-    model = Paper
+    model = BillingDocument
     icon = "tag"
     menu_label = "Devis et factures"
     menu_order = 255
@@ -344,10 +363,10 @@ class BillingDocumentViewSet(RecordViewSet):
             "outstanding", label="Reste à recevoir", accessor=format_outstanding, classname="bo-wide"
         ),
         UndeliveredStatusColumn(
-            "standing",
+            "status_display",
             label="État",
-            accessor="standing",
-            primary=lambda paper: paper.standing == InvoiceState.LATE.label,
+            accessor="status_display",
+            primary=lambda document: document.status_display == InvoiceState.LATE.label,
             is_pending=is_pending,
         ),
     ]
@@ -363,12 +382,14 @@ class BillingDocumentViewSet(RecordViewSet):
         ("TVA", "vat"),
         ("Montant", "total"),
         ("Dernier jour", "due_on"),
-        ("État", "standing"),
+        ("État", "status_display"),
     ]
 
     def get_queryset(self, request):
         return with_email_state(
-            Paper.objects.with_balance().select_related("session__course", "corrects", "issued_by")
+            BillingDocument.objects.with_balance().select_related(
+                "session__course", "corrected_invoice", "issued_by"
+            )
         )
 
 

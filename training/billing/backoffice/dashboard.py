@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from cms.backoffice import dashboard
 from cms.core.french import euros
-from training.billing.models import Paper
+from training.billing.models import BillingDocument
 from training.billing.services.fees import fees_to_invoice
 from training.catalogue.models import CourseSession
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 MAX_PANEL_ROWS = 5
 
 
-@dashboard.register(permission="billing.manage_paper")
+@dashboard.register(permission="billing.manage_billingdocument")
 def sessions_to_invoice(user: User) -> dashboard.DashboardPanel:
     """Return the panel of sessions that have attendees who are not invoiced yet."""
     sessions = CourseSession.objects.filter(registrations__fee__in=fees_to_invoice()).distinct()
@@ -28,17 +28,17 @@ def sessions_to_invoice(user: User) -> dashboard.DashboardPanel:
         "Formations à facturer",
         sessions.count(),
         reverse("coursesession:index", query={"when": "past"}),
-        [(str(session), reverse("paper:session", args=[session.pk])) for session in rows],
+        [(str(session), reverse("billingdocument:session", args=[session.pk])) for session in rows],
     )
 
 
-@dashboard.register(permission="billing.manage_paper")
+@dashboard.register(permission="billing.manage_billingdocument")
 def overdue_invoices(user: User) -> dashboard.DashboardPanel:
-    invoices = Paper.objects.late().order_by("due_on")
+    invoices = BillingDocument.objects.late().order_by("due_on")
     return dashboard.DashboardPanel(
         "Factures de formation en retard",
         invoices.count(),
-        reverse("paper:index", query={"late": "yes"}),
+        reverse("billingdocument:index", query={"late": "yes"}),
         [
             (f"{invoice.payer_name}, {euros(invoice.balance.outstanding)}", invoice.get_backoffice_url())
             for invoice in invoices[:MAX_PANEL_ROWS]

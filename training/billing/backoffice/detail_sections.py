@@ -9,7 +9,7 @@ from django.utils.html import format_html
 
 from cms.backoffice.views.inspection import FieldsSection, Notice
 from cms.core.french import ZERO, euros, format_count
-from training.billing.models import Fee, Paper, PaperLine
+from training.billing.models import BillingDocument, BillingDocumentLine, Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.fees import get_outdated_invoice_lines
 from training.billing.services.payers import UNKNOWN_PAYER_LABEL, get_session_payers
@@ -25,12 +25,12 @@ class SalesPart(DetailPart):
 
     def __init__(self, record, user):
         super().__init__(record, user)
-        can_manage = user.has_perm("billing.manage_paper")
+        can_manage = user.has_perm("billing.manage_billingdocument")
         self.payers = get_session_payers(record) if can_manage else []
         self.outdated_lines = get_outdated_invoice_lines(record) if can_manage else []
 
     def notices(self):
-        incomplete_count = sum(len(payer.fees) for payer in self.payers if payer.lack)
+        incomplete_count = sum(len(payer.fees) for payer in self.payers if payer.missing_details_message)
         if not incomplete_count:
             return []
         return [
@@ -38,34 +38,36 @@ class SalesPart(DetailPart):
         ]
 
     def to_do(self):
-        late = Paper.objects.filter(session=self.record).late() if self.payers else []
+        late = BillingDocument.objects.filter(session=self.record).late() if self.payers else []
         return [
-            (f"{paper} : {paper.payer_name} n’a pas payé à temps", paper.get_backoffice_url())
-            for paper in late
+            (f"{document} : {document.payer_name} n’a pas payé à temps", document.get_backoffice_url())
+            for document in late
         ] + [
             (
-                f"{line.paper} : faire un avoir pour {line.label} ({euros(line.total)} facturés, "
+                f"{line.document} : faire un avoir pour {line.label} ({euros(line.total)} facturés, "
                 f"{euros(line.registration.fee.amount_due)} dus d’après les présences)",
-                line.paper.get_backoffice_url(),
+                line.document.get_backoffice_url(),
             )
             for line in self.outdated_lines
         ]
 
-    def acts(self):
+    def actions(self):
         if not self.payers:
             return []
-        url = reverse("paper:session", args=[self.record.pk])
+        url = reverse("billingdocument:session", args=[self.record.pk])
         return [{"url": url, "label": "Devis et factures", "icon": "tag"}]
 
     def sections(self):
         if not self.payers:
             return []
-        invoices = Paper.objects.filter(session=self.record, kind=BillingDocumentKind.INVOICE).with_balance()
-        balances = [paper.balance for paper in invoices]
+        invoices = BillingDocument.objects.filter(
+            session=self.record, kind=BillingDocumentKind.INVOICE
+        ).with_balance()
+        balances = [document.balance for document in invoices]
         sums = {
-            "Places vendues": sum((one.total for one in self.payers), ZERO),
-            "Facturé": sum((one.total - one.credited for one in balances), ZERO),
-            "Reste à recevoir": sum((one.outstanding for one in balances), ZERO),
+            "Places vendues": sum((payer.total for payer in self.payers), ZERO),
+            "Facturé": sum((balance.total - balance.credited for balance in balances), ZERO),
+            "Reste à recevoir": sum((balance.outstanding for balance in balances), ZERO),
         }
         return [FieldsSection("L’argent", [(label, euros(amount)) for label, amount in sums.items()])]
 
@@ -77,11 +79,13 @@ def get_billing_statuses(session: CourseSession) -> dict[int, str]:
         for fee in Fee.objects.filter(registration__session=session)
     }
     invoices = (
-        Paper.objects.filter(session=session, kind=BillingDocumentKind.INVOICE).with_balance().in_bulk()
+        BillingDocument.objects.filter(session=session, kind=BillingDocumentKind.INVOICE)
+        .with_balance()
+        .in_bulk()
     )
-    for line in PaperLine.objects.filter(paper__in=invoices, credited_by=None):
+    for line in BillingDocumentLine.objects.filter(document__in=invoices, credited_by=None):
         statuses[line.registration_id] = (
-            f"{euros(line.total)}, facture {invoices[line.paper_id].standing.lower()}"
+            f"{euros(line.total)}, facture {invoices[line.document_id].status_display.lower()}"
         )
     return statuses
 
@@ -91,7 +95,7 @@ def get_fee_section(registration: Registration) -> FieldsSection:
     fee = Fee.objects.filter(registration=registration).first()
     if fee is None:
         return FieldsSection("Le prix", [])
-    url = reverse("paper:fee", args=[registration.pk])
+    url = reverse("billingdocument:fee", args=[registration.pk])
     rows = [
         ("Prix convenu", euros(fee.price)),
         ("Qui paie", format_html('<a href="{}">{}</a>', url, fee.get_payer_display() or UNKNOWN_PAYER_LABEL)),

@@ -39,7 +39,7 @@ class FeeView(ActionView):
         return str(self.fee)
 
     def back_url(self):
-        return reverse("paper:session", args=[self.fee.registration.session_id])
+        return reverse("billingdocument:session", args=[self.fee.registration.session_id])
 
     def get_detail_url(self, record):
         return self.back_url()

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from cms.backoffice import reports
 from cms.core.french import euros
-from training.billing.models import Paper
+from training.billing.models import BillingDocument
 from training.billing.rules import Amount, BillingDocumentKind, sum_amounts
 
 HEADINGS = [
@@ -16,16 +16,16 @@ HEADINGS = [
 ]  # fmt: skip
 
 
-def get_signed_amount(paper: Paper) -> Amount:
+def get_signed_amount(document: BillingDocument) -> Amount:
     """Return the amount that a document adds to sales, which is negative for a credit note."""
-    sign = -1 if paper.kind == BillingDocumentKind.CREDIT else 1
-    return Amount(sign * paper.net, sign * paper.vat)
+    sign = -1 if document.kind == BillingDocumentKind.CREDIT else 1
+    return Amount(sign * document.net, sign * document.vat)
 
 
 class SalesReport(reports.Report):
     """The sales of the year given by ?annee=2026. Adding ?export=csv or ?export=xlsx downloads the table."""
 
-    model = Paper
+    model = BillingDocument
     page_title = "Ventes de formations"
     header_icon = "tag"
     url_name = "training_sales"
@@ -42,38 +42,38 @@ class SalesReport(reports.Report):
         return next((year for year in self.years if str(year) == requested), self.years[0])
 
     @property
-    def papers(self) -> QuerySet[Paper]:
+    def documents(self) -> QuerySet[BillingDocument]:
         """Return the year's invoices and credit notes in the order in which they were issued."""
-        rows = Paper.objects.sales().filter(book__year=self.year).with_balance()
-        return rows.select_related("session__course", "corrects").order_by("issued_on", "pk")
+        rows = BillingDocument.objects.sales().filter(sequence__year=self.year).with_balance()
+        return rows.select_related("session__course", "corrected_invoice").order_by("issued_on", "pk")
 
     def table(self):
         rows = [
             [
-                paper.issued_on,
-                paper.full_number,
-                paper.get_kind_display(),
-                paper.corrects.full_number if paper.corrects else "",
-                paper.payer_name,
-                paper.siret,
-                str(paper.session.course),
-                get_signed_amount(paper).net,
-                get_signed_amount(paper).vat,
-                get_signed_amount(paper).total,
-                paper.due_on or "",
-                "" if paper.corrects else paper.balance.outstanding,
+                document.issued_on,
+                document.full_number,
+                document.get_kind_display(),
+                document.corrected_invoice.full_number if document.corrected_invoice else "",
+                document.payer_name,
+                document.siret,
+                str(document.session.course),
+                get_signed_amount(document).net,
+                get_signed_amount(document).vat,
+                get_signed_amount(document).total,
+                document.due_on or "",
+                "" if document.corrected_invoice else document.balance.outstanding,
             ]
-            for paper in self.papers
+            for document in self.documents
         ]
         return f"Ventes de formations {self.year}", HEADINGS, rows
 
     def get_context_data(self, **kwargs):
-        papers = list(self.papers)
-        total = sum_amounts(map(get_signed_amount, papers))
+        documents = list(self.documents)
+        total = sum_amounts(map(get_signed_amount, documents))
         return super().get_context_data(**kwargs) | {
             "year": self.year,
             "years": self.years,
-            "papers": [(paper, euros(get_signed_amount(paper).total)) for paper in papers],
+            "documents": [(document, euros(get_signed_amount(document).total)) for document in documents],
             "total": euros(total.total),
             "vat": euros(total.vat) if total.vat else "",
         }

@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from cms.backoffice.transitions import ActionView
 from cms.core.french import euros, format_count, format_list
 from training.billing.content import format_attended_hours
-from training.billing.models import BillingSettings, Fee, Paper, PaperLine
+from training.billing.models import BillingDocument, BillingDocumentLine, BillingSettings, Fee
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
 from training.billing.services.fees import fees_to_invoice
 from training.billing.services.issuing import issue_all
@@ -75,10 +75,10 @@ class SessionSalesView(ActionView):
         return get_payer_warnings(self.payers)
 
     @cached_property
-    def made_elsewhere(self):
+    def external_documents(self):
         """Return the agreements and invoices issued outside the site and attached to the session."""
         return list(
-            self.session.signed_papers.filter(
+            self.session.signed_documents.filter(
                 kind__in=(SignedDocumentKind.AGREEMENT, SignedDocumentKind.INVOICES)
             )
         )
@@ -93,10 +93,12 @@ class SessionSalesView(ActionView):
         Nothing is preselected if documents were issued outside the site.
         """
         owed = set(fees_to_invoice().filter(registration__session=self.session))
-        for kind, _ in reversed(get_issuable_kind_choices(self.payers) if not self.made_elsewhere else []):
+        for kind, _ in reversed(
+            get_issuable_kind_choices(self.payers) if not self.external_documents else []
+        ):
             eligible = [payer for payer in self.payers if payer.can_be_issued(kind)]
             if kind == BillingDocumentKind.INVOICE:
-                eligible = [payer for payer in eligible if owed.issuperset(payer.to_list(kind))]
+                eligible = [payer for payer in eligible if owed.issuperset(payer.get_fees_to_list(kind))]
             if eligible:
                 return {
                     "kind": kind,
@@ -106,29 +108,32 @@ class SessionSalesView(ActionView):
                 }
         return {}
 
-    def papers(self) -> dict[int, set[Paper]]:
+    def documents(self) -> dict[int, set[BillingDocument]]:
         """Return the documents that list each registration, credited ones included, by registration ID."""
         documents = (
-            Paper.objects.filter(session=self.session).select_related("corrects").with_balance().in_bulk()
+            BillingDocument.objects.filter(session=self.session)
+            .select_related("corrected_invoice")
+            .with_balance()
+            .in_bulk()
         )
         by_registration = defaultdict(set)
-        for registration_id, document_id in PaperLine.objects.filter(paper__in=documents).values_list(
-            "registration", "paper"
-        ):
+        for registration_id, document_id in BillingDocumentLine.objects.filter(
+            document__in=documents
+        ).values_list("registration", "document"):
             by_registration[registration_id].add(documents[document_id])
         return by_registration
 
     def get_context_data(self, **kwargs):
         context = super().get_context_data(**kwargs)
         ticked = set(context["form"]["payers"].value() or ())
-        papers = self.papers()
+        documents = self.documents()
         return context | {
             "session": self.session,
             "rows": [
                 {
-                    "payer": one,
-                    "ticked": one.key in ticked,
-                    "total": euros(one.total),
+                    "payer": payer,
+                    "ticked": payer.key in ticked,
+                    "total": euros(payer.total),
                     "people": [
                         (
                             fee,
@@ -136,24 +141,24 @@ class SessionSalesView(ActionView):
                             self.payer_warnings.get(fee),
                             describe_partial_attendance(fee),
                         )
-                        for fee in one.fees
+                        for fee in payer.fees
                     ],
-                    "papers": sorted(
-                        set().union(*(papers[fee.registration_id] for fee in one.fees)),
-                        key=lambda paper: paper.pk,
+                    "documents": sorted(
+                        set().union(*(documents[fee.registration_id] for fee in payer.fees)),
+                        key=lambda document: document.pk,
                     ),
                 }
-                for one in self.payers
+                for payer in self.payers
             ],
-            "made_elsewhere": self.made_elsewhere,
+            "external_documents": self.external_documents,
             "prorated": any(
                 fee.is_partly_attended
                 for payer in self.payers
-                for fee in payer.to_list(BillingDocumentKind.INVOICE)
+                for fee in payer.get_fees_to_list(BillingDocumentKind.INVOICE)
             ),
             "lacks_payment_instructions": not BillingSettings.current().get_payment_instructions()
             and any(payer.can_be_issued(BillingDocumentKind.INVOICE) for payer in self.payers),
-            "incomplete": any(one.lack for one in self.payers),
+            "incomplete": any(payer.missing_details_message for payer in self.payers),
             "makes": bool(get_issuable_kind_choices(self.payers)),
         }
 
@@ -170,7 +175,7 @@ class SessionSalesView(ActionView):
         return self.session.get_backoffice_url()
 
     def get_detail_url(self, record):
-        return reverse("paper:session", args=[self.session.pk])
+        return reverse("billingdocument:session", args=[self.session.pk])
 
     def trail(self):
         return [{"url": self.back_url(), "label": "Session"}, {"url": "", "label": self.label}]

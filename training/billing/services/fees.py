@@ -12,7 +12,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 from association.organisations.models import Organisation
 from cms.core import audit
 from cms.core.errors import BusinessRuleError
-from training.billing.models import ATTENDANCE_LOOKUPS, Fee, PaperLine
+from training.billing.models import ATTENDANCE_LOOKUPS, BillingDocumentLine, Fee
 from training.billing.rules import BillingDocumentKind
 from training.billing.services.payers import is_paid_by_another
 from training.catalogue.models import CourseSession
@@ -95,26 +95,28 @@ def fees_to_invoice() -> QuerySet[Fee]:
     """
     invoiced = get_uncredited_invoice_lines().filter(registration=OuterRef("registration"))
     owed = Fee.objects.filter(~Exists(invoiced), price__gt=0, registration__state=State.ATTENDED)
-    owed = owed.exclude(registration__session__signed_papers__kind=SignedDocumentKind.INVOICES)
-    credited = PaperLine.objects.filter(registration__fee__in=owed, paper__kind=BillingDocumentKind.INVOICE)
+    owed = owed.exclude(registration__session__signed_documents__kind=SignedDocumentKind.INVOICES)
+    credited = BillingDocumentLine.objects.filter(
+        registration__fee__in=owed, document__kind=BillingDocumentKind.INVOICE
+    )
     settled = [
         line.registration_id
-        for line in credited.select_related("paper", "registration__fee").prefetch_related(
+        for line in credited.select_related("document", "registration__fee").prefetch_related(
             *ATTENDANCE_LOOKUPS
         )
         if line.total == line.registration.fee.amount_due
-        and line.paper.content["payer_kind"] == line.registration.fee.payer
+        and line.document.content["payer_kind"] == line.registration.fee.payer
     ]
     return owed.exclude(registration__in=settled)
 
 
-def get_outdated_invoice_lines(session: CourseSession) -> list[PaperLine]:
+def get_outdated_invoice_lines(session: CourseSession) -> list[BillingDocumentLine]:
     """Return the invoice lines of a session whose amount no longer matches the recorded attendance."""
-    lines = get_uncredited_invoice_lines().filter(paper__session=session, registration__fee__isnull=False)
-    lines = lines.select_related("paper", "registration__fee").prefetch_related(*ATTENDANCE_LOOKUPS)
+    lines = get_uncredited_invoice_lines().filter(document__session=session, registration__fee__isnull=False)
+    lines = lines.select_related("document", "registration__fee").prefetch_related(*ATTENDANCE_LOOKUPS)
     return [line for line in lines if line.total != line.registration.fee.amount_due]
 
 
-def get_uncredited_invoice_lines() -> QuerySet[PaperLine]:
+def get_uncredited_invoice_lines() -> QuerySet[BillingDocumentLine]:
     """Return the invoice lines that no credit note has cancelled."""
-    return PaperLine.objects.filter(paper__kind=BillingDocumentKind.INVOICE, credited_by=None)
+    return BillingDocumentLine.objects.filter(document__kind=BillingDocumentKind.INVOICE, credited_by=None)

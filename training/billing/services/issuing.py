@@ -16,7 +16,7 @@ from cms.core.french import format_count
 from cms.documents.numbering import lock_number_series
 from cms.site.pages.models import NetworkSettings
 from training.billing.content import build_document_content, describe_attendance
-from training.billing.models import BillingSettings, Paper, PaperBook, PaperLine
+from training.billing.models import BillingDocument, BillingDocumentLine, BillingSettings, NumberSequence
 from training.billing.rules import Amount, BillingDocumentKind, Vat, split_vat, sum_amounts
 from training.billing.services.payers import get_session_payers
 from training.billing.services.sending import notify_agreement_recorded, recipient_for, send
@@ -44,7 +44,7 @@ def issue(
     on: date | None = None,
     sent: bool = True,
     user: User | None = None,
-) -> Paper:
+) -> BillingDocument:
     """Issue a quote, agreement or invoice to one payer of a session.
 
     The document lists the payer's trainees that no document of this kind covers yet. An invoice charges each
@@ -65,9 +65,9 @@ def issue(
     )
     if billed_party is None:
         raise BusinessRuleError("Qui paie a changé depuis : rechargez la page.")
-    if billed_party.lack:
-        raise BusinessRuleError(billed_party.lack)
-    fees = billed_party.to_list(kind)
+    if billed_party.missing_details_message:
+        raise BusinessRuleError(billed_party.missing_details_message)
+    fees = billed_party.get_fees_to_list(kind)
     if not fees:
         raise BusinessRuleError(f"{billed_party} : personne de plus à mettre sur {KIND_WITH_ARTICLE[kind]}.")
     settings, on = BillingSettings.current(), on or today()
@@ -77,7 +77,7 @@ def issue(
     }.get(BillingDocumentKind(kind))
     is_invoice = kind == BillingDocumentKind.INVOICE
     lines = [
-        PaperLine(
+        BillingDocumentLine(
             registration=fee.registration,
             label=fee.registration.participant.formal_name,
             **get_amount_fields(amount),
@@ -101,7 +101,7 @@ def issue(
         issued_by=user,
     )
     if sent:
-        send(paper=document)
+        send(document=document)
     return document
 
 
@@ -140,8 +140,12 @@ def issue_all(*, session: CourseSession, payers: Iterable[str], kind: str, user:
 
 @transaction.atomic
 def issue_credit_note(
-    *, paper: Paper, lines: Collection[PaperLine], reason: str, user: User | None = None
-) -> Paper:
+    *,
+    document: BillingDocument,
+    lines: Collection[BillingDocumentLine],
+    reason: str,
+    user: User | None = None,
+) -> BillingDocument:
     """Issue, send and return a credit note for some lines of an invoice.
 
     The trainees on those lines can then be invoiced again.
@@ -150,7 +154,7 @@ def issue_credit_note(
         BusinessRuleError: The document is not an invoice, `lines` is empty, or a line is already credited or
             belongs to another document.
     """
-    invoice = Paper.objects.select_for_update(of=("self",)).get(pk=paper.pk)
+    invoice = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
     uncredited = invoice.lines.filter(pk__in=[line.pk for line in lines], credited_by=None)
     if invoice.kind != BillingDocumentKind.INVOICE or not lines or len(uncredited) != len(lines):
         raise BusinessRuleError("Un avoir annule des lignes d’une facture qui ne le sont pas déjà.")
@@ -158,39 +162,42 @@ def issue_credit_note(
     credit_note = _create_numbered_document(
         BillingDocumentKind.CREDIT,
         [
-            PaperLine(
-                credits=line, registration=line.registration, label=line.label, **get_amount_fields(line)
+            BillingDocumentLine(
+                credited_line=line,
+                registration=line.registration,
+                label=line.label,
+                **get_amount_fields(line),
             )
             for line in uncredited.select_related("registration")
         ],
         today(),
-        corrects=invoice,
+        corrected_invoice=invoice,
         reason=reason.strip(),
         issued_by=user,
         **{name: getattr(invoice, name) for name in copied},
     )
-    send(paper=credit_note)
+    send(document=credit_note)
     return credit_note
 
 
-def get_amount_fields(amount: Amount | PaperLine) -> dict[str, Decimal]:
+def get_amount_fields(amount: Amount | BillingDocumentLine) -> dict[str, Decimal]:
     """Return the `net`, `vat` and `total` field values for a document or a line."""
     return {"net": amount.net, "vat": amount.vat, "total": amount.total}
 
 
 def _create_numbered_document(
-    kind: str, lines: Sequence[PaperLine], day: date, *, issued_by: User | None, **values: object
-) -> Paper:
+    kind: str, lines: Sequence[BillingDocumentLine], day: date, *, issued_by: User | None, **values: object
+) -> BillingDocument:
     """Save a document and its lines with the next number for its kind and year."""
     network = NetworkSettings.current()
     if not (network.siren and network.address.strip()):
         raise BusinessRuleError(NO_SIREN)
-    book = lock_number_series(PaperBook, kind=kind, year=day.year)
+    sequence = lock_number_series(NumberSequence, kind=kind, year=day.year)
     total = sum_amounts(Amount(line.net, line.vat) for line in lines)
-    number = book.papers.count() + 1
-    document = Paper.objects.create(
+    number = sequence.documents.count() + 1
+    document = BillingDocument.objects.create(
         kind=kind,
-        book=book,
+        sequence=sequence,
         number=number,
         issued_on=day,
         issued_by=issued_by,
@@ -198,16 +205,21 @@ def _create_numbered_document(
         **values,
     )
     for line in lines:
-        line.paper = document
-    PaperLine.objects.bulk_create(lines)
+        line.document = document
+    BillingDocumentLine.objects.bulk_create(lines)
     audit.record(document, "billing.issue", user=issued_by, changes={"total": [None, document.total]})
     return document
 
 
 @transaction.atomic
 def accept_document(
-    *, paper: Paper, by: str, on: date | None = None, signed: File | None = None, user: User | None = None
-) -> Paper:
+    *,
+    document: BillingDocument,
+    by: str,
+    on: date | None = None,
+    signed: File | None = None,
+    user: User | None = None,
+) -> BillingDocument:
     """Record that the payer accepted a quote or signed an agreement.
 
     Args:
@@ -219,20 +231,23 @@ def accept_document(
             quote that had expired on that day.
     """
     on = on or today()
-    paper = Paper.objects.select_for_update(of=("self",)).get(pk=paper.pk)
-    if not paper.awaits_agreement(on):
-        raise BusinessRuleError(f"« {paper} » n’attend pas d’accord, ou n’est plus valable.")
-    paper.agreed_on, paper.agreed_by = on, by.strip()
-    paper.save(update_fields=["agreed_on", "agreed_by"])
-    changes: dict[str, list] = {"agreed_on": [None, paper.agreed_on], "agreed_by": ["", paper.agreed_by]}
-    audit.record(paper, "billing.agree", user=user, changes=changes)
-    return attach_signed_copy(paper=paper, signed=signed, user=user) if signed else paper
+    document = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
+    if not document.awaits_agreement(on):
+        raise BusinessRuleError(f"« {document} » n’attend pas d’accord, ou n’est plus valable.")
+    document.agreed_on, document.agreed_by = on, by.strip()
+    document.save(update_fields=["agreed_on", "agreed_by"])
+    changes: dict[str, list] = {
+        "agreed_on": [None, document.agreed_on],
+        "agreed_by": ["", document.agreed_by],
+    }
+    audit.record(document, "billing.agree", user=user, changes=changes)
+    return attach_signed_copy(document=document, signed=signed, user=user) if signed else document
 
 
 @transaction.atomic
 def record_acceptance_by_staff(
-    *, paper: Paper, by: str, on: date, signed: File | None = None, user: User
-) -> Paper:
+    *, document: BillingDocument, by: str, on: date, signed: File | None = None, user: User
+) -> BillingDocument:
     """Record an acceptance on the payer's behalf, say so on the document and notify the payer.
 
     Raises:
@@ -240,27 +255,29 @@ def record_acceptance_by_staff(
             rejects the
             acceptance.
     """
-    if not paper.issued_on <= on <= today():
-        raise BusinessRuleError(f"L’accord se date entre le {paper.issued_on:%d/%m/%Y} et aujourd’hui.")
-    paper = accept_document(
-        paper=paper, by=f"{by.strip()} (noté par le réseau)", on=on, signed=signed, user=user
+    if not document.issued_on <= on <= today():
+        raise BusinessRuleError(f"L’accord se date entre le {document.issued_on:%d/%m/%Y} et aujourd’hui.")
+    document = accept_document(
+        document=document, by=f"{by.strip()} (noté par le réseau)", on=on, signed=signed, user=user
     )
-    notify_agreement_recorded(paper=paper, by=by)
-    return paper
+    notify_agreement_recorded(document=document, by=by)
+    return document
 
 
 @transaction.atomic
-def attach_signed_copy(*, paper: Paper, signed: File, user: User | None = None) -> Paper:
+def attach_signed_copy(
+    *, document: BillingDocument, signed: File, user: User | None = None
+) -> BillingDocument:
     """Attach the copy of a quote or agreement that the payer signed.
 
     Raises:
         BusinessRuleError: The document is not accepted yet, or already has a signed copy. That copy binds the
             payer, so it is never replaced.
     """
-    paper = Paper.objects.select_for_update(of=("self",)).get(pk=paper.pk)
-    if not paper.lacks_signed_copy:
-        raise BusinessRuleError(f"« {paper} » a déjà son exemplaire signé, ou n’a pas d’accord.")
-    paper.signed = signed
-    paper.save(update_fields=["signed"])
-    audit.record(paper, "billing.join_signed", user=user)
-    return paper
+    document = BillingDocument.objects.select_for_update(of=("self",)).get(pk=document.pk)
+    if not document.lacks_signed_copy:
+        raise BusinessRuleError(f"« {document} » a déjà son exemplaire signé, ou n’a pas d’accord.")
+    document.signed = signed
+    document.save(update_fields=["signed"])
+    audit.record(document, "billing.join_signed", user=user)
+    return document

@@ -11,7 +11,7 @@ from association.organisations.models import Organisation
 from association.people.models import Affiliation, Person
 from association.people.rules.names import TITLE, make_person_name_key
 from cms.core.french import ZERO
-from training.billing.models import ATTENDANCE_LOOKUPS, Fee, PaperLine
+from training.billing.models import ATTENDANCE_LOOKUPS, BillingDocumentLine, Fee
 from training.billing.rules import ELIGIBLE_STATES_BY_KIND, BillingDocumentKind
 from training.charter.rules.checksum import checksum
 from training.registration.rules.lifecycle import State
@@ -45,7 +45,7 @@ class Payer:
     email: str = ""
     fees: list[Fee] = field(default_factory=list)
     #: The uncredited quote, agreement and invoice lines already issued for these trainees.
-    written: list[PaperLine] = field(default_factory=list)
+    issued_lines: list[BillingDocumentLine] = field(default_factory=list)
 
     def __str__(self) -> str:
         return self.lines[0] if self.lines else UNKNOWN_PAYER_LABEL
@@ -55,7 +55,7 @@ class Payer:
         return sum((fee.amount_due for fee in self.fees), ZERO)
 
     @property
-    def lack(self) -> str:
+    def missing_details_message(self) -> str:
         """Return a French sentence about the missing details that prevent issuing documents, or ""."""
         if not self.lines:
             return f"{UNKNOWN_PAYER_LABEL} : complétez-le pour chaque personne."
@@ -64,7 +64,7 @@ class Payer:
         no_employer = self.kind == Fee.Payer.FUND and not self.employer
         return f"Il manque l’employeur pour qui paie {self}." if no_employer else ""
 
-    def to_list(self, kind: str) -> list[Fee]:
+    def get_fees_to_list(self, kind: str) -> list[Fee]:
         """Return the fees that a new document of this kind would list: those that no document covers yet.
 
         A quote or agreement stops covering a fee when its price or payer changes. An invoice covers it until
@@ -74,25 +74,27 @@ class Payer:
             fee
             for fee in self.fees
             if fee.registration.state in ELIGIBLE_STATES_BY_KIND[kind]
-            and not any(self._covers_fee(line, fee) for line in self.written if line.paper.kind == kind)
+            and not any(
+                self._covers_fee(line, fee) for line in self.issued_lines if line.document.kind == kind
+            )
         ]
 
     def has_document_for(self, fee: Fee) -> bool:
         """Return whether a document was already issued for a fee with the same payer and trainee names."""
-        fee_lines = (line for line in self.written if line.registration_id == fee.registration_id)
+        fee_lines = (line for line in self.issued_lines if line.registration_id == fee.registration_id)
         names = (self.lines, fee.registration.participant.formal_name)
-        return any((line.paper.payer.splitlines(), line.label) == names for line in fee_lines)
+        return any((line.document.payer.splitlines(), line.label) == names for line in fee_lines)
 
     def can_be_issued(self, kind: str) -> bool:
         """Return whether a document of this kind can be issued to the payer now."""
-        return not self.lack and bool(self.to_list(kind))
+        return not self.missing_details_message and bool(self.get_fees_to_list(kind))
 
-    def _covers_fee(self, line: PaperLine, fee: Fee) -> bool:
+    def _covers_fee(self, line: BillingDocumentLine, fee: Fee) -> bool:
         """Return whether a line is for this fee and, unless invoiced, still has its price and payer."""
         if line.registration_id != fee.registration_id:
             return False
-        same = line.total == fee.price and line.paper.payer.splitlines() == self.lines
-        return line.paper.kind == BillingDocumentKind.INVOICE or same
+        same = line.total == fee.price and line.document.payer.splitlines() == self.lines
+        return line.document.kind == BillingDocumentKind.INVOICE or same
 
 
 def get_session_payers(session: CourseSession) -> list[Payer]:
@@ -102,23 +104,25 @@ def get_session_payers(session: CourseSession) -> list[Payer]:
     Anyone can name a hospital as their employer, and would otherwise receive the documents of its staff.
     """
     fees = Fee.objects.filter(registration__session=session, price__gt=0, registration__person__isnull=False)
-    fees = fees.exclude(registration__state__in=State.over() | {State.ABSENT})
+    fees = fees.exclude(registration__state__in=State.withdrawn() | {State.ABSENT})
     fees = fees.select_related("registration__person", "registration__organisation")
     fees = fees.prefetch_related(*ATTENDANCE_LOOKUPS)
     fees = fees.order_by("registration__person__search_text", "pk")
     organisations_by_siret = Organisation.objects.in_bulk(
         {fee.siret for fee in fees if fee.siret}, field_name="siret"
     )
-    lines_by_registration: dict[int, list[PaperLine]] = {}
-    lines = PaperLine.objects.filter(paper__session=session, credited_by=None, credits=None)
-    for line in lines.select_related("paper"):
+    lines_by_registration: dict[int, list[BillingDocumentLine]] = {}
+    lines = BillingDocumentLine.objects.filter(
+        document__session=session, credited_by=None, credited_line=None
+    )
+    for line in lines.select_related("document"):
         lines_by_registration.setdefault(line.registration_id, []).append(line)
     payers_by_key: dict[str, Payer] = {}
     for fee in fees:
         payer = _build_payer(fee, organisations_by_siret)
         payer = payers_by_key.setdefault(payer.key, payer)
         payer.fees.append(fee)
-        payer.written += lines_by_registration.get(fee.registration_id, [])
+        payer.issued_lines += lines_by_registration.get(fee.registration_id, [])
     for payer in payers_by_key.values():
         # The key covers the names, trainees and amounts, so a selection is rejected if they have changed
         # since staff saw the page.

@@ -14,7 +14,7 @@ from cms.core import audit
 from cms.core.dated import today
 from cms.core.errors import BusinessRuleError
 from cms.core.french import euros
-from training.billing.models import Paper, PaperPayment
+from training.billing.models import BillingDocument, InvoicePayment
 from training.billing.rules import is_valid_payment_amount
 
 if TYPE_CHECKING:
@@ -24,18 +24,18 @@ if TYPE_CHECKING:
 @transaction.atomic
 def record_payment(
     *,
-    paper: Paper,
+    document: BillingDocument,
     amount: Decimal,
     received_on: date,
     means: str = Payment.Means.TRANSFER,
     reference: str = "",
     owed: Decimal | None = None,
     user: User | None = None,
-) -> PaperPayment:
+) -> InvoicePayment:
     """Record a payment against an invoice and add it to the audit log.
 
     Args:
-        paper: The invoice.
+        document: The invoice.
         amount: Euros, at most the outstanding balance.
         owed: The outstanding balance that the user saw, to detect a double submission. None skips the check.
 
@@ -43,7 +43,7 @@ def record_payment(
         BusinessRuleError: The date is in the future, the amount is out of range, or the balance differs from
             `owed`.
     """
-    invoice = _lock_invoice(paper)
+    invoice = _lock_invoice(document)
     if received_on > today():
         raise BusinessRuleError("Cette date est dans l’avenir.")
     if not is_valid_payment_amount(invoice.balance, amount):
@@ -52,7 +52,7 @@ def record_payment(
             f"Il reste {euros(outstanding)} à recevoir : un paiement est un montant jusque-là."
         )
     check_balance_unchanged(owed, invoice.balance.outstanding)
-    payment = PaperPayment.objects.create(
+    payment = InvoicePayment.objects.create(
         invoice=invoice,
         amount=amount,
         received_on=received_on,
@@ -66,24 +66,24 @@ def record_payment(
 
 
 @transaction.atomic
-def cancel_payment(*, payment: PaperPayment, reason: str, user: User | None = None) -> PaperPayment:
+def cancel_payment(*, payment: InvoicePayment, reason: str, user: User | None = None) -> InvoicePayment:
     """Cancel a payment that was entered by mistake or refunded.
 
     Raises:
         BusinessRuleError: The payment is already cancelled.
     """
     invoice = _lock_invoice(payment.invoice)
-    payment = PaperPayment.objects.get(pk=payment.pk)
+    payment = InvoicePayment.objects.get(pk=payment.pk)
     if payment.cancelled_on:
         raise BusinessRuleError("Ce paiement est déjà annulé.")
-    payment.cancelled_on, payment.cancelled_because = today(), reason.strip()
-    payment.save(update_fields=["cancelled_on", "cancelled_because"])
-    changes = {"amount": [payment.amount, None], "reason": [None, payment.cancelled_because]}
+    payment.cancelled_on, payment.cancellation_reason = today(), reason.strip()
+    payment.save(update_fields=["cancelled_on", "cancellation_reason"])
+    changes = {"amount": [payment.amount, None], "reason": [None, payment.cancellation_reason]}
     audit.record(invoice, "billing.cancel_payment", user=user, changes=changes)
     return payment
 
 
-def _lock_invoice(invoice: Paper) -> Paper:
+def _lock_invoice(invoice: BillingDocument) -> BillingDocument:
     """Lock an invoice until the end of the transaction, and return it with its current balance."""
-    Paper.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
-    return Paper.objects.with_balance().get(pk=invoice.pk)
+    BillingDocument.objects.select_for_update(of=("self",)).get(pk=invoice.pk)
+    return BillingDocument.objects.with_balance().get(pk=invoice.pk)

@@ -8,11 +8,11 @@ from django.db import transaction
 from django.db.models import QuerySet
 
 from cms.storage.private_storage import private_storage
-from training.billing.models import Paper, PaperLine, PaperPayment
+from training.billing.models import BillingDocument, BillingDocumentLine, InvoicePayment
 
 
 @transaction.atomic
-def purge_billing_documents(documents: QuerySet[Paper]) -> int:
+def purge_billing_documents(documents: QuerySet[BillingDocument]) -> int:
     """Delete documents with their lines, payments and signed copies, and return the number of documents.
 
     Credit notes are deleted before the invoices that they reference.
@@ -21,10 +21,10 @@ def purge_billing_documents(documents: QuerySet[Paper]) -> int:
     signed_file_names = list(documents.exclude(signed="").values_list("signed", flat=True))
     for name in signed_file_names:
         transaction.on_commit(partial(private_storage().delete, name))
-    lines = PaperLine.objects.filter(paper__in=document_ids)
-    PaperPayment.objects.filter(invoice__in=document_ids).delete()
-    lines.exclude(credits=None).delete()
+    lines = BillingDocumentLine.objects.filter(document__in=document_ids)
+    InvoicePayment.objects.filter(invoice__in=document_ids).delete()
+    lines.exclude(credited_line=None).delete()
     lines.delete()
-    Paper.objects.filter(pk__in=document_ids).exclude(corrects=None).delete()
-    Paper.objects.filter(pk__in=document_ids).delete()
+    BillingDocument.objects.filter(pk__in=document_ids).exclude(corrected_invoice=None).delete()
+    BillingDocument.objects.filter(pk__in=document_ids).delete()
     return len(document_ids)

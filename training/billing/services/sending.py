@@ -13,58 +13,58 @@ from training.billing.documents import render_billing_pdf
 if TYPE_CHECKING:
     from association.people.models import User
     from cms.mail.models import Message
-    from training.billing.models import Paper
+    from training.billing.models import BillingDocument
 
 
-def recipient_for(paper: Paper) -> Recipient | None:
+def recipient_for(document: BillingDocument) -> Recipient | None:
     """Return a document's recipient: the address entered for the payer, else the one on file, or None."""
-    if paper.email:
-        return Recipient(paper.email, "", paper.organisation or paper.person)
-    return _get_recipient_on_file(paper)
+    if document.email:
+        return Recipient(document.email, "", document.organisation or document.person)
+    return _get_recipient_on_file(document)
 
 
-def _get_recipient_on_file(paper: Paper) -> Recipient | None:
-    if paper.person:
-        address = paper.person.preferred_email
-        return Recipient(address, paper.person.formal_name, paper.person) if address else None
-    return get_organisation_recipient(paper.organisation) if paper.organisation else None
+def _get_recipient_on_file(document: BillingDocument) -> Recipient | None:
+    if document.person:
+        address = document.person.preferred_email
+        return Recipient(address, document.person.formal_name, document.person) if address else None
+    return get_organisation_recipient(document.organisation) if document.organisation else None
 
 
-def send(*, paper: Paper) -> Message | None:
+def send(*, document: BillingDocument) -> Message | None:
     """Queue an e-mail with the document attached as a PDF. Return None if there is no recipient."""
-    recipient = recipient_for(paper)
+    recipient = recipient_for(document)
     if recipient is None:
         return None
     return queue_email(
         kind="billing.paper",
         to=recipient.address,
-        template="billing/paper",
+        template="billing/document",
         context={
-            "paper": paper,
-            "title": paper.content["course"]["title"],
-            "total": euros(paper.total),
+            "document": document,
+            "title": document.content["course"]["title"],
+            "total": euros(document.total),
             "name": recipient.name,
         },
         recipient=recipient.record,
-        about=paper,
+        about=document,
         attachments=[
-            AttachmentFile(f"{paper.full_number}.pdf", "application/pdf", render_billing_pdf(paper))
+            AttachmentFile(f"{document.full_number}.pdf", "application/pdf", render_billing_pdf(document))
         ],
-        reply_to=paper.session.course.contact_email,
+        reply_to=document.session.course.contact_email,
     )
 
 
-def send_again(*, paper: Paper, user: User | None = None) -> None:
+def send_again(*, document: BillingDocument, user: User | None = None) -> None:
     """Send a document again, as a reminder.
 
     Raises:
         BusinessRuleError: No e-mail address is known for the payer.
     """
-    if send(paper=paper) is None:
+    if send(document=document) is None:
         raise BusinessRuleError("Le réseau ne connaît aucune adresse où l’écrire : imprimez-le et postez-le.")
 
 
-def notify_agreement_recorded(*, paper: Paper, by: str) -> None:
+def notify_agreement_recorded(*, document: BillingDocument, by: str) -> None:
     """Notify the payer that staff recorded their acceptance of a document.
 
     The e-mail goes to the document's recipient, and also to the payer's address on file if it differs.
@@ -72,18 +72,18 @@ def notify_agreement_recorded(*, paper: Paper, by: str) -> None:
     Args:
         by: The name of the person who accepted.
     """
-    recipients = filter(None, (recipient_for(paper), _get_recipient_on_file(paper)))
+    recipients = filter(None, (recipient_for(document), _get_recipient_on_file(document)))
     for recipient in {candidate.address: candidate for candidate in recipients}.values():
         queue_email(
             kind="billing.agreement_noted",
             to=recipient.address,
             template="billing/agreement_noted",
             context={
-                "paper": paper,
+                "document": document,
                 "by": by,
-                "title": paper.content["course"]["title"],
-                "total": euros(paper.total),
+                "title": document.content["course"]["title"],
+                "total": euros(document.total),
             },
             recipient=recipient.record,
-            reply_to=paper.session.course.contact_email,
+            reply_to=document.session.course.contact_email,
         )

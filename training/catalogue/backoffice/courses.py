@@ -209,7 +209,7 @@ class CourseViewSet(RecordViewSet):
         ("Durée en heures", "hours"),
         ("Prix", "price"),
         ("Prochaine session", "next_at"),
-        ("Sessions à venir", "ahead"),
+        ("Sessions à venir", "upcoming_count"),
         ("Site", get_online_label),
     ]
 

@@ -23,7 +23,7 @@ class DetailPart:
     def notices(self) -> list[Notice]:
         return []
 
-    def acts(self) -> list[dict]:
+    def actions(self) -> list[dict]:
         """Return the action buttons, as dicts with url, label and icon, and optionally main and serious."""
         return []
 
@@ -53,7 +53,7 @@ class DetailPartsMixin:
 
     def get_action_buttons(self):
         return [
-            BUTTON_DEFAULTS | action for part in self.parts for action in part.acts()
+            BUTTON_DEFAULTS | action for part in self.parts for action in part.actions()
         ] + super().get_action_buttons()
 
     def get_sections(self):

@@ -24,7 +24,7 @@ State = TrainingNeed.State
 class SettleNeedForm(forms.Form):
     state = forms.ChoiceField(
         label="Suite donnée",
-        choices=[(one.value, one.label) for one in State if one != State.NEW],
+        choices=[(state.value, state.label) for state in State if state != State.NEW],
         widget=forms.RadioSelect,
     )
     course = forms.ModelChoiceField(

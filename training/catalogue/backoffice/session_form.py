@@ -165,7 +165,7 @@ PANELS = [
     ),
     MultiFieldPanel(
         [
-            FieldRowPanel(["capacity", "taken_elsewhere"]),
+            FieldRowPanel(["capacity", "external_seats_taken"]),
             FieldRowPanel(["opens_at", "closes_at"]),
             "registration_url",
         ],

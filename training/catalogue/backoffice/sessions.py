@@ -69,7 +69,7 @@ CANCELLATION_REASONS = (
 
 
 class CancelForm(forms.Form):
-    because = forms.ChoiceField(
+    reason = forms.ChoiceField(
         label="Pourquoi",
         choices=[(cause, cause) for cause in CANCELLATION_REASONS],
         widget=forms.RadioSelect,
@@ -111,7 +111,7 @@ class BaseSessionInspectView(RecordInspectView):
         session, notices = self.object, []
         if session.cancelled_on:
             notices.append(
-                Notice(f"Annulée le {french_date(session.cancelled_on)} : {session.cancelled_because}")
+                Notice(f"Annulée le {french_date(session.cancelled_on)} : {session.cancellation_reason}")
             )
         if session.starts_at is None:
             notices.append(
@@ -160,7 +160,7 @@ class BaseSessionInspectView(RecordInspectView):
             [
                 french_date(slot.day, "l j F Y"),
                 f"{french_time(slot.starts_at)} – {french_time(slot.ends_at)}",
-                slot.held_at.where,
+                slot.venue.location_display,
                 display_value(list(slot.trainers.all()) or team),
             ]
             for slot in self.object.slots.prefetch_related("trainers__person")
@@ -260,7 +260,7 @@ class SessionViewSet(RecordViewSet):
             "status",
             label="État",
             accessor=status_label,
-            primary=lambda session: session.status().takes,
+            primary=lambda session: session.status().accepts_registrations,
         ),
     ]
     export = [

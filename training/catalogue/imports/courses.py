@@ -305,7 +305,7 @@ class CourseReader(LineReader):
         until the user decides.
         """
         key = recorded.find(identifier, finding)
-        if key is None and not finding.refused and (namesakes := recorded.alike(identifier)):
+        if key is None and not finding.refused and (namesakes := recorded.get_same_title(identifier)):
             finding.included = False
             finding.warn(
                 f"Cet organisme a déjà {namesakes[0]}, sous la référence « {namesakes[0].code} » : la "

@@ -95,7 +95,7 @@ class HalfDays(CellWidget):
 
     def __init__(self):
         super().__init__()
-        self.own = SlotOverrides()
+        self.overrides = SlotOverrides()
 
     def clean(self, value, row=None, **kwargs):
         slots, day, overrides = [], None, re.findall(r"\[([^][]*)\]", value)
@@ -109,7 +109,7 @@ class HalfDays(CellWidget):
                 )
             day = parse_day(match[1]) if match[1] else day
             slot = rules.Slot(day, parse_time(match[2], match[3]), parse_time(match[4], match[5]))
-            slots.append((slot, self.own.clean(overrides.pop(0)) if text.endswith(" []") else {}))
+            slots.append((slot, self.overrides.clean(overrides.pop(0)) if text.endswith(" []") else {}))
         if error := rules.get_slots_error([slot for slot, _ in slots]):
             raise ValueError(error)
         slots.sort(key=lambda pair: pair[0])
@@ -118,7 +118,8 @@ class HalfDays(CellWidget):
     def render(self, value, obj=None, **kwargs):
         days = DateCellWidget()
         return " ; ".join(
-            f"{days.render(day)} {start}-{end}" + (f" [{self.own.render(overrides)}]" if overrides else "")
+            f"{days.render(day)} {start}-{end}"
+            + (f" [{self.overrides.render(overrides)}]" if overrides else "")
             for day, start, end, overrides in map(unpack_staged_slot, value or ())
         )
 

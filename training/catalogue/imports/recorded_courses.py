@@ -74,7 +74,7 @@ class RecordedCourses:
             finding.refuse(f"Cette référence de l’organisme est celle d’une autre formation : {other}.")
         if course_id := named.reference or id_by_code:
             return course_id
-        candidates = filter_candidates(self.alike(named), named.code)
+        candidates = filter_candidates(self.get_same_title(named), named.code)
         if len(candidates) > 1:
             finding.refuse(
                 "Plusieurs formations de cet organisme ont ce titre : indiquez notre référence, "
@@ -82,7 +82,7 @@ class RecordedCourses:
             )
         return candidates[0].key if candidates else None
 
-    def alike(self, identifier: CourseIdentifier) -> list[SameTitleCourse]:
+    def get_same_title(self, identifier: CourseIdentifier) -> list[SameTitleCourse]:
         """Return the courses with the same provider and title as a row."""
         return (
             self._titles.get((identifier.provider, normalize_for_search(identifier.title)), [])
@@ -108,14 +108,14 @@ class RecordedSessions:
     """An in-memory index of the sessions of some courses, by code and by first day.
 
     Attributes:
-        noted: The ids of the sessions with recorded attendance, whose half-days must not change.
+        ids_with_attendance: The sessions with recorded attendance, whose half-days must not change.
         teams: For each course id, the trainers who may teach a half-day.
     """
 
     def __init__(self, courses: Collection[int]) -> None:
         self._codes, self._days, self.teams = {}, defaultdict(list), get_teams_by_course(courses)
         sessions = CourseSession.objects.filter(course__in=courses)
-        self.noted = {session for _, session in get_marked_slots(sessions.values("pk"))}
+        self.ids_with_attendance = {session for _, session in get_marked_slots(sessions.values("pk"))}
         for session in sessions.prefetch_related("slots__trainers__person"):
             first = localdate(session.starts_at).isoformat() if session.starts_at else None
             self._days[session.course_id, first].append(session)

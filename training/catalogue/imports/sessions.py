@@ -105,9 +105,9 @@ class SessionResource(resources.Resource):
     capacity = Column(
         "Places", "capacity", widget=WholeNumber(1, 10_000), help="Vide : illimité.", aliases=("capacité",)
     )
-    taken_elsewhere = Column(
+    external_seats_taken = Column(
         "Places prises par ailleurs",
-        "taken_elsewhere",
+        "external_seats_taken",
         widget=WholeNumber(0, 10_000),
         help="Par des personnes inscrites auprès d’un partenaire, par téléphone ou sur papier.",
     )
@@ -134,7 +134,7 @@ class SessionResource(resources.Resource):
 #: The session fields in the spreadsheet, apart from those that identify the course.
 FIELDS = (
     "code", "slots", "modality", "place", "address", "city", "department", "room_seats", "capacity",
-    "taken_elsewhere", "opens_at", "closes_at", "registration_url",
+    "external_seats_taken", "opens_at", "closes_at", "registration_url",
 )  # fmt: skip
 DATETIME_FIELDS = ("opens_at", "closes_at")
 #: The values used for a new session's empty cells, and for any cell that contains « (vide) ».
@@ -144,7 +144,7 @@ BLANK = dict.fromkeys(FIELDS, "") | {
     "department": None,
     "room_seats": None,
     "capacity": None,
-    "taken_elsewhere": 0,
+    "external_seats_taken": 0,
     "opens_at": None,
     "closes_at": None,
 }
@@ -251,7 +251,7 @@ class SessionReader(LineReader):
         if values["opens_at"] and values["closes_at"] and values["closes_at"] <= values["opens_at"]:
             finding.refuse("Les inscriptions ferment après avoir ouvert.", "Fin des inscriptions")
             return
-        if session and "slots" in changed and session.pk in sessions.noted:
+        if session and "slots" in changed and session.pk in sessions.ids_with_attendance:
             finding.refuse(
                 "Des présences à cette session sont notées : ses demi-journées ne changent plus.",
                 "Demi-journées",
@@ -282,7 +282,7 @@ class SessionReader(LineReader):
             finding.warn(warning, "Demi-journées")
         if values["room_seats"] and values["room_seats"] < (values["capacity"] or 0):
             finding.warn("La salle contient moins de personnes que la session.", "Places dans la salle")
-        if values["capacity"] and values["taken_elsewhere"] > values["capacity"]:
+        if values["capacity"] and values["external_seats_taken"] > values["capacity"]:
             finding.warn(
                 "Il y a plus de places prises que de places : vérifiez les deux nombres.",
                 "Places prises par ailleurs",

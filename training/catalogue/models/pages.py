@@ -33,11 +33,11 @@ class CataloguePage(RoutablePageMixin, BasePage):
         """Render the courses that match the search, ordered by next session."""
         search = offer.CourseSearch(request.GET, timezone.now())
         page_obj = paginate(search.courses, request.GET.get("page"), PER_PAGE)
-        offer.load_sittings([offered.next for offered in page_obj if offered.next])
+        offer.load_sittings([offered.next_session for offered in page_obj if offered.next_session])
         return self.render(request, context_overrides={"search": search, "page_obj": page_obj})
 
     @path("<slug:slug>/", name="course")
-    def one_course(self, request, slug):
+    def course_detail(self, request, slug):
         """Render a course. Respond with 404 unless its funding charter is in force."""
         offered = offer.get_offered_course(slug, timezone.now())
         if offered is None:
@@ -46,12 +46,12 @@ class CataloguePage(RoutablePageMixin, BasePage):
             request,
             template="catalogue/course.html",
             context_overrides={
-                "shown": offered,
+                "offered_course": offered,
                 "course": offered.course,
                 "address": f"{self.full_url}{slug}/",
                 "structured": render_course_json_ld(offered, f"{self.full_url}{slug}/"),
                 "guidelines": filter_public_pages(offered.course.guidelines.all()),
-                "certified": offered.course.provider.certified(timezone.localdate()),
+                "certified": offered.course.provider.is_certified(timezone.localdate()),
                 "breadcrumbs": [*self.breadcrumbs(request), (offered.title, "")],
             },
         )

@@ -57,6 +57,6 @@ class TrainingProvider(models.Model):
     def __str__(self):
         return self.name
 
-    def certified(self, on: date) -> bool:
+    def is_certified(self, on: date) -> bool:
         """Return whether the provider holds the Qualiopi certification on a date."""
         return self.qualiopi_until is not None and on <= self.qualiopi_until

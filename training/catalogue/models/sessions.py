@@ -17,7 +17,7 @@ from cms.backoffice.fields import validate_plausible_datetime
 from training.catalogue.models.courses import Course
 from training.catalogue.models.venues import Venue
 from training.catalogue.querysets import CourseSessionQuerySet
-from training.catalogue.rules import SessionFacts, SessionStatus, get_session_status, places_left
+from training.catalogue.rules import SessionStatus, SessionStatusInputs, get_session_status, places_left
 from training.catalogue.timetable import Sitting, Timetable, build_timetable, count_hours, group_into_sittings
 
 if TYPE_CHECKING:
@@ -37,14 +37,14 @@ class CourseSession(Venue, ClusterableModel):
         "modalité", max_length=10, choices=Venue.Modality, default=Venue.Modality.ON_SITE
     )
     capacity = models.PositiveSmallIntegerField("places", null=True, blank=True, help_text="Vide : illimité.")
-    taken_elsewhere = models.PositiveSmallIntegerField(
+    external_seats_taken = models.PositiveSmallIntegerField(
         "places prises par ailleurs",
         default=0,
         help_text="Par des personnes inscrites auprès d’un partenaire, par téléphone ou sur papier.",
     )
     #: The seats of people registered here, plus those held for people on the waiting list. It is recounted on
     #: every change, with the session row locked.
-    registered = models.PositiveSmallIntegerField("places des inscrits", default=0, editable=False)
+    registered_seats = models.PositiveSmallIntegerField("places des inscrits", default=0, editable=False)
     opens_at = models.DateTimeField(
         "ouverture des inscriptions",
         null=True,
@@ -63,7 +63,7 @@ class CourseSession(Venue, ClusterableModel):
         "page d’inscription", blank=True, help_text="Si l’on s’inscrit sur un autre site."
     )
     cancelled_on = models.DateField("annulée le", null=True, blank=True, editable=False)
-    cancelled_because = models.CharField("raison", max_length=200, blank=True, editable=False)
+    cancellation_reason = models.CharField("raison", max_length=200, blank=True, editable=False)
 
     starts_at = models.DateTimeField("début", null=True, editable=False)
     ends_at = models.DateTimeField("fin", null=True, editable=False)
@@ -118,7 +118,7 @@ class CourseSession(Venue, ClusterableModel):
     def timetable(self) -> Timetable:
         """The days, hours and venues, formatted for display."""
         sittings = self.sittings
-        return build_timetable(sittings) if sittings else Timetable(["Date à fixer"], self.where)
+        return build_timetable(sittings) if sittings else Timetable(["Date à fixer"], self.location_display)
 
     @property
     def hours(self) -> Decimal:
@@ -134,17 +134,17 @@ class CourseSession(Venue, ClusterableModel):
     @property
     def has_on_site_slot(self) -> bool:
         """Whether at least one half-day has a physical venue."""
-        return any(slot.held_at.modality != self.Modality.REMOTE for slot in self.slots.all())
+        return any(slot.venue.modality != self.Modality.REMOTE for slot in self.slots.all())
 
     @property
     def taken(self) -> int:
         """The number of seats taken, by registrations made here or elsewhere."""
-        return self.taken_elsewhere + self.registered
+        return self.external_seats_taken + self.registered_seats
 
     @property
-    def facts(self) -> SessionFacts:
+    def status_inputs(self) -> SessionStatusInputs:
         """The values from which the session's status is computed."""
-        return SessionFacts(
+        return SessionStatusInputs(
             self.starts_at,
             self.ends_at,
             self.opens_at,
@@ -168,7 +168,7 @@ class CourseSession(Venue, ClusterableModel):
 
     def status(self, now: datetime | None = None) -> SessionStatus:
         """Return the status at a given time, by default the current time."""
-        return get_session_status(self.facts, now or timezone.now())
+        return get_session_status(self.status_inputs, now or timezone.now())
 
     def get_backoffice_url(self) -> str:
         return reverse("coursesession:inspect", args=[self.pk])

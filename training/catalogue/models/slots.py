@@ -68,7 +68,7 @@ class SessionSlot(Venue, ClusterableModel):
         return timezone.make_aware(datetime.combine(self.day, self.end))
 
     @property
-    def held_at(self) -> Venue:
+    def venue(self) -> Venue:
         """The effective venue: the half-day's own, or else the session's."""
         return self if self.modality else self.session
 

@@ -38,7 +38,7 @@ class Venue(models.Model):
         abstract = True
 
     @property
-    def where(self) -> str:
+    def location_display(self) -> str:
         """The venue in French: « Salle Garonne, Albi », « Albi, ou à distance » or « À distance »."""
         if self.modality == self.Modality.REMOTE:
             return self.Modality.REMOTE.label

@@ -29,7 +29,7 @@ from training.registration.models import Registration
 class CharterActionView(TransitionView):
     """The base view for an action available in some `states`, by default those before signing."""
 
-    states = State.prepared()
+    states = State.unsigned_states()
     subject = "charter"
 
     @classmethod
@@ -40,12 +40,12 @@ class CharterActionView(TransitionView):
 class CharterTransitionView(TransitionView):
     """The base view for a change of state, available when the lifecycle rules allow its transition."""
 
-    act = None
+    transition = None
     subject = "charter"
 
     @classmethod
     def possible(cls, charter):
-        return next_state(charter.state, cls.act) is not None
+        return next_state(charter.state, cls.transition) is not None
 
 
 class BudgetView(CharterActionView):
@@ -76,12 +76,12 @@ class AddLineView(CharterActionView):
     """The action that adds a funding line. On a signed charter, it opens an amendment and redirects there."""
 
     slug, label, icon = "financement", "Ajouter un financement", "plus"
-    states = State.opened() | {State.PUBLISHED}
+    states = State.unpublished_states() | {State.PUBLISHED}
     form_class = forms.LineForm
     done_message = "le financement est ajouté."
 
     def consequences(self):
-        if not self.object.sealed:
+        if not self.object.is_signed:
             return ["Le financement est public dès que la charte est signée et la formation en ligne."]
         return [
             "Cette charte est signée : un avenant s’ouvre, à relire et à signer.",
@@ -119,7 +119,7 @@ class RequestInterestsView(CharterActionView):
 
 class DeclareFundingView(CharterTransitionView):
     slug, label, icon = "declarer", "Déclarer le financement complet", "check"
-    act = CharterAction.DECLARE_FUNDING
+    transition = CharterAction.DECLARE_FUNDING
     main = True
     service = staticmethod(funding.declare_funding)
     done_message = "le financement est déclaré."
@@ -133,7 +133,7 @@ class DeclareFundingView(CharterTransitionView):
 
 class CompleteInterestsView(CharterTransitionView):
     slug, label, icon = "liens", "Clore les liens d’intérêts", "check"
-    act = CharterAction.COMPLETE_INTERESTS
+    transition = CharterAction.COMPLETE_INTERESTS
     main = True
     service = staticmethod(interests.complete)
     done_message = "elle peut être relue par quelqu’un d’autre que vous."
@@ -168,7 +168,7 @@ class CharterApprovalView(ContentApprovalView, CharterTransitionView):
 
 class ReviewView(CharterApprovalView):
     slug, label, icon = "relire", "Relire", "glasses"
-    act = CharterAction.REVIEW
+    transition = CharterAction.REVIEW
     permission_required = "review"
     main = True
     form_class = forms.ReviewForm
@@ -190,12 +190,12 @@ class ReviewView(CharterApprovalView):
         arguments = {"charter": self.object, "note": data["note"], "user": self.request.user}
         if data["agrees"] == "no":
             return approval.send_back(**arguments)
-        return approval.review(seen=data["seen"], **arguments)
+        return approval.review(expected_checksum=data["seen"], **arguments)
 
 
 class SignView(CharterApprovalView):
     slug, label, icon = "signer", "Signer", "check"
-    act = CharterAction.SIGN
+    transition = CharterAction.SIGN
     permission_required = "sign"
     main = True
     form_class = forms.SignForm
@@ -230,13 +230,13 @@ class SignView(CharterApprovalView):
         ]
 
     def perform(self, data):
-        arguments = {"signatory": int(data["signatory"]), "seen": data["seen"]}
+        arguments = {"signatory": int(data["signatory"]), "expected_checksum": data["seen"]}
         return approval.sign(charter=self.object, user=self.request.user, **arguments)
 
 
 class PublishView(CharterTransitionView):
     slug, label, icon = "publier", "Mettre en ligne", "view"
-    act = CharterAction.PUBLISH
+    transition = CharterAction.PUBLISH
     main = True
     service = staticmethod(approval.publish)
     done_message = "la formation est en ligne."
@@ -286,7 +286,7 @@ class RenewView(CharterActionView):
         return versions.open_version(
             course=self.object.course,
             year=data["year"],
-            because=f"Année {data['year']}.",
+            reason=f"Année {data['year']}.",
             user=self.request.user,
         )
 

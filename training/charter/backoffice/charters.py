@@ -57,7 +57,7 @@ LINE_ACTIONS = (("fundingcharter:line", "Modifier"), ("fundingcharter:drop", "Re
 class CharterInspectView(RecordInspectView):
     def get_summary(self):
         charter = self.object
-        return " · ".join(part for part in (charter.get_state_display(), charter.because.rstrip(".")) if part)
+        return " · ".join(part for part in (charter.get_state_display(), charter.reason.rstrip(".")) if part)
 
     def get_notices(self):
         charter, notices = self.object, []
@@ -72,16 +72,16 @@ class CharterInspectView(RecordInspectView):
             notices.append(Notice(f"Elle attend d’être {step}. {sentence}", "info"))
         if charter.state == State.SIGNED and charter.year > today().year:
             notices.append(Notice(f"Elle se met en ligne à partir du 1er janvier {charter.year}.", "info"))
-        if charter.received_noted:
+        if charter.received_pending:
             notices.append(Notice("Des montants reçus attendent qu’une autre personne les relise."))
-        if not charter.sealed and charter.review_note:
+        if not charter.is_signed and charter.review_note:
             notices.append(Notice(f"Remarques du relecteur : {charter.review_note}"))
         return notices
 
     def get_sections(self):
         charter = self.object
         sections = []
-        if not charter.sealed:
+        if not charter.is_signed:
             rows = [[render_missing_item_link(item, charter)] for item in get_unmet_requirements(charter)]
             empty = "Rien." if charter.state in AWAITED_STEPS else "Rien : passez à l’étape suivante."
             sections.append(TableSection("Ce qui manque avant la mise en ligne", ["À faire"], rows, empty))
@@ -143,7 +143,7 @@ class CharterInspectView(RecordInspectView):
 
     def people(self) -> TableSection:
         headings = ["Personne", "Rôle", "Liens d’intérêts"]
-        if self.object.sealed:
+        if self.object.is_signed:
             rows = [
                 [
                     member["name"],
@@ -174,7 +174,7 @@ class CharterInspectView(RecordInspectView):
                 link_to_record(charter, f"Version {charter.version}"),
                 str(charter.year),
                 charter.get_state_display(),
-                charter.because,
+                charter.reason,
             ]
             for charter in FundingCharter.objects.filter(course=self.object.course).order_by("-version")
         ]
@@ -192,10 +192,10 @@ def declaration_label(interest: ProgrammeInterest | None) -> str:
     if declaration.nothing_to_declare:
         return f"Aucun, déclaré le {french_date(declaration.declared_on)}"
     links = format_count(declaration.links.count(), "lien")
-    if not interest.bearing:
+    if not interest.relevance:
         return f"{links}, à examiner"
     mitigation = f" : {interest.get_mitigation_display().lower()}" if interest.mitigation else ""
-    return f"{links}, {interest.get_bearing_display().lower()}{mitigation}"
+    return f"{links}, {interest.get_relevance_display().lower()}{mitigation}"
 
 
 def get_interest_actions(
@@ -218,7 +218,7 @@ def _render_action_links(actions: Iterable[tuple[str, str]], pk: int) -> str:
 def pdf_link(charter: FundingCharter) -> str:
     if not charter.document:
         return ""
-    url = reverse("fundingcharter:paper", args=[charter.pk])
+    url = reverse("fundingcharter:pdf", args=[charter.pk])
     return format_html('<a href="{}">Télécharger le PDF</a>', url)
 
 
@@ -247,7 +247,7 @@ class CharterViewSet(RecordViewSet):
         ("liens/<int:pk>/ecrire/", row_actions.RequestDeclarationView, "ask"),
         ("liens/<int:pk>/papier/", row_actions.UsePaperDeclarationView, "paper_declaration"),
         ("liens/<int:pk>/examiner/", row_actions.ExamineView, "examine"),
-        ("signee/<int:pk>/", CharterPdfView, "paper"),
+        ("signee/<int:pk>/", CharterPdfView, "pdf"),
     )
     form_fields = []
     list_display = [
@@ -340,14 +340,14 @@ def charters_to_sign_panel(user: User) -> dashboard.DashboardPanel:
 @dashboard.register(permission="charter.review_fundingcharter")
 def received_amounts_panel(user: User) -> dashboard.DashboardPanel:
     """List the charters whose received amounts, entered by someone else, await review."""
-    waiting = FundingCharter.objects.exclude(received_noted={}).exclude(received_noted_by=user)
+    waiting = FundingCharter.objects.exclude(received_pending={}).exclude(received_noted_by=user)
     return _build_panel("Montants reçus à relire", waiting.order_by("updated_at"), "relire-recu")
 
 
 @dashboard.register(permission="charter.review_funder")
 def funder_kinds_panel(user: User) -> dashboard.DashboardPanel:
     """List the funders for which someone else has requested a change of kind."""
-    waiting = Funder.objects.exclude(asked_kind="").exclude(asked_by=user)
+    waiting = Funder.objects.exclude(requested_kind="").exclude(asked_by=user)
     entries = [
         (funder.name, reverse("funder:confirmer-nature", args=[funder.pk]))
         for funder in waiting[:MAX_PANEL_ENTRIES]

@@ -16,7 +16,9 @@ class CharterPart(DetailPart):
         super().__init__(course, user)
         self.latest = latest_charter(course)
         self.online = FundingCharter.objects.in_force().filter(course=course).first()
-        self.lacking = get_unmet_requirements(self.latest) if self.latest and not self.latest.sealed else []
+        self.unmet_requirements = (
+            get_unmet_requirements(self.latest) if self.latest and not self.latest.is_signed else []
+        )
 
     def notices(self) -> list[Notice]:
         if self.online is None:
@@ -25,8 +27,8 @@ class CharterPart(DetailPart):
         notices = [
             Notice(f"En ligne. Sa charte, version {self.online.version}, vaut jusqu’au {until}.", "info")
         ]
-        if self.latest.state in State.opened():
-            reason = self.latest.because.rstrip(".")
+        if self.latest.state in State.unpublished_states():
+            reason = self.latest.reason.rstrip(".")
             detail = f" ({reason[:1].lower()}{reason[1:]})" if reason else ""
             notices.append(
                 Notice(f"Un avenant est en préparation{detail}. Le site montre ce qui a été signé.")
@@ -43,12 +45,12 @@ class CharterPart(DetailPart):
             return f"sa charte ne vaut plus depuis le {french_date(charter.valid_until)}."
         if charter.state in (State.CLOSED, State.AMENDED):
             return "sa charte est close."
-        if self.lacking:
-            missing = format_count(len(self.lacking), "élément")
+        if self.unmet_requirements:
+            missing = format_count(len(self.unmet_requirements), "élément")
             return f"sa charte n’est pas signée. Il manque {missing}, dits ci-dessous."
         return f"sa charte n’est pas signée. Elle est « {charter.get_state_display().lower()} »."
 
-    def acts(self):
+    def actions(self):
         if self.latest is None or not self.user.has_perm("charter.view_fundingcharter"):
             return []
         url = reverse("fundingcharter:inspect", args=[self.latest.pk])
@@ -57,10 +59,10 @@ class CharterPart(DetailPart):
     def sections(self) -> list[TableSection]:
         if (
             self.latest is None
-            or self.latest.sealed
+            or self.latest.is_signed
             or not self.user.has_perm("charter.change_fundingcharter")
         ):
             return []
-        rows = [[render_missing_item_link(item, self.latest)] for item in self.lacking]
+        rows = [[render_missing_item_link(item, self.latest)] for item in self.unmet_requirements]
         empty = "Rien : la charte attend sa prochaine étape."
         return [TableSection("Ce qui manque avant la mise en ligne", ["À faire"], rows, empty)]

@@ -11,7 +11,7 @@ from training.charter.backoffice.content_approval import ContentApprovalForm
 from training.charter.backoffice.funders import funder_chooser
 from training.charter.models import FundingLine, ProgrammeInterest
 
-Bearing, Mitigation = ProgrammeInterest.Bearing, ProgrammeInterest.Mitigation
+Relevance, Mitigation = ProgrammeInterest.Relevance, ProgrammeInterest.Mitigation
 
 
 class BudgetForm(forms.Form):
@@ -24,7 +24,7 @@ class BudgetForm(forms.Form):
         help_text="Tout ce qu’elle coûte dans l’année, dons en nature compris. Il sert à dire la part "
         "des entreprises.",
     )
-    because = forms.CharField(
+    reason = forms.CharField(
         label="Pourquoi le budget change",
         max_length=300,
         required=False,
@@ -50,7 +50,7 @@ class BudgetForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.fields["commitments"].choices = [(sentence, sentence) for sentence in sentences]
         if declared is None:
-            del self.fields["because"]
+            del self.fields["reason"]
 
 
 class LineForm(forms.ModelForm):
@@ -77,8 +77,8 @@ class LineForm(forms.ModelForm):
 
 class ExamineForm(forms.Form):
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
-    bearing = forms.ChoiceField(
-        label="Ces liens et le sujet de la formation", choices=Bearing, widget=forms.RadioSelect
+    relevance = forms.ChoiceField(
+        label="Ces liens et le sujet de la formation", choices=Relevance, widget=forms.RadioSelect
     )
     mitigation = forms.ChoiceField(
         label="Ce qui est fait",

@@ -28,7 +28,7 @@ class RequestKindChangeForm(forms.Form):
     siren = forms.CharField(
         label="N° SIREN", max_length=20, help_text="Il prouve la nature de l’organisme : 9 chiffres."
     )
-    because = forms.CharField(label="Pourquoi elle change", max_length=300)
+    reason = forms.CharField(label="Pourquoi elle change", max_length=300)
 
     def clean_siren(self):
         try:
@@ -68,7 +68,7 @@ class ReviewKindChangeView(ContentApprovalView):
 
     @classmethod
     def possible(cls, funder):
-        return bool(funder.asked_kind)
+        return bool(funder.requested_kind)
 
     @classmethod
     def offered(cls, user, funder):
@@ -82,12 +82,15 @@ class ReviewKindChangeView(ContentApprovalView):
         funder = self.object
         return [
             f"{funder} passe de « {funder.get_kind_display()} » à "
-            f"« {funder.get_asked_kind_display()} », n° SIREN {funder.asked_siren}.",
-            f"Demandé par {funder.asked_by or 'un compte supprimé'} : {funder.asked_because}",
+            f"« {funder.get_requested_kind_display()} », n° SIREN {funder.requested_siren}.",
+            f"Demandé par {funder.asked_by or 'un compte supprimé'} : {funder.request_reason}",
             "Vérifiez ce numéro dans l’Annuaire des entreprises avant de répondre.",
         ]
 
     def perform(self, data):
         return funders.decide_kind_change(
-            funder=self.object, agrees=data["agrees"] == "yes", seen=data["seen"], user=self.request.user
+            funder=self.object,
+            agrees=data["agrees"] == "yes",
+            expected_checksum=data["seen"],
+            user=self.request.user,
         )

@@ -67,8 +67,8 @@ class FunderInspectView(RecordInspectView):
         if self.object.must_sign and not self.object.signed:
             message = "N’a pas signé la charte en vigueur : ne peut être attaché à aucune formation."
             notices.append(Notice(message))
-        if self.object.asked_kind:
-            requested_kind = self.object.get_asked_kind_display()
+        if self.object.requested_kind:
+            requested_kind = self.object.get_requested_kind_display()
             notices.append(
                 Notice(f"Autre nature demandée : {requested_kind}. Un collègue doit la confirmer.")
             )

@@ -26,11 +26,11 @@ class IndependenceReport(reports.Report):
             (year for year in self.years if str(year) == requested_year),
             self.years[0] if self.years else None,
         )
-        self.of_year = [dossier for dossier in self.dossiers if dossier.year == self.year]
+        self.year_dossiers = [dossier for dossier in self.dossiers if dossier.year == self.year]
         return super().dispatch(request, *args, **kwargs)
 
     def table(self):
-        rows = [self._row(dossier) for dossier in self.of_year]
+        rows = [self._row(dossier) for dossier in self.year_dossiers]
         return f"Indépendance des formations {self.year or ''}", HEADINGS, rows
 
     def _row(self, dossier):
@@ -43,8 +43,10 @@ class IndependenceReport(reports.Report):
     def get_context_data(self, **kwargs):
         limits = IndependenceThresholds.objects.in_force()
         course_limit, year_limit, payer_limit = limits.share_limits
-        meters = [(dossier, register.measure_dossiers([dossier])) for dossier in self.of_year]
-        year_meter = register.measure_dossiers([dossier for dossier in self.of_year if dossier.own])
+        meters = [(dossier, register.measure_dossiers([dossier])) for dossier in self.year_dossiers]
+        year_meter = register.measure_dossiers(
+            [dossier for dossier in self.year_dossiers if dossier.is_network_course]
+        )
         return super().get_context_data(**kwargs) | {
             "year": self.year,
             "years": self.years,
@@ -60,7 +62,11 @@ class IndependenceReport(reports.Report):
                 (
                     year,
                     register.measure_dossiers(
-                        [version for version in self.dossiers if version.own and version.year == year]
+                        [
+                            version
+                            for version in self.dossiers
+                            if version.is_network_course and version.year == year
+                        ]
                     ),
                 )
                 for year in self.years

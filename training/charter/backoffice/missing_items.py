@@ -40,7 +40,7 @@ MISSING_ITEM_MESSAGES = {
     CharterRequirement.UNSIGNED_FUNDER: ("Faire signer la charte en vigueur à {}", "funder", "id_signed_on"),
     CharterRequirement.AGREEMENT: ("Indiquer la convention signée avec {}", "line", "id_agreement"),
     CharterRequirement.DECLARATION: ("Demander ses liens d’intérêts à {}", "ask", ""),
-    CharterRequirement.EXAMINATION: ("Examiner les liens d’intérêts de {}", "examine", "id_bearing"),
+    CharterRequirement.EXAMINATION: ("Examiner les liens d’intérêts de {}", "examine", "id_relevance"),
     CharterRequirement.MITIGATION: ("Dire ce qui est fait des liens de {}", "examine", "id_mitigation"),
     CharterRequirement.COURSE_SHARE: ("du budget de cette formation", "line", "id_amount"),
     CharterRequirement.YEAR_SHARE: ("des formations de l’année", "line", "id_amount"),
@@ -56,8 +56,12 @@ ROW_URL_NAMES = {
 
 
 def describe_missing_item(item: UnmetRequirement) -> str:
-    sentence, *_ = MISSING_ITEM_MESSAGES[item.lack]
-    return _describe_excess(item.of, sentence) if isinstance(item.of, Share) else sentence.format(item.of)
+    sentence, *_ = MISSING_ITEM_MESSAGES[item.requirement]
+    return (
+        _describe_excess(item.subject, sentence)
+        if isinstance(item.subject, Share)
+        else sentence.format(item.subject)
+    )
 
 
 def _describe_excess(share: Share, total: str) -> str:
@@ -73,7 +77,7 @@ def _describe_excess(share: Share, total: str) -> str:
 
 def get_missing_item_url(item: UnmetRequirement, charter: FundingCharter) -> str:
     """Return the URL of the screen that fixes a missing item, with the field as its fragment."""
-    _, screen, field = MISSING_ITEM_MESSAGES[item.lack]
+    _, screen, field = MISSING_ITEM_MESSAGES[item.requirement]
     if screen in ROW_URL_NAMES:
         if item.key is None:
             # The item comes from an earlier version only, so link to the detail page, which lists it.

@@ -29,7 +29,7 @@ class RecordReceivedView(TransitionView):
         return super().get_form_kwargs() | {"lines": self.lines}
 
     def get_initial(self):
-        return self.object.received | self.object.received_noted | {"source": self.object.received_source}
+        return self.object.received | self.object.received_pending | {"source": self.object.received_source}
 
     def consequences(self):
         if not self.lines:
@@ -55,7 +55,7 @@ class ReviewReceivedView(ContentApprovalView):
 
     @classmethod
     def possible(cls, charter):
-        return bool(charter.received_noted)
+        return bool(charter.received_pending)
 
     @classmethod
     def offered(cls, user, charter):
@@ -63,7 +63,7 @@ class ReviewReceivedView(ContentApprovalView):
 
     @property
     def content(self):
-        return self.object.received_noted
+        return self.object.received_pending
 
     def consequences(self):
         charter = self.object
@@ -71,12 +71,15 @@ class ReviewReceivedView(ContentApprovalView):
         sentences = [
             f"{lines[reference].payer} : {euros(Decimal(amount))} reçus, "
             f"{euros(lines[reference].amount)} signés."
-            for reference, amount in charter.received_noted.items()
+            for reference, amount in charter.received_pending.items()
         ]
         author = charter.received_noted_by or "un compte supprimé"
         return [*sentences, f"Noté par {author}, d’après : {charter.received_source}"]
 
     def perform(self, data):
         return received.review_received_amounts(
-            charter=self.object, agrees=data["agrees"] == "yes", seen=data["seen"], user=self.request.user
+            charter=self.object,
+            agrees=data["agrees"] == "yes",
+            expected_checksum=data["seen"],
+            user=self.request.user,
         )

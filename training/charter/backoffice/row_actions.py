@@ -49,7 +49,7 @@ class FundingLineActionView(CharterRowActionView):
         return f"{self.row}, {self.row.charter.course}"
 
     def consequences(self):
-        if not self.row.charter.sealed:
+        if not self.row.charter.is_signed:
             return []
         return [
             "Cette charte est signée : un avenant s’ouvre, à relire et à signer.",
@@ -123,7 +123,7 @@ class ExamineView(InterestActionView):
     done_message = "les liens sont examinés."
 
     def get_initial(self):
-        initial = {name: getattr(self.row, name) for name in ("bearing", "mitigation", "note")}
+        initial = {name: getattr(self.row, name) for name in ("relevance", "mitigation", "note")}
         return initial | {"seen": self.row.declaration_id}
 
     def consequences(self):

@@ -42,7 +42,7 @@ class FundingCharter(models.Model):
         help_text="Celui en vigueur, jusqu’à la signature.",
     )
     state = models.CharField("état", max_length=20, choices=State, default=State.DRAFT, editable=False)
-    because = models.CharField("objet de cette version", max_length=200, blank=True, editable=False)
+    reason = models.CharField("objet de cette version", max_length=200, blank=True, editable=False)
     opened_by = account_field("ouverte par")
     opened_at = models.DateTimeField("ouverte le", auto_now_add=True)
 
@@ -70,7 +70,7 @@ class FundingCharter(models.Model):
     reviewed_at = models.DateTimeField("relue le", null=True, blank=True, editable=False)
     review_note = models.TextField("avis du relecteur", max_length=1000, blank=True, editable=False)
     #: Checksum of the content that the reviewer read. Only that exact content can be signed.
-    reviewed_print = models.CharField(max_length=64, blank=True, editable=False)
+    reviewed_checksum = models.CharField(max_length=64, blank=True, editable=False)
 
     signed_by = account_field("signée par")
     signed_at = models.DateTimeField("signée le", null=True, blank=True, editable=False)
@@ -91,12 +91,12 @@ class FundingCharter(models.Model):
     #: {funding line reference: euros received, as a string}, once a second user has confirmed the amounts.
     received = models.JSONField("montants reçus", default=dict, editable=False)
     #: Same shape as `received`, for amounts that await confirmation.
-    received_noted = models.JSONField("montants reçus à relire", default=dict, editable=False)
+    received_pending = models.JSONField("montants reçus à relire", default=dict, editable=False)
     received_source = models.CharField(
         "d’où viennent ces montants", max_length=300, blank=True, editable=False
     )
     received_noted_by = account_field("montants reçus notés par")
-    received_read_by = account_field("montants reçus relus par")
+    received_confirmed_by = account_field("montants reçus relus par")
     updated_at = models.DateTimeField("modifiée le", auto_now=True)
 
     objects = FundingCharterQuerySet.as_manager()
@@ -116,10 +116,12 @@ class FundingCharter(models.Model):
                 fields=["course"], condition=Q(state=State.PUBLISHED), name="charter_one_online"
             ),
             models.UniqueConstraint(
-                fields=["course"], condition=Q(state__in=sorted(State.opened())), name="charter_one_prepared"
+                fields=["course"],
+                condition=Q(state__in=sorted(State.unpublished_states())),
+                name="charter_one_prepared",
             ),
             models.CheckConstraint(
-                condition=Q(state__in=sorted(State.prepared()))
+                condition=Q(state__in=sorted(State.unsigned_states()))
                 | Q(
                     signed_at__isnull=False,
                     reviewed_at__isnull=False,
@@ -133,7 +135,7 @@ class FundingCharter(models.Model):
                 name="charter_sealed_when_signed",
             ),
             models.CheckConstraint(
-                condition=~Q(state__in=sorted(State.shown() - {State.CLOSED}))
+                condition=~Q(state__in=sorted(State.public_states() - {State.CLOSED}))
                 | Q(published_at__isnull=False),
                 name="charter_online_since_a_day",
             ),
@@ -143,8 +145,8 @@ class FundingCharter(models.Model):
             ),
             models.CheckConstraint(
                 condition=Q(received_noted_by=None)
-                | Q(received_read_by=None)
-                | ~Q(received_read_by=F("received_noted_by")),
+                | Q(received_confirmed_by=None)
+                | ~Q(received_confirmed_by=F("received_noted_by")),
                 name="charter_money_read_by_somebody_else",
             ),
         ]
@@ -155,14 +157,14 @@ class FundingCharter(models.Model):
 
     def save(self, *args, **kwargs):
         """Save the charter, or raise ValidationError if its signed content does not match its checksum."""
-        if self.sealed and not self.matches_signature:
+        if self.is_signed and not self.matches_signature:
             raise ValidationError("Le contenu signé ne correspond plus à son empreinte.")
         super().save(*args, **kwargs)
 
     @property
-    def sealed(self) -> bool:
+    def is_signed(self) -> bool:
         """Whether the charter has been signed, so that its content can no longer change."""
-        return self.state in State.sealed()
+        return self.state in State.signed_states()
 
     @property
     def signed_content(self) -> dict:

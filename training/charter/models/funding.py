@@ -84,12 +84,12 @@ class FundingLine(models.Model):
         return f"{self.funder}, {self.get_category_display().lower()}"
 
     def save(self, *args, **kwargs):
-        if self.charter.sealed:
+        if self.charter.is_signed:
             raise ValidationError("Une charte signée ne change pas : ouvrez un avenant.")
         super().save(*args, **kwargs)
 
     def delete(self, *args, **kwargs):
-        if self.charter.sealed:
+        if self.charter.is_signed:
             raise ValidationError("Une charte signée ne change pas : ouvrez un avenant.")
         return super().delete(*args, **kwargs)
 

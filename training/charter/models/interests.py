@@ -15,7 +15,7 @@ class ProgrammeInterest(models.Model):
     personal link, which stops working when this row is deleted. Source: Code de la santé publique, L4113-13.
     """
 
-    class Bearing(models.TextChoices):
+    class Relevance(models.TextChoices):
         """Whether the declared interests relate to the subject of the course."""
 
         NONE = "none", "Sans rapport avec le sujet"
@@ -38,12 +38,12 @@ class ProgrammeInterest(models.Model):
     declaration = models.ForeignKey(
         InterestDeclaration, models.SET_NULL, null=True, related_name="+", verbose_name="déclaration"
     )
-    address = models.EmailField("écrit à", blank=True)
-    letters = models.PositiveSmallIntegerField("courriers", default=0)
+    email = models.EmailField("écrit à", blank=True)
+    emails_sent = models.PositiveSmallIntegerField("courriers", default=0)
     asked_at = models.DateTimeField("demandé le", null=True)
     answered_at = models.DateTimeField("répondu le", null=True)
 
-    bearing = models.CharField("rapport avec le sujet", max_length=10, choices=Bearing, blank=True)
+    relevance = models.CharField("rapport avec le sujet", max_length=10, choices=Relevance, blank=True)
     mitigation = models.CharField("ce qui est fait", max_length=10, choices=Mitigation, blank=True)
     note = models.CharField("précision", max_length=200, blank=True)
     examined_by = account_field("examiné par")
@@ -57,7 +57,7 @@ class ProgrammeInterest(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["charter", "person"], name="programme_interest_once"),
             models.CheckConstraint(
-                condition=Q(bearing="") | Q(examined_on__isnull=False), name="programme_interest_examined"
+                condition=Q(relevance="") | Q(examined_on__isnull=False), name="programme_interest_examined"
             ),
         ]
 

@@ -68,17 +68,17 @@ class UnmetRequirement:
     """A requirement that a charter does not meet.
 
     Attributes:
-        of: What it concerns: a funder's name, a trainer's name, a commitment sentence or a Share.
+        subject: What it concerns: a funder's name, a trainer's name, a commitment sentence or a Share.
         key: Primary key of the row to edit to fix it, if there is one.
     """
 
-    lack: CharterRequirement
-    of: str | Share = ""
+    requirement: CharterRequirement
+    subject: str | Share = ""
     key: int | None = None
 
 
 @dataclass(frozen=True)
-class FundingFacts:
+class FundingLineStatus:
     """What the completeness rules need to know about a funding line.
 
     Attributes:
@@ -98,7 +98,7 @@ class FundingFacts:
 
 
 @dataclass(frozen=True)
-class TeamMemberFacts:
+class TeamMemberStatus:
     """What the completeness rules need to know about a member of the course's team.
 
     Attributes:
@@ -116,16 +116,16 @@ class TeamMemberFacts:
 
 
 @dataclass(frozen=True)
-class CharterFacts:
+class CharterChecklist:
     """The input of the completeness rules.
 
     Attributes:
         commitments: The commitment sentences that are not ticked yet.
         nothing_received: Whether "no industry funding" is declared.
         industry: Whether a company funds the course, or did earlier in the year.
-        lines: The FundingFacts of each funding line.
+        lines: The FundingLineStatus of each funding line.
         companies: The names of all industry funders. None may appear in the title.
-        ties: The TeamMemberFacts of each team member.
+        team_members: The TeamMemberStatus of each team member.
         shares: The industry Share of the course, of the year, and of the year's largest funder.
         company_line: Primary key of the largest industry funding line.
     """
@@ -142,18 +142,18 @@ class CharterFacts:
     industry: bool = False
     lines: tuple = field(default=())
     companies: tuple = ()
-    ties: tuple = field(default=())
+    team_members: tuple = field(default=())
     shares: tuple = ()
     company_line: int | None = None
 
 
-def find_unmet_requirements(facts: CharterFacts) -> list[UnmetRequirement]:
+def find_unmet_requirements(checklist: CharterChecklist) -> list[UnmetRequirement]:
     """Return the unmet requirements in the order they should be fixed. If none, the charter can be signed.
 
     The yearly thresholds never block a course without industry funding, because it lowers the yearly shares.
     """
-    unmet = _check_programme(facts) + _check_funding(facts)
-    for member in facts.ties:
+    unmet = _check_programme(checklist) + _check_funding(checklist)
+    for member in checklist.team_members:
         if not member.declared:
             unmet.append(UnmetRequirement(CharterRequirement.DECLARATION, member.name, member.key))
         elif not member.examined:
@@ -161,28 +161,28 @@ def find_unmet_requirements(facts: CharterFacts) -> list[UnmetRequirement]:
         elif not member.mitigated:
             unmet.append(UnmetRequirement(CharterRequirement.MITIGATION, member.name, member.key))
     return unmet + [
-        UnmetRequirement(requirement, share, facts.company_line)
-        for requirement, share in zip(SHARES, facts.shares, strict=False)
-        if facts.industry and share.level == Level.BLOCKED
+        UnmetRequirement(requirement, share, checklist.company_line)
+        for requirement, share in zip(SHARES, checklist.shares, strict=False)
+        if checklist.industry and share.level == Level.BLOCKED
     ]
 
 
-def _check_programme(facts: CharterFacts) -> list[UnmetRequirement]:
+def _check_programme(checklist: CharterChecklist) -> list[UnmetRequirement]:
     checks = (
-        (CharterRequirement.TEXT, facts.text),
-        (CharterRequirement.THEMES, facts.themes),
-        (CharterRequirement.OBJECTIVES, facts.objectives),
-        (CharterRequirement.TEAM, facts.team),
-        (CharterRequirement.LEAD, facts.lead or not facts.team),
+        (CharterRequirement.TEXT, checklist.text),
+        (CharterRequirement.THEMES, checklist.themes),
+        (CharterRequirement.OBJECTIVES, checklist.objectives),
+        (CharterRequirement.TEAM, checklist.team),
+        (CharterRequirement.LEAD, checklist.lead or not checklist.team),
     )
     unmet = [UnmetRequirement(requirement) for requirement, is_met in checks if not is_met]
     unmet += [
         UnmetRequirement(CharterRequirement.TITLE, name)
-        for name in facts.companies
-        if _mentions_company(facts.title, name)
+        for name in checklist.companies
+        if _mentions_company(checklist.title, name)
     ]
     return unmet + [
-        UnmetRequirement(CharterRequirement.COMMITMENT, sentence) for sentence in facts.commitments
+        UnmetRequirement(CharterRequirement.COMMITMENT, sentence) for sentence in checklist.commitments
     ]
 
 
@@ -191,15 +191,15 @@ def _mentions_company(title: str, company: str) -> bool:
     return re.search(rf"(?<!\w){re.escape(company)}(?!\w)", title, re.IGNORECASE) is not None
 
 
-def _check_funding(facts: CharterFacts) -> list[UnmetRequirement]:
+def _check_funding(checklist: CharterChecklist) -> list[UnmetRequirement]:
     unmet = []
-    if facts.budget is None:
+    if checklist.budget is None:
         unmet.append(UnmetRequirement(CharterRequirement.BUDGET))
-    elif sum((line.amount for line in facts.lines), Decimal(0)) > facts.budget:
+    elif sum((line.amount for line in checklist.lines), Decimal(0)) > checklist.budget:
         unmet.append(UnmetRequirement(CharterRequirement.OVER_BUDGET))
-    if facts.industry == facts.nothing_received:
+    if checklist.industry == checklist.nothing_received:
         unmet.append(UnmetRequirement(CharterRequirement.FUNDING))
-    for line in facts.lines:
+    for line in checklist.lines:
         if not line.signed:
             unmet.append(UnmetRequirement(CharterRequirement.UNSIGNED_FUNDER, line.payer, line.payer_key))
         if not line.agreement:
@@ -211,4 +211,4 @@ def filter_for_step(
     step: Collection[CharterRequirement], unmet: Iterable[UnmetRequirement]
 ) -> list[UnmetRequirement]:
     """Return the unmet requirements that block a step (FUNDING, INTERESTS, SHARES or SIGNATURE)."""
-    return [item for item in unmet if item.lack in step]
+    return [item for item in unmet if item.requirement in step]

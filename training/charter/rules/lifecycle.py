@@ -18,22 +18,22 @@ class State(TextChoices):
     CLOSED = "closed", "Close"
 
     @classmethod
-    def prepared(cls) -> frozenset[State]:
+    def unsigned_states(cls) -> frozenset[State]:
         """Return the unsigned states, in which the content can still change."""
         return frozenset({cls.DRAFT, cls.FUNDING_DECLARED, cls.INTERESTS_COMPLETE, cls.REVIEWED})
 
     @classmethod
-    def sealed(cls) -> frozenset[State]:
+    def signed_states(cls) -> frozenset[State]:
         """Return the signed states, in which the content never changes again."""
-        return frozenset(cls) - cls.prepared()
+        return frozenset(cls) - cls.unsigned_states()
 
     @classmethod
-    def opened(cls) -> frozenset[State]:
+    def unpublished_states(cls) -> frozenset[State]:
         """Return the states that precede publication. A course has at most one charter in these states."""
-        return cls.prepared() | {cls.SIGNED}
+        return cls.unsigned_states() | {cls.SIGNED}
 
     @classmethod
-    def shown(cls) -> frozenset[State]:
+    def public_states(cls) -> frozenset[State]:
         """Return the states listed in the public register: currently or formerly published."""
         return frozenset({cls.PUBLISHED, cls.AMENDED, cls.CLOSED})
 
@@ -80,7 +80,7 @@ def get_state_after_change(state: str, changed_part: ChangedPart) -> State:
     Raises:
         ValueError: The charter is signed. Changes belong in the next version.
     """
-    if state in State.sealed():
+    if state in State.signed_states():
         raise ValueError("a sealed charter does not change")
     if changed_part == ChangedPart.FUNDING or state == State.DRAFT:
         return State.DRAFT

@@ -114,22 +114,24 @@ def get_possible_signatories(charter: FundingCharter) -> dict[int, Signatory]:
     }
 
 
-def _check_unchanged(content: dict, seen: str | None) -> None:
-    """Raise BusinessRuleError if the content differs from what was shown, whose checksum is `seen`."""
-    if seen is not None and checksum(content) != seen:
+def _check_unchanged(content: dict, expected_checksum: str | None) -> None:
+    """Raise BusinessRuleError if the content no longer has the checksum of what was shown."""
+    if expected_checksum is not None and checksum(content) != expected_checksum:
         raise BusinessRuleError(
             "La charte a changé pendant que vous la lisiez : relisez ce qu’elle dit maintenant."
         )
 
 
 @transaction.atomic
-def review(*, charter: FundingCharter, note: str = "", seen: str | None = None, user: User) -> FundingCharter:
+def review(
+    *, charter: FundingCharter, note: str = "", expected_checksum: str | None = None, user: User
+) -> FundingCharter:
     """Record that the user has reviewed the charter and approves its content.
 
     The checksum of the content is stored, so that no other content can be signed.
 
     Args:
-        seen: The checksum of the content shown to the reviewer.
+        expected_checksum: The checksum of the content shown to the reviewer.
 
     Raises:
         BusinessRuleError: The user prepared the charter or is on the course's team, a requirement is unmet,
@@ -140,7 +142,7 @@ def review(*, charter: FundingCharter, note: str = "", seen: str | None = None, 
         raise BusinessRuleError(reason)
     check_complete(charter, completeness.INTERESTS)
     content = build_content_to_sign(charter)
-    _check_unchanged(content, seen)
+    _check_unchanged(content, expected_checksum)
     return apply_charter_action(
         charter,
         CharterAction.REVIEW,
@@ -148,7 +150,7 @@ def review(*, charter: FundingCharter, note: str = "", seen: str | None = None, 
         reviewed_by=user,
         reviewed_at=timezone.now(),
         review_note=note.strip()[:1000],
-        reviewed_print=checksum(content),
+        reviewed_checksum=checksum(content),
     )
 
 
@@ -167,7 +169,9 @@ def send_back(*, charter: FundingCharter, note: str, user: User) -> FundingChart
 
 
 @transaction.atomic
-def sign(*, charter: FundingCharter, signatory: int, seen: str | None = None, user: User) -> FundingCharter:
+def sign(
+    *, charter: FundingCharter, signatory: int, expected_checksum: str | None = None, user: User
+) -> FundingCharter:
     """Sign a reviewed charter: freeze its content as JSON and as a PDF, and e-mail the PDF to the signatory.
 
     The charter is valid for IndependenceThresholds.validity months, or until its first declaration of
@@ -175,7 +179,7 @@ def sign(*, charter: FundingCharter, signatory: int, seen: str | None = None, us
 
     Args:
         signatory: Primary key of the Person in whose name it is signed, from get_possible_signatories().
-        seen: The checksum of the content shown to the user.
+        expected_checksum: The checksum of the content shown to the user.
 
     Raises:
         BusinessRuleError: The user prepared or reviewed the charter or is on the course's team, a requirement
@@ -187,8 +191,8 @@ def sign(*, charter: FundingCharter, signatory: int, seen: str | None = None, us
         raise BusinessRuleError(reason)
     check_complete(charter, completeness.SIGNATURE)
     reviewed_content = build_content_to_sign(charter)
-    _check_unchanged(reviewed_content, seen)
-    if checksum(reviewed_content) != charter.reviewed_print:
+    _check_unchanged(reviewed_content, expected_checksum)
+    if checksum(reviewed_content) != charter.reviewed_checksum:
         raise BusinessRuleError("Quelque chose a changé depuis la relecture : faites relire la charte.")
     signer = get_possible_signatories(charter).get(signatory)
     if signer is None:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 
 CONTENT_FORMAT_VERSION = 2
-Bearing = ProgrammeInterest.Bearing
+Relevance = ProgrammeInterest.Relevance
 
 
 def get_applicable_text(charter: FundingCharter) -> CharterText | None:
@@ -67,7 +67,7 @@ def get_year_funding(charter: FundingCharter) -> list[dict]:
     earlier = register.get_earlier_funding(charter)
     own_lines = (
         charter.signed_content["funding"]
-        if charter.sealed
+        if charter.is_signed
         else [_serialize_line(line) for line in get_charter_lines(charter)]
     )
     lines = merge_earlier_lines(own_lines, earlier.lines)
@@ -95,7 +95,7 @@ def build_content_to_sign(charter: FundingCharter) -> dict:
         "reference": course.reference,
         "version": charter.version,
         "year": charter.year,
-        "because": charter.because,
+        "because": charter.reason,
         **serialize_programme(course),
         "text": text.version if text else None,
         "commitments": [
@@ -163,7 +163,7 @@ def _serialize_member(member: CourseTrainer, interest: ProgrammeInterest | None)
         "interests": [serialize_interest_link(link) for link in declaration.links.all()]
         if declaration
         else [],
-        "related": interest is not None and interest.bearing == Bearing.RELATED,
+        "related": interest is not None and interest.relevance == Relevance.RELATED,
         "mitigation": interest.get_mitigation_display() if interest and interest.mitigation else "",
     }
 
@@ -186,7 +186,7 @@ def _format_iso_date(day: date | None) -> str:
     return day.isoformat() if day else ""
 
 
-def get_completeness_facts(charter: FundingCharter) -> completeness.CharterFacts:
+def build_checklist(charter: FundingCharter) -> completeness.CharterChecklist:
     """Collect the input of the completeness rules for a charter."""
     course, text, lines = charter.course, get_applicable_text(charter), get_charter_lines(charter)
     team, contributions = (
@@ -196,16 +196,16 @@ def get_completeness_facts(charter: FundingCharter) -> completeness.CharterFacts
     signed_funder_ids = set(text.signatures.values_list("funder", flat=True)) if text else set()
     industry_lines = [line for line in lines if line.funder.kind == Funder.Kind.INDUSTRY]
     members = {
-        item.trainer.person_id: completeness.TeamMemberFacts(
+        item.trainer.person_id: completeness.TeamMemberStatus(
             item.trainer.person.formal_name,
             declared=has_valid_declaration(interest),
-            examined=bool(interest and (interest.bearing or _has_nothing_to_declare(interest))),
-            mitigated=bool(interest and (interest.bearing != Bearing.RELATED or interest.mitigation)),
+            examined=bool(interest and (interest.relevance or _has_nothing_to_declare(interest))),
+            mitigated=bool(interest and (interest.relevance != Relevance.RELATED or interest.mitigation)),
             key=interest.pk if interest else None,
         )
         for item, interest in team
     }
-    return completeness.CharterFacts(
+    return completeness.CharterChecklist(
         text=text is not None,
         title=course.title,
         themes=course.themes.exists(),
@@ -219,7 +219,7 @@ def get_completeness_facts(charter: FundingCharter) -> completeness.CharterFacts
         nothing_received=charter.nothing_received,
         industry=any(item.industry and item.amount for item in contributions),
         lines=tuple(
-            completeness.FundingFacts(
+            completeness.FundingLineStatus(
                 line.funder.name,
                 line.amount,
                 not line.funder.must_sign or line.funder_id in signed_funder_ids,
@@ -230,7 +230,7 @@ def get_completeness_facts(charter: FundingCharter) -> completeness.CharterFacts
             for line in lines
         ),
         companies=tuple(Funder.objects.filter(kind=Funder.Kind.INDUSTRY).values_list("name", flat=True)),
-        ties=tuple(members.values()),
+        team_members=tuple(members.values()),
         shares=get_industry_shares(charter, contributions),
         company_line=max(industry_lines, key=lambda line: line.amount).pk if industry_lines else None,
     )
@@ -252,7 +252,7 @@ def get_industry_shares(
     network_dossiers = [
         dossier
         for dossier in register.latest_versions(register.get_dossiers(year=charter.year))
-        if dossier.own
+        if dossier.is_network_course
     ]
     other_dossiers = [dossier for dossier in network_dossiers if dossier.course != charter.course_id]
     counts_in_year = charter.course.provider.is_network or len(other_dossiers) < len(network_dossiers)
@@ -261,7 +261,7 @@ def get_industry_shares(
         (budget if counts_in_year else 0) + sum((dossier.budget for dossier in other_dossiers), Decimal(0)),
         [
             *(contributions if counts_in_year else ()),
-            *(contribution for dossier in other_dossiers for contribution in dossier.paid),
+            *(contribution for dossier in other_dossiers for contribution in dossier.contributions),
         ],
     )
     course_limit, year_limit, payer_limit = IndependenceThresholds.objects.in_force().share_limits
@@ -274,7 +274,7 @@ def get_industry_shares(
 
 def get_unmet_requirements(charter: FundingCharter) -> list[completeness.UnmetRequirement]:
     """Return the requirements that the charter must still meet to be signed (rules/completeness.py)."""
-    return completeness.find_unmet_requirements(get_completeness_facts(charter))
+    return completeness.find_unmet_requirements(build_checklist(charter))
 
 
 def check_complete(charter: FundingCharter, step: Collection[completeness.CharterRequirement]) -> None:

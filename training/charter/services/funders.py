@@ -61,7 +61,7 @@ def has_signed_or_funded(funder: Funder) -> bool:
 
 @transaction.atomic
 def request_kind_change(
-    *, funder: Funder, kind: str, siren: str, because: str, user: User | None = None
+    *, funder: Funder, kind: str, siren: str, reason: str, user: User | None = None
 ) -> Funder:
     """Request a change of the funder's kind, which a second user must confirm.
 
@@ -77,12 +77,12 @@ def request_kind_change(
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
     if (kind, siren) == (funder.kind, funder.siren):
         raise BusinessRuleError(f"{funder} a déjà cette nature et ce n° SIREN.")
-    if not siren or not because.strip():
+    if not siren or not reason.strip():
         raise BusinessRuleError("Donnez le n° SIREN qui prouve cette nature, et dites pourquoi elle change.")
     if Funder.objects.exclude(pk=funder.pk).filter(siren=siren).exists():
         raise BusinessRuleError("Un autre financeur a ce n° SIREN.")
-    funder.asked_kind, funder.asked_siren, funder.asked_by = kind, siren, user
-    funder.asked_because = because.strip()[:300]
+    funder.requested_kind, funder.requested_siren, funder.asked_by = kind, siren, user
+    funder.request_reason = reason.strip()[:300]
     funder.save()
     audit.record(funder, "charter.ask_nature", user=user, changes=_get_audit_changes(funder))
     return funder
@@ -90,30 +90,32 @@ def request_kind_change(
 
 def get_kind_change_request(funder: Funder) -> list[str]:
     """Return the values of the pending request that the confirmation page shows."""
-    return [funder.name, funder.asked_kind, funder.asked_siren, funder.asked_because]
+    return [funder.name, funder.requested_kind, funder.requested_siren, funder.request_reason]
 
 
 @transaction.atomic
-def decide_kind_change(*, funder: Funder, agrees: bool, seen: str, user: User | None = None) -> Funder:
+def decide_kind_change(
+    *, funder: Funder, agrees: bool, expected_checksum: str, user: User | None = None
+) -> Funder:
     """Confirm or reject the change of kind that another user requested.
 
     Args:
-        seen: The checksum of get_kind_change_request() when the page was shown.
+        expected_checksum: The checksum of get_kind_change_request() when the page was shown.
 
     Raises:
         BusinessRuleError: No request is pending, the user made the request, or it has changed since.
     """
     funder = Funder.objects.select_for_update().get(pk=funder.pk)
-    if not funder.asked_kind:
+    if not funder.requested_kind:
         raise BusinessRuleError("Rien n’est demandé pour ce financeur.")
     if user is not None and funder.asked_by_id == user.pk:
         raise BusinessRuleError("Vous avez demandé ce changement : quelqu’un d’autre le confirme.")
-    if seen != checksum(get_kind_change_request(funder)):
+    if expected_checksum != checksum(get_kind_change_request(funder)):
         raise BusinessRuleError("La demande a changé depuis que vous avez ouvert cette page : relisez-la.")
     changes = _get_audit_changes(funder)
     if agrees:
-        funder.kind, funder.siren = funder.asked_kind, funder.asked_siren
-    funder.asked_kind = funder.asked_siren = funder.asked_because = ""
+        funder.kind, funder.siren = funder.requested_kind, funder.requested_siren
+    funder.requested_kind = funder.requested_siren = funder.request_reason = ""
     funder.asked_by = None
     funder.save()
     action = "charter.confirm_nature" if agrees else "charter.refuse_nature"
@@ -123,7 +125,7 @@ def decide_kind_change(*, funder: Funder, agrees: bool, seen: str, user: User | 
 
 def _get_audit_changes(funder: Funder) -> dict[str, list]:
     return {
-        "kind": [funder.get_kind_display(), funder.get_asked_kind_display()],
-        "siren": [funder.siren, funder.asked_siren],
-        "asked_because": ["", funder.asked_because],
+        "kind": [funder.get_kind_display(), funder.get_requested_kind_display()],
+        "siren": [funder.siren, funder.requested_siren],
+        "request_reason": ["", funder.request_reason],
     }

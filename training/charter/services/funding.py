@@ -35,7 +35,7 @@ def declare_budget(
     budget: Decimal | None,
     nothing_received: bool,
     commitments: Collection[str] = (),
-    because: str = "",
+    reason: str = "",
     user: User | None = None,
 ) -> FundingCharter:
     """Save the budget, the ticked commitments and the "no industry funding" declaration.
@@ -44,7 +44,7 @@ def declare_budget(
         budget: Euros including tax, or None if it is not known yet.
         commitments: The ticked sentences of the text in force. Each keeps the date and user of its first
             tick.
-        because: The reason for changing a declared budget. It is required, signed and public, because the
+        reason: The reason for changing a declared budget. It is required, signed and public, because the
             industry share depends on the budget.
 
     Raises:
@@ -58,7 +58,7 @@ def declare_budget(
     if nothing_received and industry_lines:
         raise BusinessRuleError(_describe_industry_funding_conflict(industry_lines[0]))
     corrected = charter.budget is not None and budget != charter.budget
-    if corrected and (budget is None or not because.strip()):
+    if corrected and (budget is None or not reason.strip()):
         raise BusinessRuleError("Le budget était déclaré : dites le nouveau, et pourquoi il change.")
     name = str(user) if user else ""
     text = get_applicable_text(charter)
@@ -75,7 +75,7 @@ def declare_budget(
         "nothing_received": [charter.nothing_received, nothing_received],
     }
     if corrected:
-        correction = [f"{charter.budget:.2f}", f"{budget:.2f}", because.strip()[:300], today().isoformat()]
+        correction = [f"{charter.budget:.2f}", f"{budget:.2f}", reason.strip()[:300], today().isoformat()]
         charter.budget_changes = [*charter.budget_changes, correction]
     charter.budget, charter.nothing_received, charter.commitments = budget, nothing_received, ticked
     reset_checks(charter, ChangedPart.FUNDING)
@@ -105,7 +105,7 @@ def add_line(*, course: Course, user: User | None = None, **values: Any) -> Fund
         BusinessRuleError: The funder has not signed the charter text in force (circulaire 2007/357).
     """
     funder = values["funder"]
-    charter = open_version(course=course, because=f"Nouveau financement : {funder}.", user=user)
+    charter = open_version(course=course, reason=f"Nouveau financement : {funder}.", user=user)
     _check_funder_has_signed(charter, funder)
     line = FundingLine.objects.create(charter=charter, **values)
     _reset_after_funding_change(charter, funder)
@@ -142,7 +142,7 @@ def change_line(*, line: FundingLine, user: User | None = None, **values: Any) -
         FundingLine.objects.filter(pk=line.pk).update(**{name: new for name, (_, new) in changes.items()})
         audit.record(charter, "charter.follow_line", user=user, data={"line": line.pk}, changes=changes)
         return FundingLine.objects.get(pk=line.pk)
-    if "funder" in changes and (charter.sealed or line.origin_id):
+    if "funder" in changes and (charter.is_signed or line.origin_id):
         raise BusinessRuleError(
             f"Ce financement est signé au nom de {line.funder} : retirez-le, puis ajoutez celui de "
             f"{values['funder']}."
@@ -171,10 +171,10 @@ def remove_line(*, line: FundingLine, user: User | None = None) -> FundingCharte
 def _get_editable_line(line: FundingLine, user: User | None) -> FundingLine:
     """Return the line itself or, if its charter is signed, its copy in an amendment opened if necessary."""
     charter = lock_charter(line.charter)
-    if not charter.sealed:
+    if not charter.is_signed:
         return charter.lines.select_related("funder", "charter").get(pk=line.pk)
-    because = f"Changement du financement de {line.funder}."
-    amendment = open_version(course=charter.course, because=because, user=user)
+    reason = f"Changement du financement de {line.funder}."
+    amendment = open_version(course=charter.course, reason=reason, user=user)
     copy = (
         amendment.lines.filter(origin=line.origin_id or line.pk).select_related("funder", "charter").first()
     )

@@ -31,7 +31,7 @@ from training.charter.services.transitions import (
     reset_checks,
 )
 
-Bearing = ProgrammeInterest.Bearing
+Relevance = ProgrammeInterest.Relevance
 
 
 def sync_interests_with_team(charter: FundingCharter) -> None:
@@ -64,17 +64,15 @@ class InterestsLink(RevocableLink):
         return self.target.person
 
     def get_data(self) -> str:
-        return hash_declarant_email(self.target.address)
+        return hash_declarant_email(self.target.email)
 
     def is_valid(self) -> bool:
         interest = self.target
         if interest.pk != self.original_target_id:
             # After a merge, the link shows only what was declared under the address that it was sent to.
             emails = self.person.get_trusted_emails()
-            interest.address = next(
-                (email for email in emails if hash_declarant_email(email) == self.data), ""
-            )
-        return bool(interest.address) and not interest.charter.sealed and not self.person.has_departed()
+            interest.email = next((email for email in emails if hash_declarant_email(email) == self.data), "")
+        return bool(interest.email) and not interest.charter.is_signed and not self.person.has_departed()
 
 
 @transaction.atomic
@@ -89,9 +87,9 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
     email = interest.person.preferred_email
     if not email:
         raise BusinessRuleError(f"{interest.person} n’a pas d’adresse e-mail : notez-en une sur sa fiche.")
-    if interest.letters and interest.address != email.lower():
+    if interest.emails_sent and interest.email != email.lower():
         InterestsLink.revoke(interest)
-    interest.address, interest.letters = email.lower(), interest.letters + 1
+    interest.email, interest.emails_sent = email.lower(), interest.emails_sent + 1
     interest.asked_at = timezone.now()
     interest.save()
     queue_email(
@@ -102,10 +100,10 @@ def request_declaration(*, interest: ProgrammeInterest, user: User | None = None
             "person": interest.person,
             "course": charter.course,
             "token": InterestsLink(interest).token,
-            "again": interest.letters > 1,
+            "again": interest.emails_sent > 1,
         },
         recipient=interest.person,
-        key=f"charter.interests:{interest.pk}:{interest.letters}",
+        key=f"charter.interests:{interest.pk}:{interest.emails_sent}",
     )
     audit.record(charter, "charter.ask_interests", user=user, data={"person": interest.person_id})
     return interest
@@ -153,7 +151,7 @@ def answer_by_link(
         nothing_to_declare=nothing_to_declare,
         links=links,
         source=InterestDeclaration.Source.PROGRAMME,
-        known_at=hash_declarant_email(interest.address) or None,
+        known_at=hash_declarant_email(interest.email) or None,
     )
     return _attach_declaration(charter, interest, declaration, user=None)
 
@@ -194,7 +192,7 @@ def _attach_declaration(
     """Attach a declaration and clear the previous examination, which no longer applies."""
     row = charter.interests.get(pk=interest.pk)
     row.declaration, row.answered_at = declaration, timezone.now()
-    row.bearing = row.mitigation = row.note = ""
+    row.relevance = row.mitigation = row.note = ""
     row.examined_by = row.examined_on = None
     row.save()
     reset_checks(charter, ChangedPart.PROGRAMME)
@@ -206,7 +204,7 @@ def _attach_declaration(
 def examine(
     *,
     interest: ProgrammeInterest,
-    bearing: str,
+    relevance: str,
     mitigation: str = "",
     note: str = "",
     seen: int | None = None,
@@ -229,10 +227,10 @@ def examine(
         raise BusinessRuleError(f"{row.person} a déclaré de nouveau depuis : rouvrez cette page, et relisez.")
     if user is not None and row.person.user_id == user.pk:
         raise BusinessRuleError("Personne n’examine ses propres liens.")
-    if bearing == Bearing.RELATED and not mitigation:
+    if relevance == Relevance.RELATED and not mitigation:
         raise BusinessRuleError("Un lien en rapport avec le sujet demande de dire ce qui est fait.")
-    row.bearing, row.note = bearing, note.strip()[:200]
-    row.mitigation = mitigation if bearing == Bearing.RELATED else ""
+    row.relevance, row.note = relevance, note.strip()[:200]
+    row.mitigation = mitigation if relevance == Relevance.RELATED else ""
     row.examined_by, row.examined_on = user, today()
     row.save()
     reset_checks(charter, ChangedPart.PROGRAMME)

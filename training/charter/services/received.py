@@ -52,8 +52,8 @@ def record_received_amounts(
     }
     if not noted:
         raise BusinessRuleError("Aucun montant n’est nouveau.")
-    charter.received_noted, charter.received_source = noted, source.strip()[:300]
-    charter.received_noted_by, charter.received_read_by = user, None
+    charter.received_pending, charter.received_source = noted, source.strip()[:300]
+    charter.received_noted_by, charter.received_confirmed_by = user, None
     charter.save()
     changes = {reference: [known[reference], amount] for reference, amount in noted.items()}
     audit.record(charter, "charter.note_received", user=user, changes=changes)
@@ -62,27 +62,27 @@ def record_received_amounts(
 
 @transaction.atomic
 def review_received_amounts(
-    *, charter: FundingCharter, agrees: bool, seen: str | None = None, user: User | None = None
+    *, charter: FundingCharter, agrees: bool, expected_checksum: str | None = None, user: User | None = None
 ) -> FundingCharter:
     """Confirm or discard the amounts that another user recorded. Confirmed amounts are public and counted.
 
     Args:
-        seen: The checksum of the amounts shown to the user.
+        expected_checksum: The checksum of the amounts shown to the user.
 
     Raises:
         BusinessRuleError: No amounts are pending, the user recorded them, or they have changed since.
     """
     charter = lock_charter(charter)
-    if not charter.received_noted:
+    if not charter.received_pending:
         raise BusinessRuleError("Aucun montant n’attend d’être relu.")
     if user is not None and charter.received_noted_by_id == user.pk:
         raise BusinessRuleError("Vous avez noté ces montants : quelqu’un d’autre les relit.")
-    if seen is not None and seen != checksum(charter.received_noted):
+    if expected_checksum is not None and expected_checksum != checksum(charter.received_pending):
         raise BusinessRuleError("Ces montants ont changé pendant que vous les lisiez : relisez-les.")
     if agrees:
-        charter.received = charter.received | charter.received_noted
-        charter.received_read_by = user
-    charter.received_noted = {}
+        charter.received = charter.received | charter.received_pending
+        charter.received_confirmed_by = user
+    charter.received_pending = {}
     charter.save()
     audit.record(charter, "charter.read_received" if agrees else "charter.refuse_received", user=user)
     return charter

@@ -34,7 +34,7 @@ def lock_charter(charter: FundingCharter) -> FundingCharter:
 def lock_unsigned_charter(charter: FundingCharter) -> FundingCharter:
     """Lock and reload the charter, or raise BusinessRuleError if it is signed."""
     charter = lock_charter(charter)
-    if charter.sealed:
+    if charter.is_signed:
         raise BusinessRuleError("Cette charte est signée : elle ne change plus. Ouvrez un avenant.")
     return charter
 
@@ -70,5 +70,5 @@ def apply_charter_action(
 def reset_checks(charter: FundingCharter, changed_part: ChangedPart) -> None:
     """Clear the review and save the charter in the state from which the change must be checked again."""
     charter.state = get_state_after_change(charter.state, changed_part)
-    charter.reviewed_by, charter.reviewed_at, charter.reviewed_print = None, None, ""
+    charter.reviewed_by, charter.reviewed_at, charter.reviewed_checksum = None, None, ""
     charter.save()

@@ -14,7 +14,7 @@ def verify_signed_charters() -> tuple[list[tuple[FundingCharter, str]], int]:
         checked.
     """
     problems, checked_count = [], 0
-    for charter in FundingCharter.objects.filter(state__in=State.sealed()).iterator():
+    for charter in FundingCharter.objects.filter(state__in=State.signed_states()).iterator():
         checked_count += 1
         if problem := _find_problem(charter):
             problems.append((charter, problem))

@@ -49,7 +49,7 @@ PROGRAMME_FIELD_LABELS = {
 
 @transaction.atomic
 def open_version(
-    *, course: Course, because: str = "", year: int | None = None, user: User | None = None
+    *, course: Course, reason: str = "", year: int | None = None, user: User | None = None
 ) -> FundingCharter:
     """Return the unsigned version of the course's charter, opening the next version if there is none.
 
@@ -62,7 +62,7 @@ def open_version(
     """
     course = lock_course(course)
     previous = latest_charter(course)
-    if previous and not previous.sealed:
+    if previous and not previous.is_signed:
         if year not in (None, previous.year):
             raise BusinessRuleError(
                 f"La version {previous.version}, de {previous.year}, est en préparation : finissez-la, ou "
@@ -80,7 +80,7 @@ def open_version(
         course=course,
         version=previous.version + 1 if previous else 1,
         year=year,
-        because=because[:200],
+        reason=reason[:200],
         opened_by=user,
         **_copied_funding(previous, year),
     )
@@ -111,7 +111,8 @@ def _copy_lines_and_interests(previous: FundingCharter, charter: FundingCharter)
                 **{name: getattr(line, name) for name in COPIED_LINE_FIELDS},
             )
     copied_fields = (
-        "person", "declaration", "bearing", "mitigation", "note", "examined_by", "examined_on", "answered_at",
+        "person", "declaration", "relevance", "mitigation", "note", "examined_by", "examined_on",
+        "answered_at",
     )  # fmt: skip
     for interest in get_charter_interests(previous):
         if has_valid_declaration(interest):
@@ -213,22 +214,22 @@ def _sync_with_course(
     if charter is None:
         return open_version(course=course, user=user)
     charter.course = course
-    if not charter.sealed:
+    if not charter.is_signed:
         if {row.trainer.person_id for row in course.team.all()} != {
             row.person_id for row in charter.interests.all()
         }:
             sync_interests_with_team(charter)
         if (
             charter.state == State.REVIEWED
-            and checksum(build_content_to_sign(charter)) != charter.reviewed_print
+            and checksum(build_content_to_sign(charter)) != charter.reviewed_checksum
         ):
             reset_checks(charter, ChangedPart.PROGRAMME)
         return charter
     changed = get_changed_programme_labels(charter) if charter.state != State.CLOSED else []
     if not changed:
         return None
-    because = f"Changement du programme : {', '.join(changed)}."
-    return open_version(course=course, because=because, user=user)
+    reason = f"Changement du programme : {', '.join(changed)}."
+    return open_version(course=course, reason=reason, user=user)
 
 
 @transaction.atomic
@@ -240,7 +241,7 @@ def abandon(*, charter: FundingCharter, user: User | None = None) -> FundingChar
     """
     lock_course(charter.course)
     charter = FundingCharter.objects.get(pk=charter.pk)
-    if charter.sealed or charter.version == 1:
+    if charter.is_signed or charter.version == 1:
         raise BusinessRuleError("Cette version ne s’abandonne pas.")
     charter.delete()
     previous = cast(FundingCharter, latest_charter(charter.course))  # Version 1 is never deleted.

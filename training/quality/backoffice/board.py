@@ -28,8 +28,8 @@ class BoardView(reports.Report):
                 line.indicator.title,
                 line.indicator.wording,
                 line.label,
-                "\n".join([*(label for label, _ in line.evidence.where), *map(str, line.added)]),
-                "\n".join([*(sentence for sentence, _ in line.lacks), line.asks]).strip(),
+                "\n".join([*(label for label, _ in line.evidence.links), *map(str, line.added)]),
+                "\n".join([*(sentence for sentence, _ in line.gaps), line.prompt]).strip(),
             ]
             for line in board.get_indicator_rows(get_past_year_proofs())
         ]
@@ -38,7 +38,7 @@ class BoardView(reports.Report):
     def get_context_data(self, **kwargs):
         sessions = get_past_year_proofs()
         lines = board.get_indicator_rows(sessions)
-        applicable = [line for line in lines if line.standing != IndicatorStatus.ASIDE]
+        applicable = [line for line in lines if line.status != IndicatorStatus.ASIDE]
         unsettled = [line for line in applicable if not line.is_settled]
         only_unsettled = self.request.GET.get("voir") == "manque"
         return super().get_context_data(**kwargs) | {
@@ -48,12 +48,12 @@ class BoardView(reports.Report):
             "left": len(unsettled),
             "only": only_unsettled,
             "sessions": sessions,
-            "incomplete": [session_proofs for session_proofs in sessions if session_proofs.lacks],
-            "complete": [session_proofs for session_proofs in sessions if not session_proofs.lacks],
+            "incomplete": [session_proofs for session_proofs in sessions if session_proofs.gaps],
+            "complete": [session_proofs for session_proofs in sessions if not session_proofs.gaps],
             "criteria": board.group_by_criterion(unsettled if only_unsettled else applicable),
             "aside": []
             if only_unsettled
-            else [line for line in lines if line.standing == IndicatorStatus.ASIDE],
+            else [line for line in lines if line.status == IndicatorStatus.ASIDE],
         }
 
 

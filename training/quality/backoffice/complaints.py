@@ -52,7 +52,7 @@ class AnswerView(TransitionView):
 
 class ComplaintInspectView(RecordInspectView):
     def get_summary(self):
-        return f"{self.object.get_kind_display()} · {self.object.standing}"
+        return f"{self.object.get_kind_display()} · {self.object.status_display}"
 
     def get_notices(self):
         if self.object.answered_on:
@@ -132,9 +132,9 @@ class ComplaintViewSet(RecordViewSet):
         Column("get_source_display", label="De la part de", sort_key="source", classname="bo-wide"),
         AbsoluteDateColumn("received_on", label="Reçue le", sort_key="received_on"),
         StatusTagColumn(
-            "standing",
+            "status_display",
             label="État",
-            accessor="standing",
+            accessor="status_display",
             primary=lambda complaint: complaint.answered_on is None,
         ),
     ]

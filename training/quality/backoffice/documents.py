@@ -9,7 +9,7 @@ from cms.backoffice.uploaded_documents import FileForm, FileView, file_link
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.primary_keys import parse_pk
-from training.quality.models import AddedProof, WelcomePaper
+from training.quality.models import AddedProof, WelcomeDocument
 from training.quality.national_reference import indicators
 
 
@@ -18,11 +18,15 @@ class WelcomeDocumentAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         kind = self.request.GET.get("nature")
-        return WelcomePaper(kind=kind) if kind in WelcomePaper.Kind else super().get_initial_form_instance()
+        return (
+            WelcomeDocument(kind=kind)
+            if kind in WelcomeDocument.Kind
+            else super().get_initial_form_instance()
+        )
 
 
 class WelcomeDocumentViewSet(RecordViewSet):
-    model = WelcomePaper
+    model = WelcomeDocument
     icon = "doc-full"
     menu_label = "Documents d’accueil"
     menu_order = 40
@@ -47,7 +51,7 @@ class ProofForm(FileForm):
     indicator = forms.TypedChoiceField(
         label="Indicateur",
         coerce=int,
-        choices=lambda: [(number, str(one)) for number, one in indicators().items()],
+        choices=lambda: [(number, str(indicator)) for number, indicator in indicators().items()],
     )
 
 

@@ -34,10 +34,10 @@ class ProofsPart(DetailPart):
         return get_session_proofs([session])[0] if has_taken_place and is_visible else None
 
     def to_do(self):
-        lacks = self.proofs.lacks if self.proofs else {}
+        gaps = self.proofs.gaps if self.proofs else {}
         return [
-            (message, self.proofs.address(proof))
-            for proof, message in lacks.items()
+            (message, self.proofs.get_fix_url(proof))
+            for proof, message in gaps.items()
             if message and proof not in LISTED_ALREADY
         ]
 
@@ -45,10 +45,10 @@ class ProofsPart(DetailPart):
         if self.proofs is None:
             return []
         rows = [["Programme", COMPLETE if self.record.course.programme else LACKING, self.pdf("programme")]]
-        attachments = list(self.record.signed_papers.all())
-        for proof, links in self.where().items():
+        attachments = list(self.record.signed_documents.all())
+        for proof, links in self.get_proof_links().items():
             files = [
-                link("Document joint", reverse("registration:paper_file", args=[attachment.pk]))
+                link("Document joint", reverse("registration:document_file", args=[attachment.pk]))
                 for attachment in attachments
                 if attachment.kind == proof
             ]
@@ -56,18 +56,21 @@ class ProofsPart(DetailPart):
         return [TableSection("Ses preuves, pour un audit", ["Pièce", "État", "Où la lire"], rows)]
 
     def state(self, proof: Proof) -> str:
-        if proof not in self.proofs.lacks:
+        if proof not in self.proofs.gaps:
             return COMPLETE
-        return LACKING if self.proofs.lacks[proof] else "Attend les noms"
+        return LACKING if self.proofs.gaps[proof] else "Attend les noms"
 
-    def where(self) -> dict[Proof, str | list]:
+    def get_proof_links(self) -> dict[Proof, str | list]:
         """Return the links to the pages and PDFs that show each kind of evidence."""
         url_args = [self.record.pk]
-        has_sales = self.record.papers.exists() or self.record.registrations.filter(fee__price__gt=0).exists()
-        sales = link("Conventions et factures", reverse("paper:session", args=url_args))
+        has_sales = (
+            self.record.billing_documents.exists()
+            or self.record.registrations.filter(fee__price__gt=0).exists()
+        )
+        sales = link("Conventions et factures", reverse("billingdocument:session", args=url_args))
         sales = sales if has_sales else "Aucune place payante."
         registrations_url = reverse("registration:session", args=url_args)
-        upload_url = reverse("registration:keep_paper", args=url_args, query={"nature": Proof.LEVELS.value})
+        upload_url = reverse("registration:add_document", args=url_args, query={"nature": Proof.LEVELS.value})
         return {
             Proof.NAMES: link("Les inscrits", registrations_url),
             Proof.CONVOCATIONS: self.pdf("convocations"),

@@ -16,7 +16,7 @@ from cms.core.primary_keys import parse_pk
 from training.catalogue.backoffice.detail_parts import DetailPart
 from training.catalogue.backoffice.trainers_and_providers import TRAINER_PARTS, trainer_chooser
 from training.catalogue.models import Trainer
-from training.quality.models import TrainerPaper
+from training.quality.models import TrainerDocument
 
 
 class TrainerDocumentAddView(RecordCreateView):
@@ -24,17 +24,18 @@ class TrainerDocumentAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         trainer = Trainer.objects.filter(pk=parse_pk(self.request.GET.get("intervenant"))).first()
-        return TrainerPaper(trainer=trainer) if trainer else super().get_initial_form_instance()
+        return TrainerDocument(trainer=trainer) if trainer else super().get_initial_form_instance()
 
 
 class TrainerDocumentFilterSet(WagtailFilterSet):
     trainer = RelatedRecordsFilter(
-        label="Intervenant", queryset=lambda request: Trainer.objects.filter(papers__isnull=False).distinct()
+        label="Intervenant",
+        queryset=lambda request: Trainer.objects.filter(documents__isnull=False).distinct(),
     )
 
 
 class TrainerDocumentViewSet(RecordViewSet):
-    model = TrainerPaper
+    model = TrainerDocument
     icon = "doc-full"
     menu_label = "CV et diplômes"
     menu_order = 60
@@ -76,14 +77,14 @@ trainer_document_viewset = TrainerDocumentViewSet()
 class TrainerDocumentsPart(DetailPart):
     """The section of a trainer's detail page that lists their documents, with a button to add one."""
 
-    def acts(self):
-        if not self.user.has_perm("quality.add_trainerpaper"):
+    def actions(self):
+        if not self.user.has_perm("quality.add_trainerdocument"):
             return []
-        url = reverse("trainerpaper:add", query={"intervenant": self.record.pk})
+        url = reverse("trainerdocument:add", query={"intervenant": self.record.pk})
         return [{"url": url, "label": TrainerDocumentViewSet.add_label, "icon": "upload"}]
 
     def sections(self):
-        if not self.user.has_perm("quality.view_trainerpaper"):
+        if not self.user.has_perm("quality.view_trainerdocument"):
             return []
         rows = [
             [
@@ -92,7 +93,7 @@ class TrainerDocumentsPart(DetailPart):
                 french_date(document.dated_on),
                 file_link(document),
             ]
-            for document in self.record.papers.all()
+            for document in self.record.documents.all()
         ]
         return [
             TableSection(

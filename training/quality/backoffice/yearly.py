@@ -83,7 +83,7 @@ def _line(label: str, total: YearlyTotal | None) -> tuple[str, int, int, None]:
 
 def describe_uncounted(session: CourseSession) -> str:
     """Describe the participants missing from the figures: « 12 places sans nom, 3 présences à clore »."""
-    counts = [(session.taken_elsewhere, "place", "sans nom"), (session.to_close, "présence", "à clore")]
+    counts = [(session.external_seats_taken, "place", "sans nom"), (session.to_close, "présence", "à clore")]
     return ", ".join(f"{format_count(number, noun)} {problem}" for number, noun, problem in counts if number)
 
 
@@ -111,13 +111,13 @@ class YearlyReport(reports.Report):
         return get_trainee_rows(self.year)
 
     @cached_property
-    def given(self):
+    def funder_revenue(self):
         return get_funder_revenue(self.year)
 
     @cached_property
     def parts(self):
         products = Counter(get_invoiced_fees(self.year))
-        products.update(self.given[0])  # Adding two counters would drop the negative lines.
+        products.update(self.funder_revenue[0])  # Adding two counters would drop the negative lines.
         return build_form_parts(self.rows, get_trainer_rows(self.year), products)
 
     def table(self):
@@ -136,7 +136,7 @@ class YearlyReport(reports.Report):
             "years": range(current_year, current_year - 5, -1),
             "people": len({row.person or f"erased {row.registration}" for row in self.rows}),
             "unknown": sum(row.status is None for row in self.rows),
-            "promised": self.given[1],
+            "promised": self.funder_revenue[1],
             "uncounted": [
                 (session, describe_uncounted(session)) for session in get_incomplete_sessions(self.year)
             ],

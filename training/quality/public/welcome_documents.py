@@ -6,13 +6,13 @@ from django.urls import path
 from django.views.decorators.http import require_safe
 
 from cms.backoffice.uploaded_documents import document_response
-from training.quality.models import WelcomePaper
+from training.quality.models import WelcomeDocument
 
 
 @require_safe
 def download_welcome_document(request: HttpRequest, pk: int) -> HttpResponseBase:
-    document = get_object_or_404(WelcomePaper.objects.filter(in_use=True), pk=pk)
+    document = get_object_or_404(WelcomeDocument.objects.filter(in_use=True), pk=pk)
     return document_response(document.file, document.title)
 
 
-urlpatterns = [path("<int:pk>/", download_welcome_document, name="training_welcome_paper")]
+urlpatterns = [path("<int:pk>/", download_welcome_document, name="training_welcome_document")]

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django import template
 from django.conf import settings
 
-from training.quality.models import WelcomePaper
+from training.quality.models import WelcomeDocument
 from training.quality.results import get_course_results
 from training.registration.rules.feedback import STATEMENTS
 
@@ -18,10 +18,10 @@ if TYPE_CHECKING:
 register = template.Library()
 
 
-@register.inclusion_tag("quality/welcome_papers.html")
-def welcome_papers() -> dict:
+@register.inclusion_tag("quality/welcome_documents.html")
+def welcome_documents() -> dict:
     """Render the links to the documents to read before a session."""
-    return {"papers": WelcomePaper.objects.filter(in_use=True), "site_url": settings.SITE_URL}
+    return {"documents": WelcomeDocument.objects.filter(in_use=True), "site_url": settings.SITE_URL}
 
 
 @register.inclusion_tag("quality/course_results.html")

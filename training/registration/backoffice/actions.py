@@ -23,7 +23,7 @@ FREED_SEAT_MESSAGES = {
 class RegistrationTransitionView(TransitionView):
     """The base view for a state transition, which also shows how the person will be notified."""
 
-    act = None
+    transition = None
     subject = "registration"
 
     def consequences(self):
@@ -35,12 +35,12 @@ class RegistrationTransitionView(TransitionView):
 
     @classmethod
     def possible(cls, registration):
-        return is_transition_allowed(registration.state, cls.act)
+        return is_transition_allowed(registration.state, cls.transition)
 
 
 class ApproveView(RegistrationTransitionView):
     slug, label, icon = "valider", "Valider", "check"
-    act = RegistrationTransition.APPROVE
+    transition = RegistrationTransition.APPROVE
     service = staticmethod(registering.approve)
     main = True
     done_message = "la demande est validée."
@@ -66,7 +66,7 @@ class MarkNotifiedView(TransitionView):
 
     @classmethod
     def possible(cls, registration):
-        return registration.untold
+        return registration.needs_notification
 
 
 class GiveSeatForm(forms.Form):
@@ -78,7 +78,7 @@ class GiveSeatForm(forms.Form):
 class GiveSeatView(RegistrationTransitionView):
     slug, label, icon = "placer", "Donner une place", "plus"
     form_class = GiveSeatForm
-    act = RegistrationTransition.PLACE
+    transition = RegistrationTransition.PLACE
     service = staticmethod(registering.place)
     done_message = "la place est donnée."
     outcome = ["La personne passe avant les autres de la liste d’attente."]
@@ -86,7 +86,7 @@ class GiveSeatView(RegistrationTransitionView):
 
 class RefuseView(RegistrationTransitionView):
     slug, label, icon = "refuser", "Refuser", "cross"
-    act = RegistrationTransition.REFUSE
+    transition = RegistrationTransition.REFUSE
     service = staticmethod(registering.refuse)
     serious = True
     done_message = "la demande est refusée."
@@ -95,14 +95,14 @@ class RefuseView(RegistrationTransitionView):
 
 class CancelView(RegistrationTransitionView):
     slug, label, icon = "annuler", "Annuler l’inscription", "bin"
-    act = RegistrationTransition.CANCEL
+    transition = RegistrationTransition.CANCEL
     serious = True
     done_message = "l’inscription est annulée."
 
     def consequences(self):
         freed = (
             [FREED_SEAT_MESSAGES[waiting_list.get_offer_mode(self.object.session)]]
-            if self.object.holds
+            if self.object.holds_seat
             else []
         )
         return [*freed, *super().consequences()]
@@ -110,7 +110,7 @@ class CancelView(RegistrationTransitionView):
     def perform(self, data):
         return cancelling.cancel(
             registration=self.object,
-            because=Registration.Leaving.STAFF,
+            reason=Registration.CancellationReason.STAFF,
             by_staff=True,
             user=self.request.user,
         )

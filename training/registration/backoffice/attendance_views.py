@@ -108,7 +108,7 @@ SHEET_REMINDER_LEAD_TIME = timedelta(days=7)
 def is_signed_sheet_missing(session: CourseSession, slots: Iterable[SessionSlot]) -> bool:
     """Return whether attendance was transcribed from a paper sheet that has not been uploaded."""
     copied = any(slot.signature.copied_by for slot in slots if hasattr(slot, "signature"))
-    return copied and not session.signed_papers.filter(kind=SignedDocumentKind.ATTENDANCE).exists()
+    return copied and not session.signed_documents.filter(kind=SignedDocumentKind.ATTENDANCE).exists()
 
 
 def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
@@ -121,7 +121,7 @@ def get_pending_session_tasks(session: CourseSession) -> list[tuple[str, str]]:
         if not (soon and get_trainers_without_link(session)):
             return []
         return [("Envoyer la feuille de présence aux intervenants", "registration:send_sheet")]
-    has_unnamed_seats = session.taken_elsewhere > 0 or not has_participants
+    has_unnamed_seats = session.external_seats_taken > 0 or not has_participants
     needs_names = has_unnamed_seats and session.course.provider.is_network
     tasks = [("Nommer les personnes qui sont venues", "registration:walk_in")] * needs_names
     return tasks + (get_pending_closing_tasks(session) if has_participants else [])
@@ -142,9 +142,9 @@ def get_pending_closing_tasks(session: CourseSession) -> list[tuple[str, str]]:
         suffix = f" ({unsigned[0]})" if len(unsigned) < len(slots) else ""
         tasks.append((f"Noter qui a signé les présences{suffix}", "registration:roll"))
     if is_signed_sheet_missing(session, slots):
-        tasks.append(("Joindre la feuille de présence signée", "registration:keep_paper"))
+        tasks.append(("Joindre la feuille de présence signée", "registration:add_document"))
     if not unsigned and session.registrations.filter(state="confirmed").exists():
         tasks.append(("Clore les présences et délivrer les certificats", "registration:close"))
     if fees_to_invoice().filter(registration__session=session).exists():
-        tasks.append(("Facturer les places suivies", "paper:session"))
+        tasks.append(("Facturer les places suivies", "billingdocument:session"))
     return tasks

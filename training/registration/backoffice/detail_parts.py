@@ -19,7 +19,7 @@ from training.registration.rules.lifecycle import State
 from training.registration.services import certificates, walk_ins
 from training.registration.services.attendance_sheet_link import is_attendance_sheet_open
 from training.registration.services.changes import get_notification_time, get_unnotified_changes
-from training.registration.services.feedback import QUESTIONS, Moment, get_feedback_summary
+from training.registration.services.feedback import QUESTIONS, Stage, get_feedback_summary
 from training.registration.services.registering import OPEN_TO_STAFF_ONLY
 from training.registration.services.seats import is_online
 
@@ -32,22 +32,22 @@ class RegistrationsPart(DetailPart):
 
     def __init__(self, record, user):
         super().__init__(record, user)
-        self.reads = user.has_perm("registration.view_registration")
-        self.writes = user.has_perm("registration.change_registration")
-        self.states = Counter(record.registrations.values_list("state", flat=True)) if self.reads else {}
+        self.can_view = user.has_perm("registration.view_registration")
+        self.can_change = user.has_perm("registration.change_registration")
+        self.states = Counter(record.registrations.values_list("state", flat=True)) if self.can_view else {}
 
     @cached_property
-    def untold(self) -> int:
+    def unnotified_change_count(self) -> int:
         """The number of people not yet notified of a change to the session."""
         return len(get_unnotified_changes(self.record)) if self.states else 0
 
     def notices(self):
         notices = []
-        if self.writes and (stale := self.untold):
+        if self.can_change and (stale := self.unnotified_change_count):
             when = french_time(max(get_notification_time(self.record), timezone.now()))
             people_count = format_count(stale, "personne")
             notices.append(Notice(f"{people_count} à prévenir d’un changement : le message part à {when}."))
-        if called := self.record.registrations.exclude(called_at=None).count() if self.states else 0:
+        if called := self.record.registrations.exclude(offered_to_all_at=None).count() if self.states else 0:
             notices.append(
                 Notice(
                     f"Une place est libre, et proposée à qui attend ({format_count(called, 'personne')}) : "
@@ -55,7 +55,7 @@ class RegistrationsPart(DetailPart):
                     "info",
                 )
             )
-        if self.writes and (to_call := get_registrations_to_call(self.record.registrations)):
+        if self.can_change and (to_call := get_registrations_to_call(self.record.registrations)):
             names = ", ".join(row.person.formal_name for row in to_call[:MAX_NAMES_IN_NOTICE])
             notices.append(Notice(f"Sans adresse e-mail, à prévenir autrement : {names}."))
         if pending := self.states.get(State.PENDING):
@@ -71,8 +71,8 @@ class RegistrationsPart(DetailPart):
             )
         return notices
 
-    def acts(self):
-        if not self.writes:
+    def actions(self):
+        if not self.can_change:
             return []
         url_args = [self.record.pk]
         actions = self.get_add_person_actions()
@@ -82,7 +82,7 @@ class RegistrationsPart(DetailPart):
         if self.states and self.begun:
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Noter les présences", "icon": "check"})
-        if self.untold:
+        if self.unnotified_change_count:
             url = reverse("registration:tell", args=url_args)
             actions.append({"url": url, "label": "Prévenir maintenant", "icon": "mail"})
         if self.states or self.begun:
@@ -96,7 +96,7 @@ class RegistrationsPart(DetailPart):
         begun = len(walk_ins.get_started_slots(session))
         if begun:
             screens.append(("registration:walk_in", "Ajouter quelqu’un qui est venu"))
-        open_to_staff = status.takes or status in OPEN_TO_STAFF_ONLY
+        open_to_staff = status.accepts_registrations or status in OPEN_TO_STAFF_ONLY
         if open_to_staff and begun < session.slots.count() and is_online(session):
             screens.append(("registration:sign_up", "Inscrire quelqu’un"))
         return [
@@ -105,7 +105,7 @@ class RegistrationsPart(DetailPart):
         ]
 
     def to_do(self):
-        if not self.writes:
+        if not self.can_change:
             return []
         tasks = [
             (label, reverse(url_name, args=[self.record.pk]))
@@ -122,10 +122,10 @@ class RegistrationsPart(DetailPart):
 
     def sections(self):
         rows = [(state.label, str(self.states[state])) for state in State if self.states.get(state)]
-        papers = self.get_document_rows(rows) if self.writes else []
+        documents = self.get_document_rows(rows) if self.can_change else []
         return [
             FieldsSection("Inscrits", rows),
-            FieldsSection("Ses papiers", papers),
+            FieldsSection("Ses papiers", documents),
             *self.get_feedback_sections(),
         ]
 
@@ -133,8 +133,8 @@ class RegistrationsPart(DetailPart):
         """Return the rows for the attendance sheet and the uploaded signed documents."""
         rows = []
         if state_counts:
-            sheet = link_to("registration:sheet_paper", self.record, "Feuille à signer (PDF)")
-            rows.append(("Émargement", sheet))
+            pdf_link = link_to("registration:attendance_sheet_pdf", self.record, "Feuille à signer (PDF)")
+            rows.append(("Émargement", pdf_link))
         if state_counts and is_attendance_sheet_open(self.record):
             sent = link_to("registration:send_sheet", self.record, "L’envoyer aux intervenants")
             rows.append(("Feuille sur téléphone", sent))
@@ -147,23 +147,25 @@ class RegistrationsPart(DetailPart):
     @cached_property
     def summaries(self):
         """{questionnaire stage: feedback summary}, empty if the user cannot view registrations."""
-        moments = [moment for moment in Moment if QUESTIONS[moment]] if self.reads else []
-        return {moment: get_feedback_summary(self.record, moment) for moment in moments}
+        stages = [stage for stage in Stage if QUESTIONS[stage]] if self.can_view else []
+        return {stage: get_feedback_summary(self.record, stage) for stage in stages}
 
     def get_feedback_sections(self):
         """Return the feedback sections for the stages that have enough answers."""
         return [
-            FieldsSection(f"Leurs avis, {moment.label.lower()}", summary.rows)
-            for moment, summary in self.summaries.items()
+            FieldsSection(f"Leurs avis, {stage.label.lower()}", summary.rows)
+            for stage, summary in self.summaries.items()
             if summary.is_shown
         ] + self.get_comment_sections()
 
     def get_comment_sections(self):
         """Return the section of free-text comments, for the stages that have enough answers."""
-        shown = [moment for moment, one in self.summaries.items() if one.is_shown]
-        answers = self.record.opinions.filter(moment__in=shown).order_by("pk")
-        lines = [[one.comment] for one in answers if one.comment]
-        lines += [[f"Influence ressentie : {one.influence_note}"] for one in answers if one.influence_note]
+        shown = [stage for stage, summary in self.summaries.items() if summary.is_shown]
+        answers = self.record.feedback_answers.filter(stage__in=shown).order_by("pk")
+        lines = [[answer.comment] for answer in answers if answer.comment]
+        lines += [
+            [f"Influence ressentie : {answer.influence_note}"] for answer in answers if answer.influence_note
+        ]
         return [TableSection("Ce qu’ils en disent", ["Avis"], lines, "")] if lines else []
 
 
@@ -174,7 +176,7 @@ def link_to(url_name: str, record: Model, label: str) -> str:
 class TermsPart(DetailPart):
     """The link from a course's detail page to its registration settings."""
 
-    def acts(self):
+    def actions(self):
         if not self.user.has_perm("registration.change_signupterms") or not self.record.provider.is_network:
             return []
         terms = SignUpTerms.objects.filter(course=self.record).first()

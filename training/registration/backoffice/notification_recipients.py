@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
     """Return a French sentence stating how many registered or waiting people will be e-mailed."""
-    upcoming = registrations.filter(state__in=State.ahead(), person__isnull=False).select_related("person")
+    upcoming = registrations.filter(state__in=State.upcoming(), person__isnull=False).select_related("person")
     number = sum(
         registration.person.preferred_email is not None
         for registration in upcoming.prefetch_related("person__emails")
@@ -30,6 +30,8 @@ def describe_notified_registrants(registrations: QuerySet[Registration]) -> str:
 def get_registrations_to_call(registrations: RegistrationQuerySet) -> list[Registration]:
     """Return the registrations that await a notification and whose person has no e-mail address."""
     unnotified = (
-        registrations.untold().select_related("person", "session__course").prefetch_related("person__emails")
+        registrations.needing_notification()
+        .select_related("person", "session__course")
+        .prefetch_related("person__emails")
     )
     return [row for row in unnotified.order_by("session__starts_at", "pk") if needs_phone_call(row.person)]

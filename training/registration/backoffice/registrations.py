@@ -63,7 +63,7 @@ class RegistrationInspectView(RecordInspectView):
                     "asked_by",
                     ("Convocation", "convocation"),
                     "offered_until",
-                    "left_because",
+                    "cancellation_reason",
                     "replaces",
                     ("Remplacé par", replaced_by),
                 ],
@@ -71,7 +71,7 @@ class RegistrationInspectView(RecordInspectView):
             self.facts("Pour l’accueillir", ["needs", "diet"]),
             FieldsSection(
                 "Réponses à sa demande",
-                [(reply.given, reply.answer or PURGED_TEXT_PLACEHOLDER) for reply in replies],
+                [(reply.answered_display, reply.answer or PURGED_TEXT_PLACEHOLDER) for reply in replies],
             ),
             get_fee_section(self.object),
             FieldsSection("Réponses aux questions", [(question, answer) for question, answer in answers]),
@@ -159,10 +159,10 @@ class RegistrationViewSet(RecordViewSet):
         ("session/<int:pk>/feuille/", attendance_views.SendAttendanceSheetView, "send_sheet"),
         ("session/<int:pk>/presence/", RollCallView, "roll"),
         ("session/<int:pk>/clore/", attendance_views.CloseAttendanceView, "close"),
-        ("session/<int:pk>/emargement.pdf", attendance_views.AttendanceSheetPdfView, "sheet_paper"),
-        ("session/<int:pk>/joindre/", session_documents.UploadSessionDocumentView, "keep_paper"),
-        ("document/<int:pk>/", session_documents.SessionDocumentDownloadView, "paper_file"),
-        ("document/<int:pk>/retirer/", session_documents.RemoveSessionDocumentView, "remove_paper"),
+        ("session/<int:pk>/emargement.pdf", attendance_views.AttendanceSheetPdfView, "attendance_sheet_pdf"),
+        ("session/<int:pk>/joindre/", session_documents.UploadSessionDocumentView, "add_document"),
+        ("document/<int:pk>/", session_documents.SessionDocumentDownloadView, "document_file"),
+        ("document/<int:pk>/retirer/", session_documents.RemoveSessionDocumentView, "remove_document"),
     )
     form_fields = []
     list_display = [

@@ -47,14 +47,14 @@ class RollCallForm(forms.Form):
         required=False,
         help_text="Sa photo ou son PDF : c’est elle qui prouve ce que vous recopiez.",
     )
-    because = forms.CharField(
+    reason = forms.CharField(
         label="Raison de la correction",
         max_length=200,
         required=False,
         help_text="Nécessaire pour changer une présence déjà signée.",
     )
 
-    def __init__(self, *args, rows, said, remote, on_site, signable, settled, **kwargs):
+    def __init__(self, *args, rows, presences, remote, on_site, signable, settled, **kwargs):
         super().__init__(*args, **kwargs)
         self.rows = rows
         for row in rows:
@@ -65,7 +65,7 @@ class RollCallForm(forms.Form):
                 empty_value=None,
                 required=False,
                 widget=forms.RadioSelect,
-                initial={True: "oui", False: "non"}.get(said.get(row.pk)),
+                initial={True: "oui", False: "non"}.get(presences.get(row.pk)),
             )
             if remote:
                 self.fields[f"minutes_{row.pk}"] = forms.IntegerField(
@@ -81,7 +81,7 @@ class RollCallForm(forms.Form):
         if not signable:
             del self.fields["signatory"]
         if not settled:
-            del self.fields["because"]
+            del self.fields["reason"]
 
     def lines(self):
         """Yield (registration, its bound fields) for each row of the table."""
@@ -90,14 +90,16 @@ class RollCallForm(forms.Form):
             yield row, [self[name] for name in names if name in self.fields]
 
     def clean(self):
-        """Add the key "said": {registration: (present, minutes)} for the rows that were filled in."""
+        """Add the key "presences": {registration: (present, minutes)} for the rows that were filled in."""
         data = super().clean()
         entries = {
             registration: (data.get(f"came_{registration.pk}"), data.get(f"minutes_{registration.pk}"))
             for registration in self.rows
         }
         return data | {
-            "said": {registration: entry for registration, entry in entries.items() if entry[0] is not None}
+            "presences": {
+                registration: entry for registration, entry in entries.items() if entry[0] is not None
+            }
         }
 
 
@@ -127,7 +129,7 @@ class RollCallView(CourseSessionActionView):
 
     @property
     def remote(self) -> bool:
-        return self.slot.held_at.modality != CourseSession.Modality.ON_SITE
+        return self.slot.venue.modality != CourseSession.Modality.ON_SITE
 
     def roll(self) -> dict:
         """Return the keyword arguments of the form for the selected half-day."""
@@ -137,9 +139,9 @@ class RollCallView(CourseSessionActionView):
         signed = self.slot.pk in self.signed
         return {
             "rows": rows,
-            "said": presences,
+            "presences": presences,
             "remote": self.remote,
-            "on_site": self.slot.held_at.modality != CourseSession.Modality.REMOTE,
+            "on_site": self.slot.venue.modality != CourseSession.Modality.REMOTE,
             "signable": not signed and self.slot.ends_at <= timezone.now(),
             "settled": signed or any(row.state != State.CONFIRMED for row in rows),
         }
@@ -171,11 +173,11 @@ class RollCallView(CourseSessionActionView):
 
         A person missing from a conclusive report is proposed as absent, unless the half-day is hybrid.
         """
-        hybrid = self.slot.held_at.modality == CourseSession.Modality.HYBRID
+        hybrid = self.slot.venue.modality == CourseSession.Modality.HYBRID
         values = {}
         for registration in form_kwargs["rows"]:
             minutes = self.log.minutes.get(registration)
-            present = self.log.present.get(registration, form_kwargs["said"].get(registration.pk))
+            present = self.log.present.get(registration, form_kwargs["presences"].get(registration.pk))
             if present is None and minutes is None and not hybrid and self.log.proves_absence:
                 present = False
             values |= {
@@ -207,13 +209,13 @@ class RollCallView(CourseSessionActionView):
 
     @transaction.atomic
     def perform(self, data):
-        if not data["said"]:
+        if not data["presences"]:
             raise BusinessRuleError("Dites pour une personne au moins si elle est venue.")
         number = attendance.record_roll_call(
             slot=self.slot,
-            entries=data["said"],
-            because=data.get("because", ""),
-            seen=get_seen_mark_id(self.form.data),
+            entries=data["presences"],
+            reason=data.get("reason", ""),
+            last_seen_mark_id=get_seen_mark_id(self.form.data),
             user=self.request.user,
         )
         if signatory := data.get("signatory", ""):

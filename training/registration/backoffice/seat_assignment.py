@@ -47,7 +47,7 @@ class WalkInForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
         error_messages={"required": "Dites à quelle demi-journée la personne est venue."},
     )
-    because = forms.CharField(
+    reason = forms.CharField(
         label="Ce qui le prouve",
         max_length=200,
         help_text="Sa signature sur la feuille, le relevé de connexion, la parole de l’intervenant…",
@@ -87,7 +87,7 @@ class WalkInView(CourseSessionActionView):
         if not walk_ins.get_started_slots(self.session):
             return ["Cette session n’a pas commencé : inscrivez la personne."]
         sentences = ["La personne est notée présente aux demi-journées cochées, et absente aux autres."]
-        anonymous_seats = self.session.taken_elsewhere
+        anonymous_seats = self.session.external_seats_taken
         if anonymous_seats and self.session.status() == SessionStatus.PAST:
             sentences.append(
                 f"{format_count(anonymous_seats, 'place')} sans nom : chaque personne nommée en prend une."

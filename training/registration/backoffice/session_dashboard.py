@@ -63,4 +63,6 @@ def _get_preparation_tasks(session: CourseSession) -> list[tuple[str, str]]:
         return [("Personne ne vient : l’annuler", "coursesession:annuler")]
     if session.starts_at <= timezone.now():
         return [("Noter les présences", "registration:roll")]
-    return [("Imprimer la feuille à signer (PDF)", "registration:sheet_paper")] * session.has_on_site_slot
+    return [
+        ("Imprimer la feuille à signer (PDF)", "registration:attendance_sheet_pdf")
+    ] * session.has_on_site_slot

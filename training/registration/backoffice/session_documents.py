@@ -14,7 +14,7 @@ from wagtail.admin.views.generic import PermissionCheckedMixin
 
 from cms.backoffice.uploaded_documents import DocumentField, document_response
 from training.registration.backoffice.session_views import CourseSessionActionView
-from training.registration.models import Registration, SessionPaper
+from training.registration.models import Registration, SessionDocument
 from training.registration.rules.signed_documents import SignedDocumentKind
 from training.registration.services.session_documents import add_session_document, remove_session_document
 
@@ -54,19 +54,21 @@ class RemoveSessionDocumentView(CourseSessionActionView):
     outcome = ["Le fichier est effacé, et ne se retrouve plus. La session reste telle quelle."]
 
     @cached_property
-    def paper(self):
-        return get_object_or_404(SessionPaper.objects.select_related("session__course"), pk=self.kwargs["pk"])
+    def document(self):
+        return get_object_or_404(
+            SessionDocument.objects.select_related("session__course"), pk=self.kwargs["pk"]
+        )
 
     @property
     def session(self):
-        return self.paper.session
+        return self.document.session
 
     def get_page_subtitle(self):
-        return str(self.paper)
+        return str(self.document)
 
     def perform(self, data):
         session = self.session
-        remove_session_document(document=self.paper, user=self.request.user)
+        remove_session_document(document=self.document, user=self.request.user)
         return session
 
 
@@ -77,7 +79,7 @@ class SessionDocumentDownloadView(PermissionCheckedMixin, View):
     permission_required = "view"
 
     def get(self, request, pk):
-        document = get_object_or_404(SessionPaper.objects.select_related("session__course"), pk=pk)
+        document = get_object_or_404(SessionDocument.objects.select_related("session__course"), pk=pk)
         return document_response(document.file, str(document))
 
 
@@ -88,13 +90,13 @@ def get_session_document_rows(session: CourseSession) -> list[tuple[str, str]]:
             document.get_kind_display(),
             format_html(
                 '<a href="{}">Télécharger</a> · <a href="{}">Retirer</a>',
-                reverse("registration:paper_file", args=[document.pk]),
-                reverse("registration:remove_paper", args=[document.pk]),
+                reverse("registration:document_file", args=[document.pk]),
+                reverse("registration:remove_document", args=[document.pk]),
             ),
         )
-        for document in session.signed_papers.all()
+        for document in session.signed_documents.all()
     ]
-    upload_url = reverse("registration:keep_paper", args=[session.pk])
+    upload_url = reverse("registration:add_document", args=[session.pk])
     return [
         *rows,
         ("Signé sur papier", format_html('<a href="{}">{}</a>', upload_url, UploadSessionDocumentView.label)),

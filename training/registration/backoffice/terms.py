@@ -8,12 +8,12 @@ from training.registration.models import SignUpTerms
 
 PANELS = [
     FieldPanel("course", widget=course_chooser.widget_class),
-    MultiFieldPanel(["moderated", "asks_diet", "reminders"], heading="L’inscription"),
+    MultiFieldPanel(["is_moderated", "asks_diet", "reminders"], heading="L’inscription"),
     MultiFieldPanel(
-        ["priority", FieldRowPanel(["offer_hours", "calls_until"])],
+        ["priority", FieldRowPanel(["offer_hours", "offer_to_all_days"])],
         heading="La liste d’attente",
     ),
-    "cancels_until",
+    "cancellation_notice_days",
     InlinePanel(
         "questions",
         heading="Questions",
@@ -34,21 +34,24 @@ class TermsViewSet(RecordViewSet):
     select_related = ("course",)
     search_fields = ("course__search_text",)
     ordering = ("course__search_text",)
-    list_display = ["course", "moderated", "get_priority_display"]
+    list_display = ["course", "is_moderated", "get_priority_display"]
     export = [
         ("Formation : référence", "course.reference"),
         ("Formation", "course"),
-        ("Chaque inscription est validée", "moderated"),
+        ("Chaque inscription est validée", "is_moderated"),
         ("Liste d’attente", "get_priority_display"),
         ("Réponse à une place proposée (heures)", "offer_hours"),
-        ("Places proposées à tous (jours avant)", "calls_until"),
-        ("Annulation en ligne (jours avant)", "cancels_until"),
+        ("Places proposées à tous (jours avant)", "offer_to_all_days"),
+        ("Annulation en ligne (jours avant)", "cancellation_notice_days"),
         ("Rappels (jours avant)", "reminders"),
     ]
     sections = (
-        ("L’inscription", ["course", "moderated", "asks_diet", "reminders", "cancels_until"]),
-        ("La liste d’attente", ["priority", "offer_hours", "calls_until"]),
-        ("Questions", [("Questions posées", lambda terms: [one.label for one in terms.questions.all()])]),
+        ("L’inscription", ["course", "is_moderated", "asks_diet", "reminders", "cancellation_notice_days"]),
+        ("La liste d’attente", ["priority", "offer_hours", "offer_to_all_days"]),
+        (
+            "Questions",
+            [("Questions posées", lambda terms: [question.label for question in terms.questions.all()])],
+        ),
     )
 
 

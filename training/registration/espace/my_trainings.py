@@ -25,7 +25,7 @@ class TrainingsView(PersonalAreaMixin, TemplateView):
         now = timezone.now()
         registrations = Registration.objects.visible_to(self.request.user).select_related("session__course")
         upcoming = registrations.filter(
-            Q(session__ends_at__gt=now) | Q(session__ends_at=None), state__in=State.ahead()
+            Q(session__ends_at__gt=now) | Q(session__ends_at=None), state__in=State.upcoming()
         )
         upcoming = upcoming.prefetch_related("session__slots__trainers__person")
         return super().get_context_data(**kwargs) | {

@@ -55,15 +55,15 @@ class RegisterView(PersonalAreaMixin, FormView):
         if not is_online(session):
             raise Http404
         existing = session.registrations.not_withdrawn().filter(person=self.person).first()
-        deadline = compute_cancellation_deadline(session.starts_at, self.terms.as_period)
+        deadline = compute_cancellation_deadline(session.starts_at, self.terms.deadline_settings)
         return super().get_context_data(**kwargs) | {
             "session": session,
             "course_title": session.course.public_title(),
             "timetable": session.timetable,
             "known": existing,
-            "closed": "" if status.takes else CLOSED_SESSION_MESSAGES[status],
-            "full": status == SessionStatus.FULL and not self.terms.moderated,
-            "moderated": self.terms.moderated,
+            "closed": "" if status.accepts_registrations else CLOSED_SESSION_MESSAGES[status],
+            "full": status == SessionStatus.FULL and not self.terms.is_moderated,
+            "is_moderated": self.terms.is_moderated,
             "represents": Organisation.objects.represented_by(self.request.user).exists(),
             "cancel_before": deadline if deadline > timezone.now() else None,
         }
@@ -73,7 +73,10 @@ class RegisterView(PersonalAreaMixin, FormView):
             return too_many_requests(self.request)
         try:
             registration, created = register(
-                session=self.session, person=self.person, user=self.request.user, **form.said()
+                session=self.session,
+                person=self.person,
+                user=self.request.user,
+                **form.get_registration_values(),
             )
         except BusinessRuleError as error:
             form.add_error(None, str(error))

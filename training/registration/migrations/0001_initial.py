@@ -142,7 +142,7 @@ class Migration(migrations.Migration):
                 ('offer_hours', models.PositiveSmallIntegerField(default=48, validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(240)], verbose_name='réponse à une place proposée (heures)')),
                 ('calls_until', models.PositiveSmallIntegerField(default=2, help_text='Ensuite, vous placez vous-même qui peut encore venir.', validators=[django.core.validators.MaxValueValidator(60)], verbose_name='dernier appel de la liste d’attente (jours avant)')),
                 ('cancels_until', models.PositiveSmallIntegerField(default=3, validators=[django.core.validators.MaxValueValidator(60)], verbose_name='annulation en ligne (jours avant)')),
-                ('reminders', models.CharField(blank=True, default='7, 1', help_text='Séparés par des virgules. Vide : aucun.', max_length=30, validators=[training.registration.models.terms.reminders_typed], verbose_name='rappels (jours avant)')),
+                ('reminders', models.CharField(blank=True, default='7, 1', help_text='Séparés par des virgules. Vide : aucun.', max_length=30, validators=[training.registration.models.terms.validate_reminder_days], verbose_name='rappels (jours avant)')),
                 ('asks_diet', models.BooleanField(default=False, verbose_name='demander le régime alimentaire')),
                 ('course', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='sign_up_terms', to='catalogue.course', verbose_name='formation')),
             ],

@@ -2,7 +2,7 @@
 
 from training.registration.models.attendance import AttendanceMark, SlotSignature
 from training.registration.models.certificates import Certificate
-from training.registration.models.feedback import Opinion, OpinionAsked
+from training.registration.models.feedback import FeedbackAnswer, FeedbackInvitation
 from training.registration.models.registrations import Registration
-from training.registration.models.session_documents import SessionPaper
+from training.registration.models.session_documents import SessionDocument
 from training.registration.models.terms import Question, SignUpTerms

@@ -28,7 +28,7 @@ class AttendanceMark(AppendOnlyModel):
     signed is a correction and carries a reason.
     """
 
-    class How(models.TextChoices):
+    class Method(models.TextChoices):
         BADGE = "badge", "Code de la personne lu par le formateur"
         LIST = "list", "Liste du formateur"
         PAPER = "paper", "Feuille signée"
@@ -39,9 +39,9 @@ class AttendanceMark(AppendOnlyModel):
     )
     slot = models.ForeignKey(SessionSlot, models.PROTECT, related_name="marks", verbose_name="demi-journée")
     present = models.BooleanField("présent")
-    how = models.CharField("preuve", max_length=10, choices=How)
+    method = models.CharField("preuve", max_length=10, choices=Method)
     minutes = models.PositiveSmallIntegerField("minutes de connexion", null=True, blank=True)
-    because = models.CharField("raison de la correction", max_length=200, blank=True)
+    reason = models.CharField("raison de la correction", max_length=200, blank=True)
     marked_at = models.DateTimeField("noté le", auto_now_add=True)
     marked_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="noté par"
@@ -54,7 +54,7 @@ class AttendanceMark(AppendOnlyModel):
         default_permissions = ()
         constraints = [
             models.CheckConstraint(
-                condition=~Q(how="connection") | Q(minutes__isnull=False),
+                condition=~Q(method="connection") | Q(minutes__isnull=False),
                 name="mark_of_connection_has_minutes",
             )
         ]
@@ -87,7 +87,7 @@ class SlotSignature(AppendOnlyModel):
         return f"{self.slot}, {self.signatory}"
 
     @property
-    def describe_choice(self) -> str:
+    def description(self) -> str:
         """Describe in French the proof of attendance: an online signature or a transcribed paper sheet."""
         when = french_date(self.signed_at, "j F Y à H:i")
         if self.copied_by:

@@ -25,13 +25,13 @@ def rating_field(label: str) -> models.PositiveSmallIntegerField:
     )
 
 
-class OpinionAsked(models.Model):
+class FeedbackInvitation(models.Model):
     """A questionnaire sent to a participant. It records whether they answered, but not their answers."""
 
-    Moment = QuestionnaireStage
+    Stage = QuestionnaireStage
 
-    registration = models.ForeignKey(Registration, models.CASCADE, related_name="opinions_asked")
-    moment = models.CharField(max_length=4, choices=Moment)
+    registration = models.ForeignKey(Registration, models.CASCADE, related_name="feedback_invitations")
+    stage = models.CharField(max_length=4, choices=Stage)
     asked_at = models.DateTimeField(auto_now_add=True)
     answered = models.BooleanField(default=False)
 
@@ -40,18 +40,18 @@ class OpinionAsked(models.Model):
         verbose_name_plural = "questionnaires envoyés"
         default_permissions = ()
         constraints = [
-            models.UniqueConstraint(fields=["registration", "moment"], name="opinion_asked_once_a_moment")
+            models.UniqueConstraint(fields=["registration", "stage"], name="opinion_asked_once_a_moment")
         ]
 
     def __str__(self):
-        return f"{self.registration}, {self.get_moment_display().lower()}"
+        return f"{self.registration}, {self.get_stage_display().lower()}"
 
     @property
     def session(self) -> CourseSession:
         return self.registration.session
 
 
-class Opinion(models.Model):
+class FeedbackAnswer(models.Model):
     """One anonymous answer to a questionnaire.
 
     The primary key is random and no time of day is stored, so that the order of the answers cannot be
@@ -59,15 +59,15 @@ class Opinion(models.Model):
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    session = models.ForeignKey(CourseSession, models.PROTECT, related_name="opinions")
-    moment = models.CharField("moment", max_length=4, choices=QuestionnaireStage)
+    session = models.ForeignKey(CourseSession, models.PROTECT, related_name="feedback_answers")
+    stage = models.CharField("moment", max_length=4, choices=QuestionnaireStage)
     answered_on = models.DateField("le", default=today)
     useful = rating_field("utile pour ma pratique")
     reached = rating_field("objectifs atteints")
     organised = rating_field("organisation et accueil")
     applied = rating_field("mis en pratique depuis")
     #: {course objective: self-assessed level from 1 to 5}, asked before the session and at its end.
-    mastered = models.JSONField("objectifs maîtrisés", default=dict, blank=True)
+    objective_ratings = models.JSONField("objectifs maîtrisés", default=dict, blank=True)
     influence = models.BooleanField("influence commerciale ressentie", default=False)
     influence_note = models.CharField("laquelle", max_length=500, blank=True)
     comment = models.CharField("commentaire", max_length=1000, blank=True)
@@ -79,4 +79,4 @@ class Opinion(models.Model):
         default_permissions = ()
 
     def __str__(self):
-        return f"{self.session}, {self.get_moment_display().lower()}"
+        return f"{self.session}, {self.get_stage_display().lower()}"

@@ -25,7 +25,7 @@ class Registration(models.Model):
     only one active registration for it.
     """
 
-    class Leaving(models.TextChoices):
+    class CancellationReason(models.TextChoices):
         """The reason for a cancellation. Free text is not allowed because it could reveal health data."""
 
         WORK = "work", "Empêchement professionnel"
@@ -66,9 +66,11 @@ class Registration(models.Model):
     offered_until = models.DateTimeField("à accepter avant le", null=True, editable=False)
     #: When a free seat was offered to the whole waiting list, which happens in the last days before the
     #: session.
-    called_at = models.DateTimeField("place libre depuis le", null=True, editable=False)
-    missed = models.PositiveSmallIntegerField("offres sans réponse", default=0, editable=False)
-    left_because = models.CharField("raison", max_length=10, choices=Leaving, blank=True, editable=False)
+    offered_to_all_at = models.DateTimeField("place libre depuis le", null=True, editable=False)
+    missed_offer_count = models.PositiveSmallIntegerField("offres sans réponse", default=0, editable=False)
+    cancellation_reason = models.CharField(
+        "raison", max_length=10, choices=CancellationReason, blank=True, editable=False
+    )
     asked_by = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         models.SET_NULL,
@@ -95,19 +97,19 @@ class Registration(models.Model):
     shares_name = models.BooleanField("nom montré aux autres inscrits", default=False, editable=False)
 
     #: A change counter. It is part of the deduplication key of e-mails, so each change is notified once.
-    moves = models.PositiveSmallIntegerField(default=0, editable=False)
-    moved_at = models.DateTimeField("mise à jour le", auto_now=True)
+    change_count = models.PositiveSmallIntegerField(default=0, editable=False)
+    changed_at = models.DateTimeField("mise à jour le", auto_now=True)
     #: True until the person has been notified of the current state of the registration.
-    untold = models.BooleanField(default=False, editable=False)
+    needs_notification = models.BooleanField(default=False, editable=False)
     #: The session details last sent to the person: see get_session_snapshot() in services/notifications.py.
-    told = models.JSONField(default=dict, blank=True, editable=False)
+    notified_snapshot = models.JSONField(default=dict, blank=True, editable=False)
     #: True if the session changed after the person registered, which lets them cancel until it starts.
-    cancels_freely = models.BooleanField("annule librement", default=False, editable=False)
+    can_cancel_freely = models.BooleanField("annule librement", default=False, editable=False)
     reminded_at = models.DateTimeField(null=True, editable=False)
     #: When the person was first sent the confirmation, place and dates (the « convocation »). It is stored
     #: here because e-mails are kept for only a year and auditors ask for older evidence.
     convened_at = models.DateTimeField("convocation du", null=True, editable=False)
-    convened_orally = models.BooleanField("convocation de vive voix", default=False, editable=False)
+    is_convened_orally = models.BooleanField("convocation de vive voix", default=False, editable=False)
 
     objects = RegistrationQuerySet.as_manager()
 
@@ -119,7 +121,7 @@ class Registration(models.Model):
             models.UniqueConstraint(fields=["session", "seat"], name="registration_one_per_seat"),
             models.UniqueConstraint(
                 fields=["session", "person"],
-                condition=~Q(state__in=sorted(State.over())),
+                condition=~Q(state__in=sorted(State.withdrawn())),
                 name="registration_once_per_person",
             ),
             models.CheckConstraint(
@@ -133,7 +135,7 @@ class Registration(models.Model):
                 name="registration_offer_ends",
             ),
             models.CheckConstraint(
-                condition=Q(called_at=None) | Q(state=State.WAITING), name="registration_called_waits"
+                condition=Q(offered_to_all_at=None) | Q(state=State.WAITING), name="registration_called_waits"
             ),
         ]
         indexes = [
@@ -141,8 +143,12 @@ class Registration(models.Model):
             models.Index(
                 fields=["offered_until"], condition=Q(state=State.OFFERED), name="registration_offers"
             ),
-            models.Index(fields=["untold"], condition=Q(untold=True), name="registration_untold"),
-        ]  # fmt: skip
+            models.Index(
+                fields=["needs_notification"],
+                condition=Q(needs_notification=True),
+                name="registration_to_notify",
+            ),
+        ]
 
     def __str__(self):
         return f"{self.person or 'Personne effacée'}, {self.session}"
@@ -153,7 +159,7 @@ class Registration(models.Model):
         return cast(Person, self.person)
 
     @property
-    def holds(self) -> bool:
+    def holds_seat(self) -> bool:
         return self.state in State.holding()
 
     @property
@@ -180,7 +186,7 @@ class Registration(models.Model):
         """How and when the person was convened (« Par e-mail, le 3 juin 2027 à 09:12 »), or ""."""
         if self.convened_at is None:
             return ""
-        how = "De vive voix" if self.convened_orally else "Par e-mail"
+        how = "De vive voix" if self.is_convened_orally else "Par e-mail"
         return f"{how}, le {french_date(self.convened_at, 'j F Y à H:i')}"
 
     def get_backoffice_url(self) -> str:

@@ -8,9 +8,9 @@ from training.catalogue.models import CourseSession
 from training.registration.rules.signed_documents import SignedDocumentKind
 
 
-class SessionPaper(models.Model):
+class SessionDocument(models.Model):
     session = models.ForeignKey(
-        CourseSession, models.PROTECT, related_name="signed_papers", verbose_name="session"
+        CourseSession, models.PROTECT, related_name="signed_documents", verbose_name="session"
     )
     kind = models.CharField("nature", max_length=10, choices=SignedDocumentKind)
     file = models.FileField("fichier", upload_to="registration/papers/", storage=private_storage)

@@ -13,7 +13,7 @@ from training.registration.rules.deadlines import DeadlineSettings
 MAX_DAYS_BEFORE_SESSION = 60
 
 
-def reminders_typed(text: str) -> None:
+def validate_reminder_days(text: str) -> None:
     """Validate a comma-separated list of at most four numbers of days, such as "7, 1"."""
     days = [part.strip() for part in text.split(",") if part.strip()]
     if len(days) > 4 or not all(
@@ -36,7 +36,7 @@ class SignUpTerms(ClusterableModel):
     course = models.OneToOneField(
         Course, models.CASCADE, related_name="sign_up_terms", verbose_name="formation"
     )
-    moderated = models.BooleanField(
+    is_moderated = models.BooleanField(
         "chaque inscription est validée",
         default=False,
         help_text="La place est donnée quand vous validez, pas avant.",
@@ -54,13 +54,13 @@ class SignUpTerms(ClusterableModel):
         validators=[MinValueValidator(1), MaxValueValidator(240)],
         help_text="Les week-ends et les jours fériés ne comptent pas.",
     )
-    calls_until = models.PositiveSmallIntegerField(
+    offer_to_all_days = models.PositiveSmallIntegerField(
         "places proposées à tous à la fois (jours avant)",
         default=2,
         validators=[MaxValueValidator(MAX_DAYS_BEFORE_SESSION)],
         help_text="Une place libérée est alors à la première personne en attente qui répond.",
     )
-    cancels_until = models.PositiveSmallIntegerField(
+    cancellation_notice_days = models.PositiveSmallIntegerField(
         "annulation en ligne (jours avant)",
         default=3,
         validators=[MaxValueValidator(MAX_DAYS_BEFORE_SESSION)],
@@ -70,7 +70,7 @@ class SignUpTerms(ClusterableModel):
         max_length=30,
         default="7, 1",
         blank=True,
-        validators=[reminders_typed],
+        validators=[validate_reminder_days],
         help_text="Séparés par des virgules. Vide : aucun.",
     )
     asks_diet = models.BooleanField("demander le régime alimentaire", default=False)
@@ -84,9 +84,9 @@ class SignUpTerms(ClusterableModel):
         return f"Conditions d’inscription à « {self.course} »"
 
     @property
-    def as_period(self) -> DeadlineSettings:
+    def deadline_settings(self) -> DeadlineSettings:
         """The settings that the functions of rules/deadlines.py take."""
-        return DeadlineSettings(self.offer_hours, self.calls_until, self.cancels_until)
+        return DeadlineSettings(self.offer_hours, self.offer_to_all_days, self.cancellation_notice_days)
 
     @property
     def reminder_days(self) -> list[int]:
@@ -117,11 +117,11 @@ class Question(Orderable):
         return self.label
 
     @property
-    def offered(self) -> list[str]:
+    def choice_list(self) -> list[str]:
         """The possible answers, one per non-empty line of `choices`."""
         return [line.strip() for line in self.choices.splitlines() if line.strip()]
 
     def clean(self):
         super().clean()
-        if self.kind in (self.Kind.ONE, self.Kind.MANY) and len(self.offered) < 2:
+        if self.kind in (self.Kind.ONE, self.Kind.MANY) and len(self.choice_list) < 2:
             raise ValidationError({"choices": "Donnez au moins deux choix, un par ligne."})

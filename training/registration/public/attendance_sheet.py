@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 #: This cookie holds the token of the attendance sheet opened on the phone, for use by the badge pages.
 SHEET_TOKEN_COOKIE = cookies.add_secure_prefix("sheet")
 BADGE_COOKIE_PATH, COOKIE_MAX_AGE = "/presence/code/", timedelta(days=7)
-How = AttendanceMark.How
+Method = AttendanceMark.Method
 
 
 def get_requested_slot(request: HttpRequest, slots: Iterable[SessionSlot]) -> SessionSlot | None:
@@ -72,10 +72,10 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
     is online.
     """
 
-    template_name = "registration/sheet.html"
+    template_name = "registration/attendance_sheet.html"
     link_class = AttendanceSheetLink
     target_name = "session"
-    invalid_link_template = "registration/page_gone.html"
+    invalid_link_template = "registration/invalid_link.html"
     refused = ()
 
     def dispatch(self, request, *args, **kwargs):
@@ -162,8 +162,8 @@ class AttendanceSheetView(PersonalLinkMixin, TemplateView):
             registration=registration,
             slot=self.slot,
             present=present,
-            how=How.LIST,
-            seen=get_seen_mark_id(data),
+            method=Method.LIST,
+            last_seen_mark_id=get_seen_mark_id(data),
         )
 
 
@@ -208,7 +208,7 @@ class BadgeView(TemplateView):
                 raise BusinessRuleError("Aucune demi-journée n’est en cours.")
             with PersonalLinkLogContext(user=user, sent_to=self.sheet_link.person):
                 attendance.record_attendance(
-                    registration=self.registration, slot=slot, present=True, how=How.BADGE
+                    registration=self.registration, slot=slot, present=True, method=Method.BADGE
                 )
         except BusinessRuleError as error:
             messages.error(request, str(error))
@@ -220,11 +220,11 @@ class BadgeView(TemplateView):
 #: The service worker that reopens the sheet offline. Its scope is limited to its own URL directory, so it is
 #: served here.
 service_worker = TemplateView.as_view(
-    template_name="registration/sheet_keeper.js", content_type="text/javascript; charset=utf-8"
+    template_name="registration/attendance_service_worker.js", content_type="text/javascript; charset=utf-8"
 )
 
 urlpatterns = [
-    path("hors-ligne.js", service_worker, name="training_sheet_keeper"),
+    path("hors-ligne.js", service_worker, name="training_attendance_service_worker"),
     path("code/<str:code>/", BadgeView.as_view(), name="training_badge"),
     path("<str:token>/", AttendanceSheetView.as_view(), name="training_sheet"),
 ]

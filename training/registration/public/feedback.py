@@ -7,7 +7,7 @@ from cms.core.cleaners import normalize_line
 from training.registration.public.questionnaires import QuestionnaireForm, QuestionnaireView
 from training.registration.rules.feedback import STATEMENTS
 from training.registration.services import feedback
-from training.registration.services.feedback import OpinionLink
+from training.registration.services.feedback import FeedbackLink
 
 
 class OpinionForm(QuestionnaireForm):
@@ -26,38 +26,38 @@ class OpinionForm(QuestionnaireForm):
         help_text="Sans nom ni donnée sur un patient.",
     )
 
-    def __init__(self, *args, moment, objectives, **kwargs):
+    def __init__(self, *args, stage, objectives, **kwargs):
         """Add a rating field for each statement of the stage and for each course objective."""
         self.objectives = {f"objective_{rank}": text for rank, text in enumerate(objectives)}
-        statements = {name: STATEMENTS[name] for name in feedback.QUESTIONS[moment]}
+        statements = {name: STATEMENTS[name] for name in feedback.QUESTIONS[stage]}
         statements |= {name: f"Je sais : {text}" for name, text in self.objectives.items()}
         super().__init__(*args, statements=statements, **kwargs)
-        if moment == feedback.Moment.BEFORE:
+        if stage == feedback.Stage.BEFORE:
             del self.fields["influence"], self.fields["influence_note"]
             self.fields["comment"].label = "Qu’attendez-vous de cette formation ?"
 
     def get_answer_fields(self) -> dict[str, object]:
         """Return the answers as keyword arguments for record_answer()."""
         data = self.cleaned_data
-        mastered = {text: data[name] for name, text in self.objectives.items()}
+        objective_ratings = {text: data[name] for name, text in self.objectives.items()}
         others = {name: value for name, value in data.items() if name not in self.objectives}
-        return others | {"mastered": mastered}
+        return others | {"objective_ratings": objective_ratings}
 
     def clean_influence_note(self):
         return normalize_line(self.cleaned_data["influence_note"])
 
 
 class OpinionPage(QuestionnaireView):
-    link_class = OpinionLink
+    link_class = FeedbackLink
     form_class = OpinionForm
 
     def get_form_kwargs(self):
-        moment = self.invitation.moment
-        objectives = feedback.get_objectives_to_rate(self.invitation.session, moment)
-        return super().get_form_kwargs() | {"moment": moment, "objectives": objectives}
+        stage = self.invitation.stage
+        objectives = feedback.get_objectives_to_rate(self.invitation.session, stage)
+        return super().get_form_kwargs() | {"stage": stage, "objectives": objectives}
 
     def get_context_data(self, **kwargs):
-        before = self.invitation.moment == feedback.Moment.BEFORE
+        before = self.invitation.stage == feedback.Stage.BEFORE
         return super().get_context_data(anonymous=True, before=before, **kwargs)
 
     def save_answers(self, form):

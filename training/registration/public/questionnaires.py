@@ -39,7 +39,7 @@ class QuestionnaireView(PersonalLinkMixin, FormView):
     """
 
     template_name = "registration/questionnaire.html"
-    invalid_link_template = "registration/page_gone.html"
+    invalid_link_template = "registration/invalid_link.html"
     target_name = "invitation"
 
     def get_context_data(self, **kwargs):

@@ -14,7 +14,7 @@ from training.registration.services.links import RegistrationLink
 class RegistrationLinkMixin(PersonalLinkMixin):
     link_class = RegistrationLink
     target_name = "registration"
-    invalid_link_template = "registration/page_gone.html"
+    invalid_link_template = "registration/invalid_link.html"
 
 
 class RegistrationPage(RegistrationLinkMixin, RegistrationActionsMixin, TemplateView):

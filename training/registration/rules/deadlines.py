@@ -18,13 +18,13 @@ class DeadlineSettings(NamedTuple):
 
     Attributes:
         offer_hours: Hours, on working days, that a person has to answer an individual offer.
-        calls_until: Days before the session from which seats are offered to the whole waiting list at once.
-        cancels_until: Days before the session from which a participant must contact staff to cancel.
+        offer_to_all_days: Days before the session from which seats are offered to the whole waiting list.
+        cancellation_notice_days: Days before the session from which only staff can cancel.
     """
 
     offer_hours: int = 48
-    calls_until: int = 2
-    cancels_until: int = 3
+    offer_to_all_days: int = 2
+    cancellation_notice_days: int = 3
 
 
 def add_working_time(moment: datetime, span: timedelta, department: str | None = None) -> datetime:
@@ -53,7 +53,7 @@ def compute_offer_deadline(
         waiting list.
     """
     response_time = timedelta(hours=terms.offer_hours)
-    latest_deadline = starts_at - timedelta(days=terms.calls_until)
+    latest_deadline = starts_at - timedelta(days=terms.offer_to_all_days)
     if add_working_time(now, min(response_time, MIN_RESPONSE_TIME), department) > latest_deadline:
         return None
     return min(add_working_time(now, response_time, department), latest_deadline)
@@ -72,4 +72,4 @@ def compute_cancellation_deadline(
     Args:
         freely: The session changed after the person registered, so they may cancel until it starts.
     """
-    return starts_at if freely else starts_at - timedelta(days=terms.cancels_until)
+    return starts_at if freely else starts_at - timedelta(days=terms.cancellation_notice_days)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
-#: The wording of each statement, by field of Opinion.
+#: The wording of each statement, by field of FeedbackAnswer.
 STATEMENTS = {
     "useful": "Cette formation est utile à ma pratique",
     "reached": "Les objectifs annoncés sont atteints",

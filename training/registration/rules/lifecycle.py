@@ -21,12 +21,12 @@ class State(TextChoices):
         return frozenset({cls.CONFIRMED, cls.OFFERED, cls.ATTENDED, cls.ABSENT})
 
     @classmethod
-    def over(cls) -> frozenset[State]:
+    def withdrawn(cls) -> frozenset[State]:
         """Return the states that end a registration and allow the person to register again."""
         return frozenset({cls.CANCELLED, cls.REFUSED})
 
     @classmethod
-    def ahead(cls) -> frozenset[State]:
+    def upcoming(cls) -> frozenset[State]:
         """Return the states in which the person may still come to attend the session."""
         return frozenset({cls.PENDING, cls.CONFIRMED, cls.WAITING, cls.OFFERED})
 
@@ -52,7 +52,7 @@ TRANSITIONS = {
     RegistrationTransition.ACCEPT: (frozenset({State.OFFERED}), frozenset({State.CONFIRMED})),
     RegistrationTransition.EXPIRE: (frozenset({State.OFFERED}), frozenset({State.WAITING, State.CANCELLED})),
     RegistrationTransition.PLACE: (frozenset({State.WAITING, State.OFFERED}), frozenset({State.CONFIRMED})),
-    RegistrationTransition.CANCEL: (State.ahead(), frozenset({State.CANCELLED})),
+    RegistrationTransition.CANCEL: (State.upcoming(), frozenset({State.CANCELLED})),
     RegistrationTransition.REPLACE: (frozenset({State.CONFIRMED}), frozenset({State.CANCELLED})),
     # These two follow from the attendance marks once the session is over. A correction switches between them.
     RegistrationTransition.ATTEND: (frozenset({State.CONFIRMED, State.ABSENT}), frozenset({State.ATTENDED})),

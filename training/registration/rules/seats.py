@@ -15,7 +15,7 @@ def count_seats_for_waiting_list(capacity: int | None, taken: int, waiting: int)
     return min(places_left(capacity, taken) or 0, waiting)
 
 
-def compute_next_seat(capacity: int | None, elsewhere: int, seats: Collection[int]) -> int | None:
+def compute_next_seat(capacity: int | None, external_seats: int, seats: Collection[int]) -> int | None:
     """Return the next seat number to assign, starting at 1, or None if the session is full.
 
     The number never exceeds the capacity. Since seat numbers are unique, the database rejects an overbooking
@@ -23,10 +23,10 @@ def compute_next_seat(capacity: int | None, elsewhere: int, seats: Collection[in
 
     Args:
         capacity: None means unlimited.
-        elsewhere: The number of seats booked through a partner, by telephone or on paper.
+        external_seats: The number of seats booked through a partner, by telephone or on paper.
         seats: The seat numbers already held.
     """
-    return None if places_left(capacity, elsewhere + len(seats)) == 0 else get_first_free_seat(seats)
+    return None if places_left(capacity, external_seats + len(seats)) == 0 else get_first_free_seat(seats)
 
 
 def get_first_free_seat(seats: Iterable[int]) -> int:

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 BADGE_SALT = "registration.badge"
-How = AttendanceMark.How
+Method = AttendanceMark.Method
 #: The states of the registrations that appear on the attendance sheet.
 EXPECTED_STATES = (State.CONFIRMED, State.ATTENDED, State.ABSENT)
 
@@ -86,7 +86,7 @@ def get_current_slot(session: CourseSession, now: datetime | None = None) -> Ses
 
 
 def get_last_mark_id(session: CourseSession) -> int:
-    """Return the id of the session's latest mark, or 0. Pages send it back as `seen` to detect conflicts."""
+    """Return the id of the session's latest mark, or 0. Pages send it back to detect conflicts."""
     return AttendanceMark.objects.filter(slot__session=session).aggregate(last=Max("pk"))["last"] or 0
 
 
@@ -96,11 +96,11 @@ def record_attendance(
     registration: Registration,
     slot: SessionSlot,
     present: bool,
-    how: str,
-    because: str = "",
+    method: str,
+    reason: str = "",
     minutes: int | None = None,
     user: User | None = None,
-    seen: int | None = None,
+    last_seen_mark_id: int | None = None,
     made_at: datetime | None = None,
 ) -> AttendanceMark:
     """Record whether a participant attended a half-day and return the mark.
@@ -108,12 +108,12 @@ def record_attendance(
     Recording the same value again (a double click, a badge scanned twice) returns the existing mark.
 
     Args:
-        because: The reason, which is required once the half-day is signed or attendance is closed.
+        reason: The reason, which is required once the half-day is signed or attendance is closed.
         minutes: The connection time of a remote participant.
         user: The staff member. None means the trainer, who can record attendance only during the check-in
             period and before signing.
-        seen: The value of get_last_mark_id() when the page was rendered. A conflicting mark recorded since
-            then is not overwritten.
+        last_seen_mark_id: The value of get_last_mark_id() when the page was rendered. A conflicting mark
+            recorded since then is not overwritten.
         made_at: When the mark was entered, if the phone was offline at the time.
 
     Raises:
@@ -122,7 +122,9 @@ def record_attendance(
     """
     session, registration = lock_and_reload(registration)
     slot = session.slots.get(pk=slot.pk)
-    if seen is not None and (existing_mark := _find_equivalent_mark(registration, slot, present, seen)):
+    if last_seen_mark_id is not None and (
+        existing_mark := _find_equivalent_mark(registration, slot, present, last_seen_mark_id)
+    ):
         return existing_mark
     if registration.state not in EXPECTED_STATES:
         raise BusinessRuleError("Cette personne n’est pas inscrite à cette session.")
@@ -138,15 +140,15 @@ def record_attendance(
     is_correction = SlotSignature.objects.filter(slot=slot).exists() or registration.state != State.CONFIRMED
     if is_correction and user is None:
         raise BusinessRuleError("Cette demi-journée est signée : demandez au réseau de la corriger.")
-    if is_correction and not because.strip():
+    if is_correction and not reason.strip():
         raise BusinessRuleError("Cette demi-journée est signée : dites pourquoi la présence est corrigée.")
     mark = AttendanceMark.objects.create(
         registration=registration,
         slot=slot,
         present=present,
-        how=how,
+        method=method,
         minutes=minutes,
-        because=because.strip()[:200] or _describe_offline_mark(slot, made_at),
+        reason=reason.strip()[:200] or _describe_offline_mark(slot, made_at),
         marked_by=user,
     )
     if (
@@ -160,7 +162,7 @@ def record_attendance(
 
 
 def _find_equivalent_mark(
-    registration: Registration, slot: SessionSlot, present: bool, seen: int
+    registration: Registration, slot: SessionSlot, present: bool, last_seen_mark_id: int
 ) -> AttendanceMark | None:
     """Return a mark that makes a new one unnecessary, if any.
 
@@ -170,10 +172,10 @@ def _find_equivalent_mark(
         BusinessRuleError: A conflicting mark was recorded after the page was rendered.
     """
     marks = registration.marks.filter(slot=slot).order_by("pk")
-    displayed_mark = marks.filter(pk__lte=seen).last()
+    displayed_mark = marks.filter(pk__lte=last_seen_mark_id).last()
     if displayed_mark and displayed_mark.present == present:
         return displayed_mark
-    newer_mark = marks.filter(pk__gt=seen).first()
+    newer_mark = marks.filter(pk__gt=last_seen_mark_id).first()
     if newer_mark is None or newer_mark.present == present:
         return newer_mark
     recorded_label, rejected_label = ("présent", "absent") if newer_mark.present else ("absent", "présent")
@@ -197,15 +199,15 @@ def record_roll_call(
     *,
     slot: SessionSlot,
     entries: Mapping[Registration, tuple[bool, int | None]],
-    because: str = "",
-    seen: int | None = None,
+    reason: str = "",
+    last_seen_mark_id: int | None = None,
     user: User,
 ) -> int:
     """Record the attendance of a half-day, all or nothing, and return the number of new marks.
 
     Args:
         entries: {registration: (present, minutes of connection or None)}.
-        seen: See record_attendance().
+        last_seen_mark_id: See record_attendance().
 
     Raises:
         BusinessRuleError: Some entries cannot be recorded. The message gives all the reasons.
@@ -217,11 +219,11 @@ def record_roll_call(
             registration=registration,
             slot=slot,
             present=present,
-            how=How.PAPER if minutes is None else How.CONNECTION,
+            method=Method.PAPER if minutes is None else Method.CONNECTION,
             minutes=minutes,
-            because=because,
+            reason=reason,
             user=user,
-            seen=seen,
+            last_seen_mark_id=last_seen_mark_id,
         )
 
     before = slot.marks.count()
@@ -301,7 +303,7 @@ def conclude_and_request_feedback(registration: Registration, user: User | None)
     """Call conclude(), send the questionnaire if the person attended, and return whether they did."""
     attended = conclude(registration, user)
     if attended:
-        feedback.send_questionnaire(registration=registration, moment="hot")
+        feedback.send_questionnaire(registration=registration, stage="hot")
     return attended
 
 

@@ -69,8 +69,8 @@ def _apply_action(
     if action == BulkAction.WRITE:
         return _send_email(registration, subject, text, user)
     if action == BulkAction.CANCEL:
-        reason = Registration.Leaving.STAFF
-        return cancelling.cancel(registration=registration, because=reason, by_staff=True, user=user)
+        reason = Registration.CancellationReason.STAFF
+        return cancelling.cancel(registration=registration, reason=reason, by_staff=True, user=user)
     return getattr(registering, action)(registration=registration, user=user)
 
 

@@ -29,17 +29,17 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-Leaving = Registration.Leaving
+CancellationReason = Registration.CancellationReason
 
 
 @transaction.atomic
 def cancel(
-    *, registration: Registration, because: str, by_staff: bool = False, user: User | None = None
+    *, registration: Registration, reason: str, by_staff: bool = False, user: User | None = None
 ) -> Registration:
     """Cancel a registration and offer its seat to the waiting list.
 
     Args:
-        because: A value of the `left_because` field.
+        reason: A value of the `cancellation_reason` field.
         by_staff: Ignore the deadline for cancelling online.
 
     Raises:
@@ -63,7 +63,7 @@ def cancel(
         RegistrationTransition.CANCEL,
         State.CANCELLED,
         user=user,
-        left_because=because,
+        cancellation_reason=reason,
         notify=notify,
     )
     waiting_list.update(session, user=user)
@@ -105,7 +105,7 @@ def decline(*, registration: Registration, user: User | None = None) -> Registra
     _, registration = lock_and_reload(registration)
     if registration.state != State.OFFERED:
         raise BusinessRuleError("Aucune place ne vous est proposée en ce moment.")
-    return cancel(registration=registration, because=Leaving.DECLINED, user=user)
+    return cancel(registration=registration, reason=CancellationReason.DECLINED, user=user)
 
 
 @transaction.atomic
@@ -119,14 +119,14 @@ def expire_offer(*, registration: Registration, now: datetime | None = None) -> 
     session, registration = lock_and_reload(registration)
     if not registration.has_expired_offer(now):
         return None
-    missed, begun = registration.missed + 1, session.has_started(now)
+    missed, begun = registration.missed_offer_count + 1, session.has_started(now)
     if begun or has_missed_too_many_offers(missed):
         apply_transition(
             registration,
             RegistrationTransition.EXPIRE,
             State.CANCELLED,
-            missed=missed,
-            left_because=Leaving.UNANSWERED,
+            missed_offer_count=missed,
+            cancellation_reason=CancellationReason.UNANSWERED,
             notify=not begun,
         )
     else:
@@ -134,7 +134,7 @@ def expire_offer(*, registration: Registration, now: datetime | None = None) -> 
             registration,
             RegistrationTransition.EXPIRE,
             State.WAITING,
-            missed=missed,
+            missed_offer_count=missed,
             priority=0,
             queued_at=now,
         )
@@ -160,14 +160,14 @@ def expire_overdue_offers(now: datetime | None = None) -> int:
 
 def cancel_all(session: CourseSession, user: User | None = None) -> int:
     """Cancel the registrations of a cancelled session, which must be locked, and return their number."""
-    registrations = list(session.registrations.filter(state__in=State.ahead()).order_by("pk"))
+    registrations = list(session.registrations.filter(state__in=State.upcoming()).order_by("pk"))
     for registration in registrations:
         apply_transition(
             registration,
             RegistrationTransition.CANCEL,
             State.CANCELLED,
             user=user,
-            left_because=Leaving.SESSION,
+            cancellation_reason=CancellationReason.SESSION,
         )
     seats.update_count(session)
     return len(registrations)
@@ -175,12 +175,12 @@ def cancel_all(session: CourseSession, user: User | None = None) -> int:
 
 def withdraw_registrations(registrations: QuerySet[Registration], user: User | None = None) -> None:
     """Cancel a person's open registrations. Those with attendance marks are concluded, to keep the proof."""
-    for registration in registrations.filter(state__in=State.ahead()).order_by("session"):
+    for registration in registrations.filter(state__in=State.upcoming()).order_by("session"):
         if registration.marks.exists():
             registration.session = seats.lock_session(registration.session_id)
             attendance.conclude(registration)
         else:
-            cancel(registration=registration, because=Leaving.PERSONAL, by_staff=True, user=user)
+            cancel(registration=registration, reason=CancellationReason.PERSONAL, by_staff=True, user=user)
 
 
 @transaction.atomic
@@ -193,6 +193,6 @@ def erase(registrations: QuerySet[Registration], blank: Mapping[str, object]) ->
     pks = list(registrations.values_list("pk", flat=True))
     withdraw_registrations(registrations.model.objects.filter(pk__in=pks))
     registrations.model.objects.filter(pk__in=pks).update(
-        person=None, organisation=None, untold=False, **blank
+        person=None, organisation=None, needs_notification=False, **blank
     )
     return len(pks)

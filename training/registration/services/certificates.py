@@ -86,8 +86,8 @@ def reissue_certificate(*, registration: Registration, user: User | None = None)
 
 
 def _revoke(certificate: Certificate, reason: str, user: User | None) -> None:
-    certificate.revoked_at, certificate.revoked_because = timezone.now(), reason
-    certificate.save(update_fields=["revoked_at", "revoked_because"])
+    certificate.revoked_at, certificate.revocation_reason = timezone.now(), reason
+    certificate.save(update_fields=["revoked_at", "revocation_reason"])
     audit.record(certificate.registration, "registration.revoke_certificate", user=user)
 
 

@@ -46,7 +46,9 @@ def get_unnotified_changes(session: CourseSession) -> list[tuple[Registration, l
     if session.status() in STARTED_OR_CANCELLED:
         return []
     snapshot = get_session_snapshot(session)
-    upcoming = session.registrations.filter(state__in=State.ahead(), untold=False, person__isnull=False)
+    upcoming = session.registrations.filter(
+        state__in=State.upcoming(), needs_notification=False, person__isnull=False
+    )
     return [
         (registration, sentences)
         for registration in upcoming.select_related("fee")
@@ -62,7 +64,10 @@ def _describe_changes(registration: Registration, snapshot: dict) -> list[str]:
     """Describe the changes since the last notification. The video link concerns confirmed people only."""
     is_confirmed = registration.state == State.CONFIRMED
     return describe_session_changes(
-        registration.told if is_confirmed else _without_video_link(registration.told), snapshot
+        registration.notified_snapshot
+        if is_confirmed
+        else _without_video_link(registration.notified_snapshot),
+        snapshot,
     )
 
 
@@ -81,22 +86,27 @@ def _notify_participant(registration: Registration) -> bool:
     """Notify one person of the changes and return whether an e-mail was queued.
 
     Unless only the video link changed, they may now cancel until the session starts. A person without an
-    e-mail address is flagged `untold`, so that staff call them.
+    e-mail address gets `needs_notification`, so that staff call them.
     """
     session, registration = lock_and_reload(registration)
     snapshot = add_agreed_price(get_session_snapshot(session), registration.agreed_price)
     news = _describe_changes(registration, snapshot)
     if not news:
         return False
-    registration.moves += 1
-    appointments = registration.told.get("appointments", 1)
-    registration.cancels_freely |= bool(
-        describe_session_changes(_without_video_link(registration.told), snapshot)
+    registration.change_count += 1
+    appointments = registration.notified_snapshot.get("appointments", 1)
+    registration.can_cancel_freely |= bool(
+        describe_session_changes(_without_video_link(registration.notified_snapshot), snapshot)
     )
-    registration.told, registration.untold = snapshot, needs_phone_call(registration.person)
-    registration.save(update_fields=["moves", "told", "untold", "cancels_freely"])
+    registration.notified_snapshot, registration.needs_notification = (
+        snapshot,
+        needs_phone_call(registration.person),
+    )
+    registration.save(
+        update_fields=["change_count", "notified_snapshot", "needs_notification", "can_cancel_freely"]
+    )
     message = send_registration_email(
-        registration, "moved", registration.moves, days_known=appointments, news=news
+        registration, "moved", registration.change_count, days_known=appointments, news=news
     )
     return message is not None
 
@@ -109,13 +119,17 @@ def mark_as_notified(*, registration: Registration, user: User | None = None) ->
         BusinessRuleError: The person has already been notified.
     """
     session, registration = lock_and_reload(registration)
-    if not registration.untold:
+    if not registration.needs_notification:
         raise BusinessRuleError("Cette personne est déjà prévenue.")
-    registration.untold = False
-    registration.told = add_agreed_price(get_session_snapshot(session), registration.agreed_price)
+    registration.needs_notification = False
+    registration.notified_snapshot = add_agreed_price(
+        get_session_snapshot(session), registration.agreed_price
+    )
     if registration.state == State.CONFIRMED and registration.convened_at is None:
-        registration.convened_at, registration.convened_orally = timezone.now(), True
-    registration.save(update_fields=["untold", "told", "convened_at", "convened_orally"])
+        registration.convened_at, registration.is_convened_orally = timezone.now(), True
+    registration.save(
+        update_fields=["needs_notification", "notified_snapshot", "convened_at", "is_convened_orally"]
+    )
     audit.record(registration, "registration.told", user=user)
     return registration
 
@@ -124,7 +138,7 @@ def notify_all_session_changes(now: datetime | None = None) -> int:
     """Notify the changes of the upcoming sessions not edited recently and return the number of e-mails."""
     now = now or timezone.now()
     upcoming = CourseSession.objects.not_cancelled().filter(Q(starts_at__gt=now) | Q(starts_at=None))
-    sessions = upcoming.filter(registrations__state__in=State.ahead()).distinct().select_related("course")
+    sessions = upcoming.filter(registrations__state__in=State.upcoming()).distinct().select_related("course")
     return sum(
         notify_session_changes(session=session)
         for session in sessions

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
 from cms.links.tokens import PersonalLink
-from training.registration.models import Opinion, OpinionAsked, Registration
+from training.registration.models import FeedbackAnswer, FeedbackInvitation, Registration
 from training.registration.rules.feedback import FeedbackSummary, summarize_feedback
 from training.registration.rules.lifecycle import State
 from training.registration.services import notifications
@@ -21,28 +21,28 @@ if TYPE_CHECKING:
     from training.catalogue.models import CourseSession
 
 
-Moment = OpinionAsked.Moment
+Stage = FeedbackInvitation.Stage
 #: The delay between a session and its follow-up questionnaire, and how long a questionnaire link stays valid.
 FOLLOW_UP_DELAY, RESPONSE_PERIOD = timedelta(days=90), timedelta(days=60)
 #: How long before a session the self-assessment questionnaire is sent.
 PRE_SESSION_LEAD_TIME = timedelta(days=5)
 QUESTIONS: dict[str, tuple[str, ...]] = {
-    Moment.BEFORE: (),
-    Moment.HOT: ("useful", "reached", "organised"),
-    Moment.COLD: ("useful", "applied"),
+    Stage.BEFORE: (),
+    Stage.HOT: ("useful", "reached", "organised"),
+    Stage.COLD: ("useful", "applied"),
 }
-TEMPLATES: dict[str, str] = {Moment.BEFORE: "before", Moment.HOT: "thanks", Moment.COLD: "afterwards"}
+TEMPLATES: dict[str, str] = {Stage.BEFORE: "before", Stage.HOT: "thanks", Stage.COLD: "afterwards"}
 
 
-class OpinionLink(PersonalLink):
+class FeedbackLink(PersonalLink):
     purpose = "registration.opinion"
     url_name = "training_opinion"
     max_age = RESPONSE_PERIOD
     ends_with_unverified_email = False
 
     @classmethod
-    def get_queryset(cls) -> QuerySet[OpinionAsked]:
-        requests = OpinionAsked.objects.filter(registration__person__isnull=False)
+    def get_queryset(cls) -> QuerySet[FeedbackInvitation]:
+        requests = FeedbackInvitation.objects.filter(registration__person__isnull=False)
         return requests.select_related("registration__session__course", "registration__person")
 
     def get_recipient(self) -> Person | None:
@@ -50,18 +50,18 @@ class OpinionLink(PersonalLink):
 
 
 @transaction.atomic
-def send_questionnaire(*, registration: Registration, moment: str) -> OpinionAsked:
+def send_questionnaire(*, registration: Registration, stage: str) -> FeedbackInvitation:
     """E-mail a participant the questionnaire for a stage, unless it has already been sent."""
-    invitation, created = OpinionAsked.objects.get_or_create(registration=registration, moment=moment)
+    invitation, created = FeedbackInvitation.objects.get_or_create(registration=registration, stage=stage)
     if created:
         notifications.send_registration_email(
-            registration, TEMPLATES[moment], moment, token=OpinionLink(invitation).token
+            registration, TEMPLATES[stage], stage, token=FeedbackLink(invitation).token
         )
     return invitation
 
 
 @transaction.atomic
-def record_answer(*, asked: OpinionAsked, **fields: object) -> Opinion:
+def record_answer(*, asked: FeedbackInvitation, **fields: object) -> FeedbackAnswer:
     """Store an anonymous answer to a questionnaire.
 
     All the invitations of the session and stage are rewritten. PostgreSQL records which transaction wrote
@@ -70,21 +70,21 @@ def record_answer(*, asked: OpinionAsked, **fields: object) -> Opinion:
     Raises:
         BusinessRuleError: The person has already answered.
     """
-    invitations = OpinionAsked.objects.filter(
-        registration__session=asked.registration.session_id, moment=asked.moment
+    invitations = FeedbackInvitation.objects.filter(
+        registration__session=asked.registration.session_id, stage=asked.stage
     )
     answered = dict(invitations.select_for_update(of=("self",)).order_by("pk").values_list("pk", "answered"))
     if answered[asked.pk]:
         raise BusinessRuleError("Vous avez déjà répondu. Merci.")
-    OpinionAsked.objects.filter(pk__in=answered).update(
+    FeedbackInvitation.objects.filter(pk__in=answered).update(
         answered=Case(When(pk=asked.pk, then=True), default=F("answered"))
     )
-    return Opinion.objects.create(session=asked.registration.session, moment=asked.moment, **fields)
+    return FeedbackAnswer.objects.create(session=asked.registration.session, stage=asked.stage, **fields)
 
 
-def get_objectives_to_rate(session: CourseSession, moment: str) -> list[str]:
+def get_objectives_to_rate(session: CourseSession, stage: str) -> list[str]:
     """Return the course objectives on which participants rate themselves. The follow-up has none."""
-    return [] if moment == Moment.COLD else session.course.objectives.splitlines()
+    return [] if stage == Stage.COLD else session.course.objectives.splitlines()
 
 
 def send_pre_session_questionnaires() -> int:
@@ -95,14 +95,11 @@ def send_pre_session_questionnaires() -> int:
         person__isnull=False,
         session__starts_at__range=(now, now + PRE_SESSION_LEAD_TIME),
     )
-    not_yet_asked = upcoming.exclude(opinions_asked__moment=Moment.BEFORE).select_related(
+    not_yet_asked = upcoming.exclude(feedback_invitations__stage=Stage.BEFORE).select_related(
         "session__course", "person"
     )
     return len(
-        [
-            send_questionnaire(registration=registration, moment=Moment.BEFORE)
-            for registration in not_yet_asked
-        ]
+        [send_questionnaire(registration=registration, stage=Stage.BEFORE) for registration in not_yet_asked]
     )
 
 
@@ -113,15 +110,15 @@ def send_follow_up_questionnaires() -> int:
         state=State.ATTENDED, person__isnull=False, session__ends_at__lte=now - FOLLOW_UP_DELAY,
         session__ends_at__gt=now - FOLLOW_UP_DELAY - timedelta(days=30),
     )  # fmt: skip
-    not_yet_asked = attendees.exclude(opinions_asked__moment=Moment.COLD).select_related(
+    not_yet_asked = attendees.exclude(feedback_invitations__stage=Stage.COLD).select_related(
         "session__course", "person"
     )
     return len(
-        [send_questionnaire(registration=registration, moment=Moment.COLD) for registration in not_yet_asked]
+        [send_questionnaire(registration=registration, stage=Stage.COLD) for registration in not_yet_asked]
     )
 
 
-def get_feedback_summary(session: CourseSession, moment: str) -> FeedbackSummary:
+def get_feedback_summary(session: CourseSession, stage: str) -> FeedbackSummary:
     """Return the aggregate answers of a session for one questionnaire stage."""
-    answers = list(session.opinions.filter(moment=moment).values(*QUESTIONS[moment], "influence"))
-    return summarize_feedback(answers, QUESTIONS[moment])
+    answers = list(session.feedback_answers.filter(stage=stage).values(*QUESTIONS[stage], "influence"))
+    return summarize_feedback(answers, QUESTIONS[stage])

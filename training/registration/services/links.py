@@ -36,4 +36,4 @@ def get_current_registration(queryset: QuerySet[Registration], pk: int) -> Regis
     if registration is None or registration.state != State.CANCELLED:
         return registration
     same_person = queryset.filter(session=registration.session_id, person=registration.person_id)
-    return same_person.exclude(state__in=State.over()).first() or registration
+    return same_person.exclude(state__in=State.withdrawn()).first() or registration

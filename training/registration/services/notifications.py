@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 
 #: The states that have an e-mail template of the same name in templates/emails/registration/.
-NOTIFIED_STATES = State.ahead() | State.over()
+NOTIFIED_STATES = State.upcoming() | State.withdrawn()
 #: The e-mails that confirm the seat, place and dates. The first one sent counts as the « convocation ».
 CONVOCATION_TEMPLATES = (State.CONFIRMED, "reminder")
 #: A notification that is still unsent this long after the change is sent by the scheduled job.
@@ -58,7 +58,7 @@ def get_session_snapshot(session: CourseSession) -> dict:
             for sitting in sittings
             for slot in sitting.slots
         ],
-        "where": place or ("plusieurs lieux" if sittings else session.where),
+        "where": place or ("plusieurs lieux" if sittings else session.location_display),
         "modality": session.get_modality_display().lower(),
         "link": list(session.connections),
         "session_hours": f"{session.hours:.2f}",
@@ -81,9 +81,11 @@ def needs_phone_call(person: Person | None) -> bool:
 def notify(registration_id: int) -> Message | None:
     """E-mail a person the state of their registration, unless they have already been notified.
 
-    A person without an e-mail address stays `untold` until staff call them (see mark_as_notified()).
+    Without an e-mail address, `needs_notification` stays true until staff call (see mark_as_notified()).
     """
-    unnotified = Registration.objects.select_for_update(of=("self",)).filter(pk=registration_id, untold=True)
+    unnotified = Registration.objects.select_for_update(of=("self",)).filter(
+        pk=registration_id, needs_notification=True
+    )
     registration = unnotified.select_related("session__course", "person__user", "asked_by", "fee").first()
     if (
         registration is None
@@ -92,11 +94,15 @@ def notify(registration_id: int) -> Message | None:
     ):
         return None
     snapshot = add_agreed_price(get_session_snapshot(registration.session), registration.agreed_price)
-    Registration.objects.filter(pk=registration_id).update(untold=False, told=snapshot)
+    Registration.objects.filter(pk=registration_id).update(
+        needs_notification=False, notified_snapshot=snapshot
+    )
     if registration.state not in NOTIFIED_STATES:
         return None
     return send_registration_email(
-        registration, "called" if registration.called_at else registration.state, registration.moves
+        registration,
+        "called" if registration.offered_to_all_at else registration.state,
+        registration.change_count,
     )
 
 
@@ -158,7 +164,7 @@ def get_registration_email_context(registration: Registration) -> dict[str, obje
         "pays_alone": Fee.objects.filter(registration=registration, payer=Fee.Payer.PERSON).exists,
         "address": RegistrationLink(registration).url,
         "cancel_before": deadline if deadline and deadline > timezone.now() else None,
-        "last_offer": has_missed_too_many_offers(registration.missed + 1),
+        "last_offer": has_missed_too_many_offers(registration.missed_offer_count + 1),
         "other_dates": partial(get_alternative_sessions, session),
     }
 
@@ -169,7 +175,9 @@ def get_cancellation_deadline(registration: Registration) -> datetime | None:
     if session.starts_at is None:
         return None
     return compute_cancellation_deadline(
-        session.starts_at, get_sign_up_terms(session.course).as_period, freely=registration.cancels_freely
+        session.starts_at,
+        get_sign_up_terms(session.course).deadline_settings,
+        freely=registration.can_cancel_freely,
     )
 
 
@@ -179,9 +187,11 @@ def get_alternative_sessions(session: CourseSession) -> list[tuple[CourseSession
         CourseSession.objects.online().not_cancelled().filter(course=session.course_id).exclude(pk=session.pk)
     )
     upcoming = others.filter(starts_at__gt=timezone.now()).order_by("starts_at")
-    return [(other, format_list(other.timetable.days)) for other in upcoming if other.status().takes][
-        :MAX_ALTERNATIVE_SESSIONS
-    ]
+    return [
+        (other, format_list(other.timetable.days))
+        for other in upcoming
+        if other.status().accepts_registrations
+    ][:MAX_ALTERNATIVE_SESSIONS]
 
 
 def _get_registrar_name(registration: Registration) -> str:
@@ -213,7 +223,7 @@ def _build_calendar_files(
                 start=sitting.starts_at,
                 end=sitting.ends_at,
                 place=sitting.place,
-                sequence=registration.moves,
+                sequence=registration.change_count,
                 cancelled=cancelled,
             )
         )
@@ -228,14 +238,14 @@ def notify_of_programme(course: Course, news: Sequence[str]) -> None:
     """
     if not news:
         return
-    upcoming = Registration.objects.filter(state__in=State.ahead(), session__course=course)
+    upcoming = Registration.objects.filter(state__in=State.upcoming(), session__course=course)
     registrations = upcoming.filter(session__starts_at__gt=timezone.now()).select_related(
         "session__course", "person"
     )
     for registration in registrations:
         with transaction.atomic():
             seats.lock_session(registration.session_id)
-            Registration.objects.filter(pk=registration.pk).update(cancels_freely=True)
+            Registration.objects.filter(pk=registration.pk).update(can_cancel_freely=True)
             send_registration_email(registration, "programme", f"{timezone.now():%Y%m%d%H%M%S}", news=news)
 
 
@@ -245,7 +255,9 @@ def send_missed_notifications(now: datetime | None = None) -> int:
     This covers a server that stopped after the commit, and people who have gained an e-mail address since.
     """
     now = now or timezone.now()
-    unnotified = Registration.objects.untold(now).filter(moved_at__lt=now - NOTIFICATION_RETRY_DELAY)
+    unnotified = Registration.objects.needing_notification(now).filter(
+        changed_at__lt=now - NOTIFICATION_RETRY_DELAY
+    )
     return sum(notify(pk) is not None for pk in list(unnotified.values_list("pk", flat=True)))
 
 
@@ -262,7 +274,7 @@ def send_session_reminders(now: datetime | None = None) -> int:
             {days: timedelta(days=-days) for days in days_before},
             session.starts_at,
             now,
-            last_written=max(filter(None, (registration.moved_at, registration.reminded_at))),
+            last_written=max(filter(None, (registration.changed_at, registration.reminded_at))),
             max_delay=timedelta(days=1),
         )
         if due is not None:

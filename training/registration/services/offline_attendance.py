@@ -27,14 +27,14 @@ class Tap(NamedTuple):
     Attributes:
         slot: The id of the half-day.
         registration: The id of the registration.
-        seen: The value of get_last_mark_id() when the page was rendered.
+        last_seen_mark_id: The value of get_last_mark_id() when the page was rendered.
         ago: The time elapsed since the tap. It is relative because the phone's clock may be wrong.
     """
 
     slot: int
     registration: int
     present: bool
-    seen: int
+    last_seen_mark_id: int
     ago: timedelta
 
 
@@ -58,9 +58,9 @@ def record_offline_taps(*, session: CourseSession, taps: Sequence[Tap]) -> list[
             registration=registrations[tap.registration],
             slot=slots[tap.slot],
             present=tap.present,
-            how=AttendanceMark.How.LIST,
+            method=AttendanceMark.Method.LIST,
             # A trainer who corrects their own earlier tap must not get a conflict with it.
-            seen=max(tap.seen, own_mark_ids.get(key, 0)),
+            last_seen_mark_id=max(tap.last_seen_mark_id, own_mark_ids.get(key, 0)),
             made_at=now - tap.ago,
         )
         own_mark_ids[key] = mark.pk

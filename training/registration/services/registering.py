@@ -113,7 +113,7 @@ def register(
         asked_at=now,
         queued_at=now,
         asked_by=user,
-        untold=True,
+        needs_notification=True,
         **fields,
     )
     create_fee(registration=registration, price=course.price, payer_details=fee)
@@ -165,7 +165,7 @@ def get_employment_fields(person: Person, organisation: Organisation | None = No
 def check_open(session: CourseSession, *, by_staff: bool = False) -> None:
     """Raise BusinessRuleError if the status of the session does not allow registrations."""
     status = session.status()
-    if not status.takes and not (by_staff and status in OPEN_TO_STAFF_ONLY):
+    if not status.accepts_registrations and not (by_staff and status in OPEN_TO_STAFF_ONLY):
         raise BusinessRuleError(CLOSED_SESSION_MESSAGES[status])
 
 
@@ -185,12 +185,12 @@ def _choose_state_and_seat(
     Args:
         active_rows: The result of get_active_registration_rows().
     """
-    if terms.moderated and not by_staff:
+    if terms.is_moderated and not by_staff:
         return State.PENDING, None
     held_seats = [seat for _, _, _, seat in active_rows if seat]
     waiting = sum(state == State.WAITING for _, _, state, _ in active_rows)
     taken = (
-        session.taken_elsewhere
+        session.external_seats_taken
         + len(held_seats)
         + seats.count_reserved_seats(session, len(held_seats), waiting)
     )
@@ -202,7 +202,7 @@ def _choose_state_and_seat(
 @transaction.atomic
 def update_preferences(*, registration: Registration, **fields: object) -> None:
     """Update `needs`, `diet` and `shares_name`, unless the registration has ended."""
-    upcoming = Registration.objects.filter(pk=registration.pk, state__in=State.ahead())
+    upcoming = Registration.objects.filter(pk=registration.pk, state__in=State.upcoming())
     if upcoming.update(**fields):
         audit.record(registration, "registration.say")  # The values are confidential, so they are not logged.
 
@@ -267,7 +267,7 @@ def claim_seat(*, registration: Registration, user: User | None = None) -> Regis
         return registration
     check_session_not_started(session)
     check_transition_allowed(registration, RegistrationTransition.PLACE)
-    seat = seats.get_next_seat(session) if registration.called_at else None
+    seat = seats.get_next_seat(session) if registration.offered_to_all_at else None
     if seat is None:
         raise BusinessRuleError(SEAT_TAKEN_MESSAGE)
     registration = apply_transition(

@@ -18,7 +18,7 @@ from training.registration.services import cancelling
 from training.registration.services.registering import register_by_staff
 from training.registration.services.walk_ins import add_past_participant
 
-#: The key, in ImportEffect.made, of the number of anonymous seats (`taken_elsewhere`) that the row used up.
+#: The key, in ImportEffect.made, of the number of anonymous seats that the row used up.
 ANONYMOUS_SEATS_KEY = "unnamed"
 
 
@@ -45,13 +45,15 @@ def write(
         made = {}
         if session.status() == SessionStatus.PAST:
             registration = add_past_participant(**arguments)
-            made = {ANONYMOUS_SEATS_KEY: session.taken_elsewhere - registration.session.taken_elsewhere}
-            session.taken_elsewhere = registration.session.taken_elsewhere
+            made = {
+                ANONYMOUS_SEATS_KEY: session.external_seats_taken - registration.session.external_seats_taken
+            }
+            session.external_seats_taken = registration.session.external_seats_taken
         else:
             registration, _ = register_by_staff(**arguments, needs=values["needs"], diet=values["diet"])
         effects.append(
             ImportEffect(
-                row_id=row.pk, object_id=registration.pk, written_at=registration.moved_at, made=made
+                row_id=row.pk, object_id=registration.pk, written_at=registration.changed_at, made=made
             )
         )
         entries.append(trace.entry(registration, CREATE, line=row.line))
@@ -81,14 +83,17 @@ def restore(effects: Sequence[ImportEffect], trace: ImportAuditBuilder) -> list[
     for effect in effects:
         if anonymous_seats := effect.made.get(ANONYMOUS_SEATS_KEY):
             sessions = CourseSession.objects.filter(registrations=effect.object_id)
-            sessions.update(taken_elsewhere=F("taken_elsewhere") + anonymous_seats)
+            sessions.update(external_seats_taken=F("external_seats_taken") + anonymous_seats)
     entries = []
-    cancellable = registrations.filter(state__in=State.ahead()).order_by("session", "pk")
+    cancellable = registrations.filter(state__in=State.upcoming()).order_by("session", "pk")
     # Waiting people are cancelled first, so that they are not offered a seat freed by another row of the
     # file.
-    for registration in sorted(cancellable, key=lambda registration: registration.holds):
+    for registration in sorted(cancellable, key=lambda registration: registration.holds_seat):
         cancelling.cancel(
-            registration=registration, because=Registration.Leaving.STAFF, by_staff=True, user=trace.user
+            registration=registration,
+            reason=Registration.CancellationReason.STAFF,
+            by_staff=True,
+            user=trace.user,
         )
         entries.append(trace.entry(registration, RESTORE, line=lines[registration.pk]))
     return entries

@@ -31,8 +31,8 @@ def can_be_replaced(registration: Registration) -> bool:
 
 def can_be_replaced_without_staff(registration: Registration) -> bool:
     """Return whether the participant or their employer can name a replacement without asking staff."""
-    moderated = get_sign_up_terms(registration.session.course).moderated
-    return can_be_replaced(registration) and registration.organisation_id is not None and not moderated
+    is_moderated = get_sign_up_terms(registration.session.course).is_moderated
+    return can_be_replaced(registration) and registration.organisation_id is not None and not is_moderated
 
 
 def can_employer_transfer_seat(registration: Registration, user: User) -> bool:
@@ -83,9 +83,9 @@ def replace(
         raise BusinessRuleError(f"{person} a déjà cette place.")
     if person.has_departed(session.starts_at and timezone.localdate(session.starts_at)):
         raise BusinessRuleError(person.departure_message)
-    seat, reason = cast(int, registration.seat), Registration.Leaving.REPLACED
+    seat, reason = cast(int, registration.seat), Registration.CancellationReason.REPLACED
     apply_transition(
-        registration, RegistrationTransition.REPLACE, State.CANCELLED, user=user, left_because=reason
+        registration, RegistrationTransition.REPLACE, State.CANCELLED, user=user, cancellation_reason=reason
     )
     employment = get_employment_fields(person, organisation)
     replacement = assign_seat(

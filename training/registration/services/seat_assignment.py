@@ -32,7 +32,7 @@ def assign_seat(
     seat: int,
     user: User | None,
     replaces: Registration | None = None,
-    tell: bool = True,
+    notify: bool = True,
     **fields: object,
 ) -> Registration:
     """Assign a seat of a locked session to a person and return their confirmed registration.
@@ -45,12 +45,12 @@ def assign_seat(
         BusinessRuleError: The person already holds a seat or has been offered one.
     """
     existing = session.registrations.not_withdrawn().filter(person=person).first()
-    if existing and existing.holds:
+    if existing and existing.holds_seat:
         raise BusinessRuleError(f"{person} a déjà une place à cette session.")
     if existing:
         transition = CONFIRMING_TRANSITIONS[existing.state]
         return apply_transition(
-            existing, transition, State.CONFIRMED, user=user, seat=seat, notify=tell, replaces=replaces
+            existing, transition, State.CONFIRMED, user=user, seat=seat, notify=notify, replaces=replaces
         )
     now = timezone.now()
     registration = Registration.objects.create(
@@ -62,12 +62,12 @@ def assign_seat(
         asked_at=now,
         queued_at=now,
         asked_by=user,
-        untold=tell,
+        needs_notification=notify,
         **fields,
     )
     price, payer_details = get_replacement_fee(replaces) if replaces else (session.course.price, None)
     create_fee(registration=registration, price=price, payer_details=payer_details)
     audit.record(registration, "registration.ask", user=user, data={"state": State.CONFIRMED})
-    if tell:
+    if notify:
         notify_after_commit(registration)
     return registration

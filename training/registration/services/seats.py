@@ -50,7 +50,7 @@ def get_next_seat(session: CourseSession, seats: Collection[int] | None = None) 
     """
     if seats is None:
         seats = list(session.registrations.exclude(seat=None).values_list("seat", flat=True))
-    return compute_next_seat(session.capacity, session.taken_elsewhere, seats)
+    return compute_next_seat(session.capacity, session.external_seats_taken, seats)
 
 
 def add_seat(session: CourseSession, user: User | None = None) -> int:
@@ -64,13 +64,15 @@ def add_seat(session: CourseSession, user: User | None = None) -> int:
 def allocate_late_seat(session: CourseSession, user: User | None = None) -> int:
     """Return a seat number for a person added after a locked session has started.
 
-    Once the session has ended, the person takes one of the anonymous seats (`taken_elsewhere`) if any remain,
+    Once the session has ended, the person takes an anonymous seat (`external_seats_taken`) if any remain,
     so that they are not counted twice. If no seat is free, the capacity is increased.
     """
-    if session.taken_elsewhere and session.has_ended():
-        session.taken_elsewhere -= 1
-        session.save(update_fields=["taken_elsewhere", "updated_at"])
-        audit.record(session, "registration.name_place", user=user, data={"left": session.taken_elsewhere})
+    if session.external_seats_taken and session.has_ended():
+        session.external_seats_taken -= 1
+        session.save(update_fields=["external_seats_taken", "updated_at"])
+        audit.record(
+            session, "registration.name_place", user=user, data={"left": session.external_seats_taken}
+        )
     return get_next_seat(session) or add_seat(session, user=user)
 
 
@@ -78,11 +80,11 @@ def count_reserved_seats(session: CourseSession, held: int, waiting: int) -> int
     """Count the free seats reserved for the waiting list: none if the session is undated or has started."""
     if session.starts_at is None or session.has_started():
         return 0
-    return count_seats_for_waiting_list(session.capacity, session.taken_elsewhere + held, waiting)
+    return count_seats_for_waiting_list(session.capacity, session.external_seats_taken + held, waiting)
 
 
 def update_count(session: CourseSession, held: int | None = None, waiting: int | None = None) -> None:
-    """Update `session.registered`, the number of seats shown as unavailable. The session must be locked.
+    """Update `session.registered_seats`, the number of unavailable seats. The session must be locked.
 
     It is the sum of the seats held and the seats reserved for the waiting list.
 
@@ -94,6 +96,6 @@ def update_count(session: CourseSession, held: int | None = None, waiting: int |
         held = session.registrations.holding().count()
         waiting = session.registrations.filter(state=State.WAITING).count()
     registered = held + count_reserved_seats(session, held, waiting)
-    if registered != session.registered:
-        session.registered = registered
-        CourseSession.objects.filter(pk=session.pk).update(registered=registered)
+    if registered != session.registered_seats:
+        session.registered_seats = registered
+        CourseSession.objects.filter(pk=session.pk).update(registered_seats=registered)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.db import transaction
 
 from cms.core import audit
-from training.registration.models import SessionPaper
+from training.registration.models import SessionDocument
 
 if TYPE_CHECKING:
     from django.core.files import File
@@ -19,15 +19,15 @@ if TYPE_CHECKING:
 @transaction.atomic
 def add_session_document(
     *, session: CourseSession, kind: str, file: File, user: User | None = None
-) -> SessionPaper:
+) -> SessionDocument:
     """Store a file that cms.backoffice.uploaded_documents has already validated."""
-    document = SessionPaper.objects.create(session=session, kind=kind, file=file, added_by=user)
+    document = SessionDocument.objects.create(session=session, kind=kind, file=file, added_by=user)
     audit.record(session, "registration.keep_paper", user=user, data={"kind": kind})
     return document
 
 
 @transaction.atomic
-def remove_session_document(*, document: SessionPaper, user: User | None = None) -> None:
+def remove_session_document(*, document: SessionDocument, user: User | None = None) -> None:
     """Delete a document and its file."""
     audit.record(document.session, "registration.remove_paper", user=user, data={"kind": document.kind})
     document.delete()

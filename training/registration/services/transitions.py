@@ -78,7 +78,7 @@ def apply_transition(
     registration.state, registration.seat, registration.offered_until = target, seat, offered_until
     for name, value in values.items():
         setattr(registration, name, value)
-    registration.called_at = None
+    registration.offered_to_all_at = None
     save_transition(registration, notify=notify)
     audit.record(
         registration,
@@ -91,8 +91,8 @@ def apply_transition(
 
 def save_transition(registration: Registration, *, notify: bool = True) -> None:
     """Save a changed registration, increment its change counter and optionally notify the person."""
-    registration.moves += 1
-    registration.untold = notify
+    registration.change_count += 1
+    registration.needs_notification = notify
     registration.save()
     if notify:
         notify_after_commit(registration)
@@ -101,6 +101,6 @@ def save_transition(registration: Registration, *, notify: bool = True) -> None:
 def notify_after_commit(registration: Registration) -> None:
     """Enqueue the notification e-mail once the transaction commits.
 
-    If that fails or the server stops, `untold` stays true and a scheduled job sends the e-mail.
+    If that fails or the server stops, `needs_notification` stays true and a scheduled job sends the e-mail.
     """
     transaction.on_commit(partial(notifications.notify_later.enqueue, registration.pk), robust=True)

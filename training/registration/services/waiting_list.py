@@ -59,7 +59,7 @@ def get_offer_deadline(session: CourseSession, now: datetime | None = None) -> d
     """Return the deadline of an individual offer made now, or None if seats are now offered to all."""
     now, starts_at = timezone.localtime(now), timezone.localtime(session.starts_at)
     return compute_offer_deadline(
-        now, starts_at, get_sign_up_terms(session.course).as_period, session.department_id
+        now, starts_at, get_sign_up_terms(session.course).deadline_settings, session.department_id
     )
 
 
@@ -82,12 +82,12 @@ def offer_free_seats(session: CourseSession, now: datetime | None = None, user: 
     Seats may have been freed by a cancellation, a refusal, an expired offer or a higher capacity.
     """
     held = session.registrations.holding().count()
-    free_seats = places_left(session.capacity, session.taken_elsewhere + held)
+    free_seats = places_left(session.capacity, session.external_seats_taken + held)
     mode = get_offer_mode(session, now)
     if mode == OfferMode.ALL and free_seats != 0:
         _offer_to_all(session, now or timezone.now())
     else:
-        session.registrations.exclude(called_at=None).update(called_at=None)
+        session.registrations.exclude(offered_to_all_at=None).update(offered_to_all_at=None)
     if mode == OfferMode.FIRST and (deadline := get_offer_deadline(session, now)):
         _offer_in_order(session, free_seats, deadline, user)
 
@@ -120,12 +120,12 @@ def _offer_to_all(session: CourseSession, now: datetime) -> None:
     People who join the list later are not notified until the others have had MIN_RESPONSE_TIME to answer.
     """
     waiting = session.registrations.filter(state=State.WAITING)
-    last_offered_at = waiting.aggregate(last=Max("called_at"))["last"]
+    last_offered_at = waiting.aggregate(last=Max("offered_to_all_at"))["last"]
     if last_offered_at and now - last_offered_at < MIN_RESPONSE_TIME:
         return
-    registrations = list(waiting.filter(called_at=None))
+    registrations = list(waiting.filter(offered_to_all_at=None))
     for registration in registrations:
-        registration.called_at = now
+        registration.offered_to_all_at = now
         save_transition(registration)
     if registrations:
         audit.record(session, "registration.offer_to_all", data={"people": len(registrations)})
@@ -142,4 +142,6 @@ def get_sessions_to_update() -> QuerySet[CourseSession]:
     held = Count("registrations", filter=Q(registrations__state__in=State.holding()))
     waiting = Count("registrations", filter=Q(registrations__state=State.WAITING))
     upcoming = CourseSession.objects.not_cancelled().filter(starts_at__gt=timezone.now())
-    return upcoming.annotate(held=held, waiting=waiting).filter(~Q(held=F("registered")) | Q(waiting__gt=0))
+    return upcoming.annotate(held=held, waiting=waiting).filter(
+        ~Q(held=F("registered_seats")) | Q(waiting__gt=0)
+    )

@@ -63,14 +63,16 @@ def _assign_late_seat(
         seats.allocate_late_seat(session, user=user),
         get_employment_fields(person, organisation),
     )
-    registration = assign_seat(session=session, person=person, seat=seat, user=user, tell=False, **employment)
+    registration = assign_seat(
+        session=session, person=person, seat=seat, user=user, notify=False, **employment
+    )
     audit.record(registration, "registration.walk_in", user=user)
     return registration
 
 
 @transaction.atomic
 def add_walk_in(
-    *, session: CourseSession, person: Person, slots: Collection[SessionSlot], because: str, user: User
+    *, session: CourseSession, person: Person, slots: Collection[SessionSlot], reason: str, user: User
 ) -> Registration:
     """Register a walk-in and mark them present at `slots` and absent at the other started half-days.
 
@@ -78,7 +80,7 @@ def add_walk_in(
     immediately.
 
     Args:
-        because: The evidence that the person attended.
+        reason: The evidence that the person attended.
 
     Raises:
         BusinessRuleError: The session has not started, `slots` is empty, or the person already has a seat.
@@ -95,8 +97,8 @@ def add_walk_in(
             registration=registration,
             slot=slot,
             present=slot in slots,
-            how=AttendanceMark.How.PAPER,
-            because=because,
+            method=AttendanceMark.Method.PAPER,
+            reason=reason,
             user=user,
         )
     if attendance.is_closed(session):
