@@ -79,7 +79,7 @@ def two_days(course, **fields):
         SessionSlot.objects.create(session=new_session, day=saturday, start=start, end=end)
     other_venue = {"modality": "on_site", "place": "Hôpital d’essai", "city": "Rodez"}
     slot = SessionSlot(session=new_session, day=sunday, start=time(9), end=time(12), **other_venue)
-    slot.trainers = [team_member.trainer for team_member in course.team.running()[:1]]
+    slot.trainers = [team_member.trainer for team_member in course.team.teaching()[:1]]
     slot.save()
     return update_session_dates(CourseSession.objects.get(pk=new_session.pk))
 

@@ -81,7 +81,7 @@ def _format_dates_and_place(timetable):
 
 def _get_course_details(course: Course) -> dict:
     """Return the course details that an agreement must state (Code du travail, L6353-1 and L6353-4)."""
-    team = course.team.running()
+    team = course.team.teaching()
     return {
         "title": course.public_title(),
         "objectives": [line.strip() for line in course.objectives.splitlines() if line.strip()],

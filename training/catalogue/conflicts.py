@@ -61,7 +61,7 @@ def _get_trainer_warnings(
 def _get_teams(course_ids: Iterable[int]) -> dict[int, set[Trainer]]:
     """Return the trainers who teach each course, by course id."""
     teams = defaultdict(set)
-    for member in CourseTrainer.objects.running().filter(course__in=course_ids):
+    for member in CourseTrainer.objects.teaching().filter(course__in=course_ids):
         teams[member.course_id].add(member.trainer)
     return teams
 

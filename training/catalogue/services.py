@@ -312,4 +312,4 @@ def unassign_former_trainers(course: Course) -> None:
     """Remove trainers who left a course's team from its upcoming half-days. Past half-days keep them."""
     upcoming_slots = SessionSlot.objects.filter(session__course=course, day__gte=today())
     assignments = SessionSlot.trainers.through.objects.filter(sessionslot__in=upcoming_slots)
-    assignments.exclude(trainer__in=course.team.running().values("trainer")).delete()
+    assignments.exclude(trainer__in=course.team.teaching().values("trainer")).delete()

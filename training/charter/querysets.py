@@ -51,7 +51,7 @@ class ThresholdsQuerySet(models.QuerySet):
 
 
 class LegalFigureQuerySet(DatedQuerySet):
-    def compared(self, on: date | None = None) -> dict[str, Decimal]:
+    def get_values_by_use(self, on: date | None = None) -> dict[str, Decimal]:
         """Return {use: value} for the figures used in checks on a date, omitting display-only ones."""
         rows = self.active(on).filter(in_use=True).exclude(use="shown")
         return dict(rows.order_by("start_on").values_list("use", "value"))

@@ -77,7 +77,7 @@ class RegisterLine:
 
 
 @dataclass(frozen=True)
-class Dossier:
+class PublishedCharter:
     """One published version of a course's charter for a year.
 
     Attributes:
@@ -100,13 +100,13 @@ class Dossier:
         return [FunderContribution(line.payer, line.counted, line.industry) for line in self.lines]
 
     @property
-    def meter(self) -> IndustryFunding:
+    def industry_funding(self) -> IndustryFunding:
         return measure_dossiers([self])
 
     @property
     def nothing_received(self) -> bool:
         """Whether the charter declares no industry funding, and no line of that year contradicts it."""
-        return self.declares_nothing and not self.meter.industry
+        return self.declares_nothing and not self.industry_funding.industry
 
 
 @dataclass
@@ -142,7 +142,7 @@ def get_earlier_funding(charter: FundingCharter) -> PublishedFunding:
     return funding
 
 
-def get_dossiers(**filters: object) -> list[Dossier]:
+def get_dossiers(**filters: object) -> list[PublishedCharter]:
     """Return every version that is or was published, in one query.
 
     They are ordered by year (latest first), then by course, then by version (latest first).
@@ -166,7 +166,9 @@ def get_dossiers(**filters: object) -> list[Dossier]:
             budget, nothing = Decimal(content["budget"]), content["nothing_received"]
             title = content["title"]
             of_year.append(
-                Dossier(key, course, title, funding.is_network_course, year, version, budget, nothing, lines)
+                PublishedCharter(
+                    key, course, title, funding.is_network_course, year, version, budget, nothing, lines
+                )
             )
         results += reversed(of_year)
     return results
@@ -204,7 +206,7 @@ def _parse_day(text: str | None) -> date | None:
     return date.fromisoformat(text) if text else None
 
 
-def latest_versions(versions: Iterable[Dossier]) -> list[Dossier]:
+def latest_versions(versions: Iterable[PublishedCharter]) -> list[PublishedCharter]:
     """Keep the latest version of each course and year, from dossiers in get_dossiers() order."""
     latest = {}
     for dossier in versions:
@@ -212,19 +214,19 @@ def latest_versions(versions: Iterable[Dossier]) -> list[Dossier]:
     return list(latest.values())
 
 
-def measure_dossiers(versions: Collection[Dossier]) -> IndustryFunding:
+def measure_dossiers(versions: Collection[PublishedCharter]) -> IndustryFunding:
     """Measure the share of industry funding in the combined budgets of some dossiers."""
     paid = [payment for dossier in versions for payment in dossier.contributions]
     return measure_industry_funding(sum((dossier.budget for dossier in versions), Decimal(0)), paid)
 
 
-def get_online_dossier(course: Course | int) -> Dossier | None:
+def get_online_dossier(course: Course | int) -> PublishedCharter | None:
     """Return the dossier of a course that is online, or None, in two queries."""
     charter = FundingCharter.objects.in_force().filter(course=course).only("year").first()
     return get_dossiers(course=course, year=charter.year)[0] if charter else None
 
 
-def get_line_history(reference: str) -> tuple[Dossier | None, list[RegisterLine]]:
+def get_line_history(reference: str) -> tuple[PublishedCharter | None, list[RegisterLine]]:
     """Return the latest dossier for a line reference, and the line's successive versions, latest first.
 
     An unknown reference gives (None, []).
@@ -249,7 +251,7 @@ def get_line_history(reference: str) -> tuple[Dossier | None, list[RegisterLine]
     return versions[0], distinct_lines
 
 
-def get_corrected_references(versions: Iterable[Dossier]) -> set[str]:
+def get_corrected_references(versions: Iterable[PublishedCharter]) -> set[str]:
     """Return the references of the lines that differ between versions."""
     values_by_reference = defaultdict(set)
     for dossier in versions:
@@ -295,11 +297,11 @@ class RegisterSearch:
         return sum((line.counted for line in self.lines), Decimal(0))
 
     @cached_property
-    def meter(self) -> IndustryFunding:
+    def industry_funding(self) -> IndustryFunding:
         return measure_dossiers(self.dossiers)
 
     @property
-    def without_industry_funding(self) -> list[Dossier]:
+    def without_industry_funding(self) -> list[PublishedCharter]:
         """The dossiers of the courses that received no industry funding."""
         return [dossier for dossier in self.dossiers if dossier.nothing_received]
 

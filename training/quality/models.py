@@ -255,7 +255,7 @@ class AddedProof(models.Model):
         return reverse("addedproof:inspect", args=[self.pk])
 
     @property
-    def about(self):
+    def indicator_details(self):
         """The Indicator that this evidence supports."""
         return indicators()[self.indicator]
 

@@ -89,11 +89,14 @@ def reopen_improvement(*, improvement: Improvement, user: User | None = None) ->
     return improvement
 
 
+def get_improvements_due_soon() -> QuerySet[Improvement]:
+    """Return the open improvement actions that are overdue or due within the reminder notice."""
+    return Improvement.objects.open().filter(due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE)
+
+
 def send_improvement_reminders() -> int:
     """Remind the owners of improvement actions due soon, once per due date. Return the number of e-mails."""
-    due_soon = Improvement.objects.open().filter(
-        due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE, responsible__is_active=True
-    )
+    due_soon = get_improvements_due_soon().filter(responsible__is_active=True)
     sent_count = 0
     for improvement in due_soon.exclude(reminded_due_on=F("due_on")).select_related("responsible"):
         if not improvement.responsible.has_perm("quality.view_improvement"):

@@ -241,7 +241,7 @@ def _attendance(session: CourseSession) -> Iterator[dict]:
 
 def _get_trainer_roles(session: CourseSession) -> dict[Trainer, str]:
     """Return the role of each trainer of the course's team or of the half-days, with documents prefetched."""
-    team = {member.trainer_id: member.get_role_display() for member in session.course.team.running()}
+    team = {member.trainer_id: member.get_role_display() for member in session.course.team.teaching()}
     trainers = Trainer.objects.filter(Q(pk__in=team) | Q(slots__session=session)).distinct()
     trainers = trainers.select_related("person").prefetch_related("documents__trainer__person")
     return {trainer: team.get(trainer.pk, "Intervenant") for trainer in trainers}

@@ -98,7 +98,7 @@ def get_session_proofs(sessions: Sequence[CourseSession]) -> list[SessionProofs]
 def _get_trainers_by_session(sessions: Sequence[CourseSession]) -> dict[int, list[Trainer]]:
     """Return each session's trainers: those of its half-days, or the course's team where none is named."""
     team, trainer_ids = defaultdict(set), defaultdict(set)
-    members = CourseTrainer.objects.running().filter(course__sessions__in=sessions)
+    members = CourseTrainer.objects.teaching().filter(course__sessions__in=sessions)
     for session, trainer in members.values_list("course__sessions", "trainer"):
         team[session].add(trainer)
     for session, trainer in SessionSlot.objects.filter(session__in=sessions).values_list(

@@ -144,7 +144,7 @@ def get_invoiced_fees(year: int) -> dict[rules.RevenueSource, Decimal]:
 
 def get_funder_revenue(
     year: int,
-) -> tuple[dict[rules.RevenueSource, Decimal], list[tuple[register.Dossier, register.RegisterLine]]]:
+) -> tuple[dict[rules.RevenueSource, Decimal], list[tuple[register.PublishedCharter, register.RegisterLine]]]:
     """Return the euros received from funders by revenue line, and the lines not yet confirmed as received."""
     received, promised = defaultdict(Decimal), []
     for dossier in register.latest_versions(register.get_dossiers()):

@@ -25,7 +25,7 @@ def attendance_pdf(session: CourseSession) -> bytes:
     """Render the attendance sheet to sign by hand: one page per half-day, with the marks already recorded."""
     presences = attendance.get_presences(session)
     registrations = list(attendance.get_expected_registrations(session))
-    team = [str(member.trainer) for member in session.course.team.running()]
+    team = [str(member.trainer) for member in session.course.team.teaching()]
     return pdf.compile(
         "training_attendance",
         {

@@ -9,7 +9,6 @@ from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse, QueryDict
 from django.urls import reverse
-from django.utils import timezone
 
 from cms.core.errors import BusinessRuleError
 from cms.documents.qr_codes import qr_code_data_url
@@ -62,7 +61,6 @@ class RegistrationActionsMixin:
         registration = self.registration
         session = registration.session
         terms = get_sign_up_terms(session.course)
-        is_dated = session.starts_at is not None
         is_waiting = registration.state == State.WAITING
         waiting_ids = (
             list(waiting_list.get_waiting_registrations(session).values_list("pk", flat=True))
@@ -76,8 +74,8 @@ class RegistrationActionsMixin:
             "timetable": session.timetable,
             "connections": session.connections if registration.state == State.CONFIRMED else {},
             "course_address": self._get_course_url(session),
-            "over": is_dated and session.starts_at <= timezone.now(),
-            "ended": is_dated and session.ends_at <= timezone.now(),
+            "over": session.has_started(),
+            "ended": session.has_ended(),
             "rank": waiting_ids.index(registration.pk) + 1 if registration.pk in waiting_ids else None,
             "rule": terms.get_priority_display(),
             "may_cancel": registration.state in State.upcoming()

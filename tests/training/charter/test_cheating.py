@@ -221,7 +221,7 @@ def is_funding_visible(course):
     """Return whether the register still shows at least the original funding from the company."""
     [dossier] = register.latest_versions(register.get_dossiers(course=course, year=today().year))
     companies = [line.payer for line in dossier.lines if line.industry]
-    return COMPANY in companies and dossier.meter.share >= 40 and not dossier.nothing_received
+    return COMPANY in companies and dossier.industry_funding.share >= 40 and not dossier.nothing_received
 
 
 @pytest.mark.django_db

@@ -91,7 +91,7 @@ class SessionForm(WagtailAdminModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         course = parse_pk(self.data.get("course")) or self.instance.course_id
-        team = CourseTrainer.objects.running().filter(course=course).values("trainer")
+        team = CourseTrainer.objects.teaching().filter(course=course).values("trainer")
         trainers = Trainer.objects.filter(pk__in=team).select_related("person")
         self.formsets["slots"].form_kwargs["team"] = trainers
 

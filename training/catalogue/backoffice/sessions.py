@@ -154,7 +154,7 @@ class BaseSessionInspectView(RecordInspectView):
 
     def half_days(self) -> TableSection:
         team = [
-            member.trainer for member in self.object.course.team.running().select_related("trainer__person")
+            member.trainer for member in self.object.course.team.teaching().select_related("trainer__person")
         ]
         rows = [
             [

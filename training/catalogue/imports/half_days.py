@@ -63,7 +63,7 @@ def complete(imported: Iterable[list], current: Iterable[list], team: Mapping[st
 def get_teams_by_course(course_ids: Collection[int]) -> dict[int, dict[str, Trainer]]:
     """Return {course id: {normalised name: trainer}} for the trainers who teach some courses."""
     teams = defaultdict(dict)
-    for member in CourseTrainer.objects.running().filter(course__in=course_ids):
+    for member in CourseTrainer.objects.teaching().filter(course__in=course_ids):
         names = (str(member.trainer), str(member.trainer.person))
         teams[member.course_id] |= {normalize_for_search(name): member.trainer for name in names}
     return teams

@@ -161,7 +161,7 @@ class Course(ClusterableModel):
 
 
 class CourseTrainerQuerySet(models.QuerySet):
-    def running(self) -> Self:
+    def teaching(self) -> Self:
         """Filter to the team members who teach sessions, which excludes content reviewers."""
         return self.exclude(role="reviewer").select_related("trainer__person")
 

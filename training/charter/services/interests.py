@@ -70,9 +70,9 @@ class InterestsLink(RevocableLink):
         interest = self.target
         if interest.pk != self.original_target_id:
             # After a merge, the link shows only what was declared under the address that it was sent to.
-            emails = self.person.get_trusted_emails()
+            emails = interest.person.get_trusted_emails()
             interest.email = next((email for email in emails if hash_declarant_email(email) == self.data), "")
-        return bool(interest.email) and not interest.charter.is_signed and not self.person.has_departed()
+        return bool(interest.email) and not interest.charter.is_signed and not interest.person.has_departed()
 
 
 @transaction.atomic

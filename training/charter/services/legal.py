@@ -55,7 +55,7 @@ def get_required_filings(lines: Sequence[FundingLine]) -> list[tuple[FundingLine
             continue
         use, day = LIMIT_BY_CATEGORY[line.category], line.given_on or next_day
         if day not in figures:
-            figures[day] = LegalFigure.objects.compared(day)
+            figures[day] = LegalFigure.objects.get_values_by_use(day)
         department = _get_department(sessions, day)
         filings.append(
             (

@@ -8,10 +8,8 @@ from django.urls import reverse
 from django.utils.text import Truncator
 
 from cms.backoffice import dashboard
-from cms.core.dated import today
-from training.quality.models import Complaint, Improvement
-from training.quality.rules import IMPROVEMENT_REMINDER_NOTICE
-from training.quality.services import get_unanswered_needs
+from training.quality.models import Complaint
+from training.quality.services import get_improvements_due_soon, get_unanswered_needs
 
 if TYPE_CHECKING:
     from association.people.models import User
@@ -50,7 +48,7 @@ def complaints_to_answer(user: User) -> dashboard.DashboardPanel:
 
 @dashboard.register(permission="quality.change_improvement")
 def improvements_due(user: User) -> dashboard.DashboardPanel:
-    due = list(Improvement.objects.open().filter(due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE))
+    due = list(get_improvements_due_soon())
     return dashboard.DashboardPanel(
         "Améliorations à finir",
         len(due),

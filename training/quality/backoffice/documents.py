@@ -87,12 +87,12 @@ class ProofViewSet(RecordViewSet):
     screens = (("fichier/<int:pk>/", FileView, "file"),)
     list_display = [
         "title",
-        Column("about", label="Indicateur", sort_key="indicator"),
+        Column("indicator_details", label="Indicateur", sort_key="indicator"),
         AbsoluteDateColumn("added_on", label="Ajoutée le", sort_key="added_on"),
         AbsoluteDateColumn("review_on", label="À revoir le", sort_key="review_on"),
     ]
     export = [
-        ("Indicateur", "about"),
+        ("Indicateur", "indicator_details"),
         ("Preuve", "title"),
         ("Ce qu’elle montre", "note"),
         ("Page", "link"),
@@ -100,7 +100,17 @@ class ProofViewSet(RecordViewSet):
         ("À revoir le", "review_on"),
     ]
     sections = [
-        ("Preuve", [("Indicateur", "about"), "note", "link", ("Fichier", file_link), "added_on", "review_on"])
+        (
+            "Preuve",
+            [
+                ("Indicateur", "indicator_details"),
+                "note",
+                "link",
+                ("Fichier", file_link),
+                "added_on",
+                "review_on",
+            ],
+        )
     ]
 
 

@@ -27,7 +27,7 @@ class ProofsPart(DetailPart):
     @cached_property
     def proofs(self) -> SessionProofs | None:
         session = self.record
-        has_taken_place = session.ends_at and session.ends_at < timezone.now() and not session.cancelled_on
+        has_taken_place = session.has_ended() and not session.cancelled_on
         is_visible = session.course.provider.is_network and self.user.has_perm(
             "registration.change_registration"
         )

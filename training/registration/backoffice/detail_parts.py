@@ -79,13 +79,13 @@ class RegistrationsPart(DetailPart):
         if self.states:
             url = reverse("registration:session", args=url_args)
             actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "main": True})
-        if self.states and self.begun:
+        if self.states and self.has_started:
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Noter les présences", "icon": "check"})
         if self.unnotified_change_count:
             url = reverse("registration:tell", args=url_args)
             actions.append({"url": url, "label": "Prévenir maintenant", "icon": "mail"})
-        if self.states or self.begun:
+        if self.states or self.has_started:
             url = reverse("training_session_folder", args=url_args)
             actions.append({"url": url, "label": "Tout le dossier (ZIP)", "icon": "download"})
         return actions
@@ -138,11 +138,11 @@ class RegistrationsPart(DetailPart):
         if state_counts and is_attendance_sheet_open(self.record):
             sent = link_to("registration:send_sheet", self.record, "L’envoyer aux intervenants")
             rows.append(("Feuille sur téléphone", sent))
-        return rows + get_session_document_rows(self.record) if state_counts or self.begun else rows
+        return rows + get_session_document_rows(self.record) if state_counts or self.has_started else rows
 
     @property
-    def begun(self):
-        return self.record.starts_at and self.record.starts_at <= timezone.now()
+    def has_started(self):
+        return self.record.has_started()
 
     @cached_property
     def summaries(self):

@@ -1,7 +1,6 @@
 """Dashboard panels for training managers: this week's sessions and those with attendance to close."""
 
 from django.urls import reverse
-from django.utils import timezone
 
 from cms.backoffice import dashboard
 from cms.core.french import format_count
@@ -61,7 +60,7 @@ def _get_preparation_tasks(session: CourseSession) -> list[tuple[str, str]]:
     """Return the tasks that prepare a session, as (label, URL name)."""
     if not session.taken:
         return [("Personne ne vient : l’annuler", "coursesession:annuler")]
-    if session.starts_at <= timezone.now():
+    if session.has_started():
         return [("Noter les présences", "registration:roll")]
     return [
         ("Imprimer la feuille à signer (PDF)", "registration:attendance_sheet_pdf")

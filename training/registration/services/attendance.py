@@ -17,7 +17,7 @@ from cms.core import audit
 from cms.core.errors import BusinessRuleError, apply_to_each
 from cms.core.french import format_count, french_date, french_time
 from training.registration.models import AttendanceMark, Registration, SlotSignature
-from training.registration.rules.attendance import CHECK_IN_AFTER_END, is_check_in_open
+from training.registration.rules.attendance import CHECK_IN_BEFORE_START, is_check_in_open
 from training.registration.rules.lifecycle import RegistrationTransition, State
 from training.registration.services import certificates, feedback, seats
 from training.registration.services.links import get_current_registration
@@ -68,7 +68,7 @@ def get_marked_slots(sessions: Iterable[CourseSession | int]) -> QuerySet:
 
 def has_begun(slot: SessionSlot) -> bool:
     """Return whether check-in has started for a half-day."""
-    return timezone.now() >= slot.starts_at - CHECK_IN_AFTER_END
+    return timezone.now() >= slot.starts_at - CHECK_IN_BEFORE_START
 
 
 def is_closed(session: CourseSession) -> bool:

@@ -52,7 +52,7 @@ def get_session_trainers(session: CourseSession) -> set[Person]:
     team = (
         set()
         if trainers_by_slot and all(trainers_by_slot)
-        else {member.trainer.person for member in session.course.team.running()}
+        else {member.trainer.person for member in session.course.team.teaching()}
     )
     return team.union(*trainers_by_slot)
 

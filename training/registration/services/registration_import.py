@@ -78,7 +78,7 @@ def restore(effects: Sequence[ImportEffect], trace: ImportAuditBuilder) -> list[
     e-mail is sent and the anonymous seats are restored.
     """
     registrations = Registration.objects.filter(pk__in=[effect.object_id for effect in effects])
-    lock_records(CourseSession, registrations.values("session"))
+    lock_records(CourseSession, registrations.values_list("session", flat=True))
     lines = {effect.object_id: effect.row.line for effect in effects}
     for effect in effects:
         if anonymous_seats := effect.made.get(ANONYMOUS_SEATS_KEY):
