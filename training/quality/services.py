@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, TypedDict
+from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from django.conf import settings
 from django.db import transaction
@@ -99,13 +99,14 @@ def send_improvement_reminders() -> int:
     due_soon = get_improvements_due_soon().filter(responsible__is_active=True)
     sent_count = 0
     for improvement in due_soon.exclude(reminded_due_on=F("due_on")).select_related("responsible"):
-        if not improvement.responsible.has_perm("quality.view_improvement"):
+        responsible = cast("User", improvement.responsible)  # The filter requires an active account.
+        if not responsible.has_perm("quality.view_improvement"):
             continue
         with transaction.atomic():
             Improvement.objects.filter(pk=improvement.pk).update(reminded_due_on=improvement.due_on)
             queue_email(
                 kind="quality.improvement_due",
-                to=improvement.responsible.email,
+                to=responsible.email,
                 template="quality/improvement_due",
                 context={
                     "improvement": improvement,

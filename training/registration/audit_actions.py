@@ -21,5 +21,5 @@ audit.register(
         "registration.certify": "Certificat délivré",
         "registration.revoke_certificate": "Certificat retiré",
     }
-    | {f"registration.{act}": act.label for act in RegistrationTransition}
+    | {f"registration.{transition}": transition.label for transition in RegistrationTransition}
 )
