@@ -15,7 +15,7 @@ from observatory.uploads.rules.allowed_words import WordAllowList
 from observatory.uploads.rules.headings import detect_column_type
 from observatory.uploads.rules.identifiers import contains_nir, find_patient_identifier
 from observatory.uploads.rules.patient_data_words import find_forbidden_word
-from observatory.deposits.rules.rejections import FileRejectedError, Rule
+from observatory.uploads.rules.rejections import FileRejectedError, Rule
 from tests.cms.backoffice.forms import shown
 from tests.observatory import drill, files
 

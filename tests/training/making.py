@@ -79,7 +79,7 @@ def two_days(course, **fields):
         SessionSlot.objects.create(session=new_session, day=saturday, start=start, end=end)
     other_venue = {"modality": "on_site", "place": "Hôpital d’essai", "city": "Rodez"}
     slot = SessionSlot(session=new_session, day=sunday, start=time(9), end=time(12), **other_venue)
-    slot.trainers = [team_member.trainer for team_member in course.team.running()[:1]]
+    slot.trainers = [team_member.trainer for team_member in course.team.teaching()[:1]]
     slot.save()
     return update_session_dates(CourseSession.objects.get(pk=new_session.pk))
 
@@ -115,7 +115,7 @@ def declared(charter, *, links=()):
     for interest in charter.interests.all():
         interest = interests.answer_by_link(interest=interest, nothing_to_declare=not links, links=links)
         if links:
-            interests.examine(interest=interest, bearing="related", mitigation="announced")
+            interests.examine(interest=interest, relevance="related", mitigation="announced")
 
 
 def ready(course, *, payers=(), given=1000, budget=10_000, by=None):

@@ -1,4 +1,4 @@
-"""The JSON snapshot stored in `Paper.content` when a billing document is issued."""
+"""The JSON snapshot stored in `BillingDocument.content` when a billing document is issued."""
 
 from __future__ import annotations
 
@@ -81,14 +81,16 @@ def _format_dates_and_place(timetable):
 
 def _get_course_details(course: Course) -> dict:
     """Return the course details that an agreement must state (Code du travail, L6353-1 and L6353-4)."""
-    team = course.team.running()
+    team = course.team.teaching()
     return {
         "title": course.public_title(),
         "objectives": [line.strip() for line in course.objectives.splitlines() if line.strip()],
         "programme": as_text(course.programme),
         "prerequisites": course.prerequisites,
-        "professions": [str(one) for one in course.professions.all()],
+        "professions": [str(profession) for profession in course.professions.all()],
         "evaluation": course.evaluation,
-        "trainers": [f"{one.trainer.person.formal_name}, {one.trainer.qualifications}" for one in team],
+        "trainers": [
+            f"{member.trainer.person.formal_name}, {member.trainer.qualifications}" for member in team
+        ],
         "accessibility": course.accessibility_contact,
     }

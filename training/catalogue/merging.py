@@ -31,7 +31,7 @@ def plan_trainer_merge(sides: MergeSides) -> list[Move | Change | Drop | Conflic
         _reassign(survivor_trainer, row, survivor_assignments.get(row.sessionslot_id))
         for row in assignments.filter(trainer=absorbed_trainer)
     ]
-    steps += [Change.only(row, trainer_id=survivor_trainer.pk) for row in absorbed_trainer.papers.all()]
+    steps += [Change.only(row, trainer_id=survivor_trainer.pk) for row in absorbed_trainer.documents.all()]
     notice = ConflictNotice(
         f"Les deux fiches sont celles d’un intervenant : « {survivor_trainer.qualifications} » reste."
     )

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from cms.core import audit
@@ -45,7 +46,7 @@ class AlertLink(PersonalLink):
     url_name = "course_alert_confirm"
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[SessionAlert]:
         return SessionAlert.objects.select_related("course")
 
 
@@ -232,7 +233,7 @@ def record_need(
 def update_session_dates(session: CourseSession) -> CourseSession:
     """Recompute a session's start and end from its saved half-days, then update its waiting list."""
     session = CourseSession.objects.select_for_update(of=("self",)).get(pk=session.pk)
-    if set_dates(session, session.slots.all()):
+    if set_dates(session, list(session.slots.all())):
         session.save(update_fields=["starts_at", "ends_at", "updated_at"])
     waiting_list.update(session)
     return session
@@ -247,11 +248,11 @@ def set_dates(session: CourseSession, slots: Collection[SessionSlot]) -> bool:
 
 
 @transaction.atomic
-def cancel_session(*, session: CourseSession, because: str, user: User | None = None) -> CourseSession:
+def cancel_session(*, session: CourseSession, reason: str, user: User | None = None) -> CourseSession:
     """Cancel a session and all its registrations.
 
     Args:
-        because: The reason, which is shown on the public course page.
+        reason: The reason, which is shown on the public course page.
 
     Raises:
         BusinessRuleError: The reason is blank, or the session is already cancelled, is past with seats taken,
@@ -269,9 +270,9 @@ def cancel_session(*, session: CourseSession, because: str, user: User | None = 
             "Des présences y sont déjà notées : elle ne s’annule plus. Retirez les demi-journées qui "
             "n’auront pas lieu."
         )
-    if not because.strip():
+    if not reason.strip():
         raise BusinessRuleError("Dites pourquoi : la page de la formation le montre.")
-    session.cancelled_on, session.cancelled_because = today(), because.strip()[:200]
+    session.cancelled_on, session.cancellation_reason = today(), reason.strip()[:200]
     session.save()
     audit.record(session, "catalogue.cancel_session", user=user, changes={"cancelled_on": [None, today()]})
     cancelling.cancel_all(session, user)
@@ -311,4 +312,4 @@ def unassign_former_trainers(course: Course) -> None:
     """Remove trainers who left a course's team from its upcoming half-days. Past half-days keep them."""
     upcoming_slots = SessionSlot.objects.filter(session__course=course, day__gte=today())
     assignments = SessionSlot.trainers.through.objects.filter(sessionslot__in=upcoming_slots)
-    assignments.exclude(trainer__in=course.team.running().values("trainer")).delete()
+    assignments.exclude(trainer__in=course.team.teaching().values("trainer")).delete()

@@ -39,9 +39,9 @@ class FundingCharterQuerySet(models.QuerySet):
         """Filter to the charters that make their course public on a date."""
         return self.filter(charter_in_force(on))
 
-    def shown(self) -> Self:
+    def in_public_register(self) -> Self:
         """Filter to the charters in the public register: those that are or were published."""
-        return self.filter(state__in=State.shown(), published_at__isnull=False)
+        return self.filter(state__in=State.public_states(), published_at__isnull=False)
 
 
 class ThresholdsQuerySet(models.QuerySet):
@@ -51,7 +51,7 @@ class ThresholdsQuerySet(models.QuerySet):
 
 
 class LegalFigureQuerySet(DatedQuerySet):
-    def compared(self, on: date | None = None) -> dict[str, Decimal]:
+    def get_values_by_use(self, on: date | None = None) -> dict[str, Decimal]:
         """Return {use: value} for the figures used in checks on a date, omitting display-only ones."""
         rows = self.active(on).filter(in_use=True).exclude(use="shown")
         return dict(rows.order_by("start_on").values_list("use", "value"))

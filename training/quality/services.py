@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from django.conf import settings
 from django.db import transaction
@@ -33,6 +33,8 @@ from training.registration.services.attendance_sheet_link import get_session_tra
 from training.registration.services.notifications import send_registration_email
 
 if TYPE_CHECKING:
+    from django_stubs_ext import WithAnnotations
+
     from association.people.models import Person, User
 
 
@@ -81,26 +83,30 @@ def reopen_improvement(*, improvement: Improvement, user: User | None = None) ->
     """Mark an improvement action as not done. Its effect is cleared but stays in the audit log."""
     improvement = Improvement.objects.select_for_update(of=("self",)).get(pk=improvement.pk)
     old_effect = improvement.effect
-    improvement.done_on, improvement.effect, improvement.reminded_for = None, "", None
+    improvement.done_on, improvement.effect, improvement.reminded_due_on = None, "", None
     improvement.save()
     audit.record(improvement, "quality.reopen_improvement", user=user, changes={"effect": [old_effect, ""]})
     return improvement
 
 
+def get_improvements_due_soon() -> QuerySet[Improvement]:
+    """Return the open improvement actions that are overdue or due within the reminder notice."""
+    return Improvement.objects.open().filter(due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE)
+
+
 def send_improvement_reminders() -> int:
     """Remind the owners of improvement actions due soon, once per due date. Return the number of e-mails."""
-    due_soon = Improvement.objects.open().filter(
-        due_on__lte=today() + IMPROVEMENT_REMINDER_NOTICE, responsible__is_active=True
-    )
+    due_soon = get_improvements_due_soon().filter(responsible__is_active=True)
     sent_count = 0
-    for improvement in due_soon.exclude(reminded_for=F("due_on")).select_related("responsible"):
-        if not improvement.responsible.has_perm("quality.view_improvement"):
+    for improvement in due_soon.exclude(reminded_due_on=F("due_on")).select_related("responsible"):
+        responsible = cast("User", improvement.responsible)  # The filter requires an active account.
+        if not responsible.has_perm("quality.view_improvement"):
             continue
         with transaction.atomic():
-            Improvement.objects.filter(pk=improvement.pk).update(reminded_for=improvement.due_on)
+            Improvement.objects.filter(pk=improvement.pk).update(reminded_due_on=improvement.due_on)
             queue_email(
                 kind="quality.improvement_due",
-                to=improvement.responsible.email,
+                to=responsible.email,
                 template="quality/improvement_due",
                 context={
                     "improvement": improvement,
@@ -117,19 +123,23 @@ def send_improvement_reminders() -> int:
 TOO_LATE_TO_ANSWER_MESSAGE = "La session a commencé, ou cette personne n’y vient plus."
 
 
-def get_registrations_with_needs() -> QuerySet[Registration]:
+class NeedsAnnotations(TypedDict):
+    is_answered: bool
+
+
+def get_registrations_with_needs() -> QuerySet[WithAnnotations[Registration, NeedsAnnotations]]:
     """Return the registrations that have an accessibility request, annotated with `is_answered`.
 
     An answer counts only if it was given to the current text of the request.
     """
-    answered = NeedsAnswer.objects.filter(registration=OuterRef("pk"), asked=OuterRef("needs"))
+    answered = NeedsAnswer.objects.filter(registration=OuterRef("pk"), request=OuterRef("needs"))
     return Registration.objects.exclude(needs="").annotate(is_answered=Exists(answered))
 
 
 def get_unanswered_needs() -> QuerySet[Registration]:
     """Return the upcoming registrations with an unanswered accessibility request, earliest session first."""
     upcoming = get_registrations_with_needs().filter(
-        state__in=State.ahead(), is_answered=False, person__isnull=False
+        state__in=State.upcoming(), is_answered=False, person__isnull=False
     )
     upcoming = upcoming.exclude(session__starts_at__lte=timezone.now())
     return upcoming.order_by(F("session__starts_at").asc(nulls_last=True), "pk")
@@ -137,9 +147,8 @@ def get_unanswered_needs() -> QuerySet[Registration]:
 
 def can_answer_needs(registration: Registration) -> bool:
     """Return whether there is a request, the registration is still active and the session has not started."""
-    starts_at = registration.session.starts_at
-    has_started = starts_at is not None and starts_at <= timezone.now()
-    return bool(registration.needs) and registration.state in State.ahead() and not has_started
+    has_started = registration.session.has_started()
+    return bool(registration.needs) and registration.state in State.upcoming() and not has_started
 
 
 @transaction.atomic
@@ -156,7 +165,7 @@ def answer_needs(*, registration: Registration, answer: str, user: User | None =
     if not can_answer_needs(registration):
         raise BusinessRuleError(TOO_LATE_TO_ANSWER_MESSAGE)
     needs_answer = NeedsAnswer.objects.create(
-        registration=registration, asked=registration.needs, answer=answer.strip(), answered_by=user
+        registration=registration, request=registration.needs, answer=answer.strip(), answered_by=user
     )
     audit.record(registration, "quality.answer_needs", user=user)
     send_registration_email(registration, "needs_answer", needs_answer.pk, answer=needs_answer)
@@ -200,7 +209,11 @@ def request_partner_opinions() -> int:
 
 @transaction.atomic
 def _request_opinion(
-    session: CourseSession, source: str, recipient: Person | Organisation, email: str | None, **respondent
+    session: CourseSession,
+    source: str,
+    recipient: Person | Organisation,
+    email: str | None,
+    **respondent: Any,
 ) -> bool:
     """E-mail a feedback request unless one was already sent, and return whether this call sent it."""
     if not email:
@@ -232,11 +245,11 @@ class PartnerOpinionLink(PersonalLink):
     ends_with_unverified_email = False
 
     @classmethod
-    def get_queryset(cls):
+    def get_queryset(cls) -> QuerySet[PartnerOpinion]:
         opinions = PartnerOpinion.objects.exclude(person=None, organisation=None)
         return opinions.select_related("session__course", "person", "organisation")
 
-    def get_recipient(self):
+    def get_recipient(self) -> Person | None:
         return self.target.person
 
 

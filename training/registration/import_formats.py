@@ -69,7 +69,7 @@ class RegistrationReader(LineReader):
         has_organisation = any(cells.get(key) for key in IDENTIFIER_FIELDS)
         organisation = known.organisation(cells, line_result) if has_organisation else None
         session = sessions.find(cells, line_result)
-        line_result.title = ", ".join(str(one) for one in (person, session) if one)[:250]
+        line_result.title = ", ".join(str(record) for record in (person, session) if record)[:250]
         if line_result.is_rejected:
             return
         line_result.keys = [f"registration:{session.pk}/{person.pk}"]
@@ -79,7 +79,7 @@ class RegistrationReader(LineReader):
             return
         status = session.status()
         past = status == SessionStatus.PAST
-        if not (status.takes or past or status in OPEN_TO_STAFF_ONLY):
+        if not (status.accepts_registrations or past or status in OPEN_TO_STAFF_ONLY):
             line_result.add_error(CLOSED_SESSION_MESSAGES[status], SESSION_COLUMN_LABEL)
             return
         needs, diet = cells.get("needs") or "", cells.get("diet") or ""

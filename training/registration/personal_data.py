@@ -9,7 +9,7 @@ from cms.backoffice.personal_data import find_expired_batches, purge_batches
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.privacy.retention import declare_retention
 from cms.privacy.table_policies import Erasure, active_until, declare_no_personal_data, declare_table
-from training.registration.models import Certificate, Registration, SessionPaper
+from training.registration.models import Certificate, Registration, SessionDocument
 from training.registration.rules.lifecycle import State
 from training.registration.services.cancelling import erase
 
@@ -32,8 +32,8 @@ declare_table(
     retention="Cinq ans ; les aménagements et le régime alimentaire, un mois après la session",
     erasure=Erasure.ANONYMISE,
     person=("person",),
-    active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.over()),
-    hidden=("moves", "untold", "told", "reminded_at", "priority"),
+    active_filter=lambda cutoff: active_until("session__ends_at")(cutoff) & ~Q(state__in=State.withdrawn()),
+    hidden=("change_count", "needs_notification", "notified_snapshot", "reminded_at", "priority"),
     related=("session__course",),
     erase=lambda rows, subject: erase(rows, BLANK_PERSONAL_FIELDS),
 )
@@ -58,7 +58,7 @@ declare_table(
     hidden=("checksum",),
 )
 declare_table(
-    "registration.SessionPaper",
+    "registration.SessionDocument",
     "Feuilles de présence, conventions et questionnaires signés sur papier",
     purpose="Prouver qui a été formé",
     retention="Cinq ans",
@@ -70,7 +70,7 @@ declare_table(
     related=("session__course",),
 )
 declare_table(
-    "registration.OpinionAsked",
+    "registration.FeedbackInvitation",
     "Questionnaires envoyés à la personne, et si elle y a répondu ; pas ses réponses",
     purpose="Ne relancer que ceux qui n’ont pas répondu",
     retention="Aussi longtemps que l’inscription",
@@ -81,7 +81,7 @@ declare_table(
     is_confidential=True,  # Read next to the answers, these rows could reveal their authors.
 )
 declare_table(
-    "registration.Opinion",
+    "registration.FeedbackAnswer",
     "Avis anonymes sur une session, dont le commentaire cite la personne",
     purpose="Faire mieux ensuite",
     retention="Aussi longtemps que la session, sans le nom après l’effacement",
@@ -130,9 +130,9 @@ declare_retention(
     months=60,
     minimum=60,
     basis=LABOUR_CODE,
-    find_expired=lambda cutoff: SessionPaper.objects.filter(session__ends_at__lt=cutoff),
+    find_expired=lambda cutoff: SessionDocument.objects.filter(session__ends_at__lt=cutoff),
 )
-connect_file_cleanup(SessionPaper)
+connect_file_cleanup(SessionDocument)
 declare_retention(
     "registration.certificates",
     "Certificats de formation",

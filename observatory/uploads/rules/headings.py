@@ -6,7 +6,7 @@ Whole words are matched, ignoring accents and case. Every word must be on the al
 from django.db.models import TextChoices
 
 from association.records.names import normalize_for_search
-from observatory.deposits.rules.patient_data_words import COUNTING_WORDS, find_forbidden_word, make_word_set
+from observatory.uploads.rules.patient_data_words import COUNTING_WORDS, find_forbidden_word, make_word_set
 
 
 class Measure(TextChoices):

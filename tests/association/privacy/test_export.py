@@ -53,10 +53,10 @@ def test_export_lists_every_table_with_purpose_and_content():
         "sessions.Session", "wagtailcore.PageSubscription", "account.EmailConfirmation",
         "wagtailadmin.EditingSession", "wagtailcore.Page", "mfa.Authenticator", "people.Affiliation",
         "socialaccount.SocialToken", "backoffice.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",
-        "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionPaper",
+        "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionDocument",
         "care.DirectoryContact",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin", "observatory.RejectedUpload",
-        "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement", "registration.OpinionAsked",
+        "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement", "registration.FeedbackInvitation",
     }  # fmt: skip
 
 

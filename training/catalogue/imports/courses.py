@@ -306,7 +306,7 @@ class CourseReader(LineReader):
         until the user decides.
         """
         key = recorded.find(identifier, line_result)
-        if key is None and not line_result.is_rejected and (namesakes := recorded.alike(identifier)):
+        if key is None and not line_result.is_rejected and (namesakes := recorded.get_same_title(identifier)):
             line_result.is_included = False
             line_result.add_warning(
                 f"Cet organisme a déjà {namesakes[0]}, sous la référence « {namesakes[0].code} » : la "

@@ -9,7 +9,7 @@ from cms.backoffice.uploaded_documents import FileForm, FileView, file_link
 from cms.backoffice.views.editing import RecordCreateView
 from cms.backoffice.viewsets import RecordViewSet
 from cms.core.primary_keys import parse_pk
-from training.quality.models import AddedProof, WelcomePaper
+from training.quality.models import AddedProof, WelcomeDocument
 from training.quality.national_reference import indicators
 
 
@@ -18,11 +18,15 @@ class WelcomeDocumentAddView(RecordCreateView):
 
     def get_initial_form_instance(self):
         kind = self.request.GET.get("nature")
-        return WelcomePaper(kind=kind) if kind in WelcomePaper.Kind else super().get_initial_form_instance()
+        return (
+            WelcomeDocument(kind=kind)
+            if kind in WelcomeDocument.Kind
+            else super().get_initial_form_instance()
+        )
 
 
 class WelcomeDocumentViewSet(RecordViewSet):
-    model = WelcomePaper
+    model = WelcomeDocument
     icon = "doc-full"
     menu_label = "Documents d’accueil"
     menu_order = 40
@@ -47,7 +51,7 @@ class ProofForm(FileForm):
     indicator = forms.TypedChoiceField(
         label="Indicateur",
         coerce=int,
-        choices=lambda: [(number, str(one)) for number, one in indicators().items()],
+        choices=lambda: [(number, str(indicator)) for number, indicator in indicators().items()],
     )
 
 
@@ -83,12 +87,12 @@ class ProofViewSet(RecordViewSet):
     screens = (("fichier/<int:pk>/", FileView, "file"),)
     list_display = [
         "title",
-        Column("about", label="Indicateur", sort_key="indicator"),
+        Column("indicator_details", label="Indicateur", sort_key="indicator"),
         AbsoluteDateColumn("added_on", label="Ajoutée le", sort_key="added_on"),
         AbsoluteDateColumn("review_on", label="À revoir le", sort_key="review_on"),
     ]
     export = [
-        ("Indicateur", "about"),
+        ("Indicateur", "indicator_details"),
         ("Preuve", "title"),
         ("Ce qu’elle montre", "note"),
         ("Page", "link"),
@@ -96,7 +100,17 @@ class ProofViewSet(RecordViewSet):
         ("À revoir le", "review_on"),
     ]
     sections = [
-        ("Preuve", [("Indicateur", "about"), "note", "link", ("Fichier", file_link), "added_on", "review_on"])
+        (
+            "Preuve",
+            [
+                ("Indicateur", "indicator_details"),
+                "note",
+                "link",
+                ("Fichier", file_link),
+                "added_on",
+                "review_on",
+            ],
+        )
     ]
 
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Self
-
 from django.db.models import TextChoices
 
 
@@ -18,17 +16,17 @@ class State(TextChoices):
     ABSENT = "absent", "Absent"
 
     @classmethod
-    def holding(cls) -> frozenset[Self]:
+    def holding(cls) -> frozenset[State]:
         """Return the states in which a registration holds a numbered seat."""
         return frozenset({cls.CONFIRMED, cls.OFFERED, cls.ATTENDED, cls.ABSENT})
 
     @classmethod
-    def over(cls) -> frozenset[Self]:
+    def withdrawn(cls) -> frozenset[State]:
         """Return the states that end a registration and allow the person to register again."""
         return frozenset({cls.CANCELLED, cls.REFUSED})
 
     @classmethod
-    def ahead(cls) -> frozenset[Self]:
+    def upcoming(cls) -> frozenset[State]:
         """Return the states in which the person may still come to attend the session."""
         return frozenset({cls.PENDING, cls.CONFIRMED, cls.WAITING, cls.OFFERED})
 
@@ -54,7 +52,7 @@ TRANSITIONS = {
     RegistrationTransition.ACCEPT: (frozenset({State.OFFERED}), frozenset({State.CONFIRMED})),
     RegistrationTransition.EXPIRE: (frozenset({State.OFFERED}), frozenset({State.WAITING, State.CANCELLED})),
     RegistrationTransition.PLACE: (frozenset({State.WAITING, State.OFFERED}), frozenset({State.CONFIRMED})),
-    RegistrationTransition.CANCEL: (State.ahead(), frozenset({State.CANCELLED})),
+    RegistrationTransition.CANCEL: (State.upcoming(), frozenset({State.CANCELLED})),
     RegistrationTransition.REPLACE: (frozenset({State.CONFIRMED}), frozenset({State.CANCELLED})),
     # These two follow from the attendance marks once the session is over. A correction switches between them.
     RegistrationTransition.ATTEND: (frozenset({State.CONFIRMED, State.ABSENT}), frozenset({State.ATTENDED})),

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypedDict
 
 from django.db import transaction
-from django.db.models import F, Model
+from django.db.models import F
 from django.utils import timezone
 
 from cms.core import audit
@@ -26,7 +26,7 @@ from training.registration.services.transitions import (
 
 if TYPE_CHECKING:
     from association.organisations.models import Organisation
-    from association.people.models import Person, User
+    from association.people.models import Person, Profession, User
     from training.catalogue.models import CourseSession
 
 
@@ -51,6 +51,13 @@ STARTED_OR_CANCELLED = (SessionStatus.CANCELLED, SessionStatus.UNDER_WAY, Sessio
 OPEN_TO_STAFF_ONLY = (SessionStatus.OPENS_LATER, SessionStatus.CLOSED, SessionStatus.UNDER_WAY)
 
 
+class EmploymentFields(TypedDict):
+    """The fields of a registration that are copied from the person's record."""
+
+    profession: Profession | None
+    organisation: Organisation | None
+
+
 @transaction.atomic
 def register(
     *,
@@ -59,6 +66,7 @@ def register(
     by_staff: bool = False,
     user: User | None = None,
     fee: dict | None = None,
+    organisation: Organisation | None = None,
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Register a person for a session and return (registration, created).
@@ -69,7 +77,7 @@ def register(
         by_staff: Skip moderation, and allow registering before the opening and after the closing date, until
             the session ends.
         fee: The payer's details, passed to create_fee().
-        fields: Registration fields: organisation, profession, answers, needs, diet, shares_name.
+        fields: Other Registration fields: profession, answers, needs, diet, shares_name.
 
     Raises:
         BusinessRuleError: The session is not open, the person died or left before it, or another unverified
@@ -83,11 +91,9 @@ def register(
     course, terms = session.course, get_sign_up_terms(session.course)
     # A self-declared employer gives no priority until staff verify the person or the employer registers them.
     is_self_declared = person.needs_staff_confirmation and user is not None and user.pk == person.user_id
-    priority = waiting_list.compute_priority(
-        terms, session, None if is_self_declared else fields.get("organisation")
-    )
+    priority = waiting_list.compute_priority(terms, session, None if is_self_declared else organisation)
     session = seats.lock_session(session.pk)
-    if is_self_declared and _is_mailbox_already_registered(session, user):
+    if user and is_self_declared and _is_mailbox_already_registered(session, user):
         raise BusinessRuleError(SAME_MAILBOX_MESSAGE)
     session.course = course
     active_rows = seats.get_active_registration_rows(session)
@@ -100,13 +106,14 @@ def register(
     registration = Registration.objects.create(
         session=session,
         person=person,
+        organisation=organisation,
         state=state,
         seat=seat,
         priority=priority,
         asked_at=now,
         queued_at=now,
         asked_by=user,
-        untold=True,
+        needs_notification=True,
         **fields,
     )
     create_fee(registration=registration, price=course.price, payer_details=fee)
@@ -133,6 +140,7 @@ def register_by_staff(
     person: Person,
     organisation: Organisation | None = None,
     user: User | None = None,
+    fee: dict | None = None,
     **fields: object,
 ) -> tuple[Registration, bool]:
     """Call register() as staff, with the profession and employer on the person's record.
@@ -141,12 +149,10 @@ def register_by_staff(
         organisation: The sending organisation, if it is not the person's main employer.
     """
     employment = get_employment_fields(person, organisation)
-    return register(session=session, person=person, by_staff=True, user=user, **employment, **fields)
+    return register(session=session, person=person, by_staff=True, user=user, fee=fee, **employment, **fields)
 
 
-def get_employment_fields(
-    person: Person, organisation: Organisation | None = None
-) -> dict[str, Model | None]:
+def get_employment_fields(person: Person, organisation: Organisation | None = None) -> EmploymentFields:
     """Return the `profession` and `organisation` of a registration. The default is the main employer."""
     if organisation is None:
         affiliation = (
@@ -159,7 +165,7 @@ def get_employment_fields(
 def check_open(session: CourseSession, *, by_staff: bool = False) -> None:
     """Raise BusinessRuleError if the status of the session does not allow registrations."""
     status = session.status()
-    if not status.takes and not (by_staff and status in OPEN_TO_STAFF_ONLY):
+    if not status.accepts_registrations and not (by_staff and status in OPEN_TO_STAFF_ONLY):
         raise BusinessRuleError(CLOSED_SESSION_MESSAGES[status])
 
 
@@ -179,12 +185,12 @@ def _choose_state_and_seat(
     Args:
         active_rows: The result of get_active_registration_rows().
     """
-    if terms.moderated and not by_staff:
+    if terms.is_moderated and not by_staff:
         return State.PENDING, None
     held_seats = [seat for _, _, _, seat in active_rows if seat]
     waiting = sum(state == State.WAITING for _, _, state, _ in active_rows)
     taken = (
-        session.taken_elsewhere
+        session.external_seats_taken
         + len(held_seats)
         + seats.count_reserved_seats(session, len(held_seats), waiting)
     )
@@ -196,7 +202,7 @@ def _choose_state_and_seat(
 @transaction.atomic
 def update_preferences(*, registration: Registration, **fields: object) -> None:
     """Update `needs`, `diet` and `shares_name`, unless the registration has ended."""
-    upcoming = Registration.objects.filter(pk=registration.pk, state__in=State.ahead())
+    upcoming = Registration.objects.filter(pk=registration.pk, state__in=State.upcoming())
     if upcoming.update(**fields):
         audit.record(registration, "registration.say")  # The values are confidential, so they are not logged.
 
@@ -261,7 +267,7 @@ def claim_seat(*, registration: Registration, user: User | None = None) -> Regis
         return registration
     check_session_not_started(session)
     check_transition_allowed(registration, RegistrationTransition.PLACE)
-    seat = seats.get_next_seat(session) if registration.called_at else None
+    seat = seats.get_next_seat(session) if registration.offered_to_all_at else None
     if seat is None:
         raise BusinessRuleError(SEAT_TAKEN_MESSAGE)
     registration = apply_transition(

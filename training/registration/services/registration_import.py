@@ -6,8 +6,9 @@ from django.db.models import F
 
 from association.organisations.models import Organisation
 from association.people.models import Person
-from cms.imports.audit_entries import CREATE, RESTORE
-from cms.imports.models import ImportEffect
+from cms.core.models import AuditEntry
+from cms.imports.audit_entries import CREATE, RESTORE, ImportAuditBuilder
+from cms.imports.models import ImportEffect, ImportRow
 from cms.imports.records import lock_records
 from training.catalogue.models import CourseSession
 from training.catalogue.rules import SessionStatus
@@ -17,11 +18,13 @@ from training.registration.services import cancelling
 from training.registration.services.registering import register_by_staff
 from training.registration.services.walk_ins import add_past_participant
 
-#: The key, in ImportEffect.undo_data, of the count of anonymous seats (`taken_elsewhere`) that the row used.
+#: The key, in ImportEffect.undo_data, of the count of anonymous seats that the row used.
 ANONYMOUS_SEATS_KEY = "unnamed"
 
 
-def write(rows, audit_builder):
+def write(
+    rows: Sequence[ImportRow], audit_builder: ImportAuditBuilder
+) -> tuple[list[ImportEffect], list[AuditEntry]]:
     """Register the people in row order and return (unsaved ImportEffects, unsaved AuditEntries).
 
     The caller has locked the sessions and revalidated the rows. E-mails are sent after the commit.
@@ -33,7 +36,7 @@ def write(rows, audit_builder):
     for row in rows:
         values = row.values
         session = sessions[values["session"]]
-        arguments = {
+        arguments: dict = {
             "session": session,
             "person": people[values["person"]],
             "organisation": organisations.get(values["organisation"]),
@@ -42,13 +45,15 @@ def write(rows, audit_builder):
         made = {}
         if session.status() == SessionStatus.PAST:
             registration = add_past_participant(**arguments)
-            made = {ANONYMOUS_SEATS_KEY: session.taken_elsewhere - registration.session.taken_elsewhere}
-            session.taken_elsewhere = registration.session.taken_elsewhere
+            made = {
+                ANONYMOUS_SEATS_KEY: session.external_seats_taken - registration.session.external_seats_taken
+            }
+            session.external_seats_taken = registration.session.external_seats_taken
         else:
             registration, _ = register_by_staff(**arguments, needs=values["needs"], diet=values["diet"])
         effects.append(
             ImportEffect(
-                row_id=row.pk, object_id=registration.pk, written_at=registration.moved_at, undo_data=made
+                row_id=row.pk, object_id=registration.pk, written_at=registration.changed_at, undo_data=made
             )
         )
         entries.append(audit_builder.build_entry(registration, CREATE, line=row.line))
@@ -66,27 +71,27 @@ def blockers(effects: Sequence[ImportEffect]) -> list[str]:
     ]
 
 
-def restore(effects, audit_builder):
+def restore(effects: Sequence[ImportEffect], audit_builder: ImportAuditBuilder) -> list[AuditEntry]:
     """Cancel the imported registrations and return unsaved AuditEntries.
 
     People were notified of their seat, so they are notified of the cancellation. For a past session, no
     e-mail is sent and the anonymous seats are restored.
     """
     registrations = Registration.objects.filter(pk__in=[effect.object_id for effect in effects])
-    lock_records(CourseSession, registrations.values("session"))
+    lock_records(CourseSession, registrations.values_list("session", flat=True))
     lines = {effect.object_id: effect.row.line for effect in effects}
     for effect in effects:
         if anonymous_seats := effect.undo_data.get(ANONYMOUS_SEATS_KEY):
             sessions = CourseSession.objects.filter(registrations=effect.object_id)
-            sessions.update(taken_elsewhere=F("taken_elsewhere") + anonymous_seats)
+            sessions.update(external_seats_taken=F("external_seats_taken") + anonymous_seats)
     entries = []
-    cancellable = registrations.filter(state__in=State.ahead()).order_by("session", "pk")
+    cancellable = registrations.filter(state__in=State.upcoming()).order_by("session", "pk")
     # Waiting people are cancelled first, so that they are not offered a seat freed by another row of the
     # file.
-    for registration in sorted(cancellable, key=lambda registration: registration.holds):
+    for registration in sorted(cancellable, key=lambda registration: registration.holds_seat):
         cancelling.cancel(
             registration=registration,
-            because=Registration.Leaving.STAFF,
+            reason=Registration.CancellationReason.STAFF,
             by_staff=True,
             user=audit_builder.user,
         )
