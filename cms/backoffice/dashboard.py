@@ -13,9 +13,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
-from django.db.models import Model, QuerySet
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from cms.backoffice import roles
@@ -36,7 +36,7 @@ class Entry:
     url: str
     about: str
     #: The remaining tasks, as (label, URL of the screen where the task is done).
-    lines: list
+    lines: list[tuple[str, str]]
 
 
 @dataclass
@@ -47,11 +47,11 @@ class DashboardPanel:
     count: int
     url: str
     #: The first few records, as (label, URL).
-    lines: list = field(default_factory=list)
+    lines: list[tuple[str, str]] = field(default_factory=list)
     #: Whether the task is urgent. The count is then shown in red.
     pressing: bool = False
     #: `Entry` objects to show instead of `lines`, in a full-width panel.
-    entries: list = field(default_factory=list)
+    entries: list[Entry] = field(default_factory=list)
 
     @property
     def others(self) -> int:
@@ -59,16 +59,20 @@ class DashboardPanel:
         return max(self.count - len(self.entries or self.lines), 0)
 
 
-def build_panel(title: str, records: Iterable[Model], url: str, pressing: bool = False) -> DashboardPanel:
+class HasDetailPage(Protocol):
+    def get_backoffice_url(self) -> str: ...
+
+
+def build_panel(
+    title: str, records: Iterable[HasDetailPage], url: str, pressing: bool = False
+) -> DashboardPanel:
     """Build a panel that counts records and links the first few to their detail pages.
 
-    A queryset is counted in SQL, and only the listed rows are fetched. The records must have a
-    `get_backoffice_url()` method.
+    A queryset is counted in SQL, and only the listed rows are fetched.
     """
-    count = records.count() if isinstance(records, QuerySet) else len(records := list(records))
-    lines = (
-        [(str(record), record.get_backoffice_url()) for record in records[:MAX_PANEL_LINES]] if count else []
-    )
+    rows = records if isinstance(records, QuerySet) else list(records)
+    count = rows.count() if isinstance(rows, QuerySet) else len(rows)
+    lines = [(str(record), record.get_backoffice_url()) for record in rows[:MAX_PANEL_LINES]] if count else []
     return DashboardPanel(title, count, url, lines, pressing)
 
 
@@ -78,7 +82,7 @@ class QuickLink:
 
     label: str
     #: A URL name, or a function that returns a URL (or None to hide the link).
-    target: str | Callable
+    target: str | Callable[[], str | None]
     icon: str
     permission: str
 
@@ -87,15 +91,18 @@ class QuickLink:
         return self.target() if callable(self.target) else reverse(self.target)
 
 
+#: A function of the user that builds a panel.
+PanelBuilder = Callable[..., DashboardPanel | None]
+
 #: (permission, panel function) pairs, in registration order.
-_panels: list[tuple[str, Callable]] = []
+_panels: list[tuple[str, PanelBuilder]] = []
 _quick_links: list[QuickLink] = []
 
 
-def register(*, permission: str) -> Callable:
+def register(*, permission: str) -> Callable[[PanelBuilder], PanelBuilder]:
     """Register the decorated function as a panel for the users who are responsible for a permission."""
 
-    def add(build):
+    def add(build: PanelBuilder) -> PanelBuilder:
         _panels.append((permission, build))
         return build
 

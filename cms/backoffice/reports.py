@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from typing import Any
 
+from django.db.models import Model
+from django.http import HttpRequest, HttpResponse
 from django.urls import path, reverse
 from django.views.generic import TemplateView
 from wagtail import hooks
@@ -19,13 +22,14 @@ class Report(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     With `?export=csv` or `?export=xlsx`, it downloads the result of `table()`.
     """
 
-    permission_required = "view"
+    model: type[Model]
+    permission_required: str = "view"  # type: ignore[assignment]
     url_name = ""
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
-    def get(self, request, *args, **kwargs):
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         export_format = request.GET.get("export")
         if export_format not in ("csv", "xlsx"):
             return super().get(request, *args, **kwargs)
@@ -43,6 +47,7 @@ def register(report: type[Report], address: str, *, order: int) -> None:
     hooks.register("register_admin_urls", lambda: [route])
     name, options = report.url_name, report.model._meta
     permission = f"{options.app_label}.{report.permission_required}_{options.model_name}"
-    menu_options = {"name": name, "icon_name": report.header_icon, "order": order}
-    item = PermissionMenuItem(report.page_title, name, permission=permission, **menu_options)
+    item = PermissionMenuItem(
+        report.page_title, name, permission=permission, name=name, icon_name=report.header_icon, order=order
+    )
     hooks.register("register_reports_menu_item", lambda: item)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
 from django.contrib.admin.utils import quote
-from django.db.models import Model
+from django.db.models import Model, QuerySet
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
@@ -25,6 +26,8 @@ from cms.core.errors import BusinessRuleError
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
 
+    from cms.backoffice.viewsets import RecordViewSet
+
 
 STALE_PREVIEW_MESSAGE = "Cette liste a changé depuis que vous l’avez ouverte : relisez-la avant de confirmer."
 
@@ -39,8 +42,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     Submitting twice is harmless provided that the service locks the row and rejects the second call.
     """
 
-    viewset = None
-    model = None
+    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
+    model = cast(type[Model], None)
     label = ""
     #: The text of the submit button, for when `label` is not a verb.
     button_label = ""
@@ -52,19 +55,19 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     #: warn_if_emails_not_sent() reports that.
     done_message = "c’est enregistré."
     #: The consequences of the action as French sentences, when they are always the same.
-    outcome = ()
+    outcome: Sequence[str] = ()
     #: For an action on many records: reject the submission if the consequences, or the `rows` of the template
     #: context, have changed since the confirmation page was shown.
     reject_stale_preview = False
     template_name = "backoffice/transition.html"
-    index_url_name = None
-    inspect_url_name = None
+    index_url_name: str | None = None
+    inspect_url_name: str | None = None
 
     def consequences(self) -> list[str]:
         """Return the French sentences that tell the user what confirming will do."""
         return list(self.outcome)
 
-    def post(self, request, *args, **kwargs):
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         submitted_hash = self.reject_stale_preview and request.POST.get("previewed")
         if not submitted_hash or submitted_hash == _hash_preview(self.get_context_data()):
             return super().post(request, *args, **kwargs)
@@ -72,11 +75,11 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         form.add_error(None, STALE_PREVIEW_MESSAGE)
         return self.form_invalid(form)
 
-    def render_to_response(self, context, **kwargs):
+    def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
         previewed = _hash_preview(context) if self.reject_stale_preview else ""
         return super().render_to_response(context | {"previewed": previewed}, **kwargs)
 
-    def form_valid(self, form):
+    def form_valid(self, form: forms.Form) -> HttpResponse:
         self.form = form
         started_at = timezone.now()
         try:
@@ -89,6 +92,10 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         warn_if_emails_not_sent(self.request, since=started_at)
         return redirect(self.back_url() if record is None else self.get_detail_url(record))
 
+    def perform(self, data: dict[str, Any]) -> Model | None:
+        """Call the service, and return the record to redirect to, or None to redirect to `back_url()`."""
+        raise NotImplementedError
+
     def get_detail_url(self, record: Model) -> str:
         """Return the URL of a record's detail page, to which a successful action redirects."""
         return reverse(self.inspect_url_name, args=[quote(record.pk)])
@@ -97,10 +104,10 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         """Return the URL of the cancel link, which is also the redirect when `perform()` returns None."""
         return reverse(self.index_url_name)
 
-    def get_page_title(self):
+    def get_page_title(self) -> str:
         return self.label
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         index = {"url": reverse(self.index_url_name), "label": capfirst(self.model._meta.verbose_name_plural)}
         return [*self.breadcrumbs_items, index, *self.trail()]
 
@@ -108,7 +115,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         """Return the breadcrumb items that follow the link to the list."""
         return [{"url": "", "label": self.label}]
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
         context["media"] = context["form"].media
         return context | {
@@ -143,10 +150,10 @@ class TransitionView(BaseObjectMixin, ActionView):
     """
 
     slug = ""
-    permission_required = "change"
+    permission_required: str = "change"  # type: ignore[assignment]
     #: Whether the button is one of the primary buttons of the detail page.
     main = False
-    service = None
+    service: Callable[..., object]
     subject = ""
 
     @classmethod
@@ -163,10 +170,10 @@ class TransitionView(BaseObjectMixin, ActionView):
         policy = policy_registry.get_by_type(type(record))
         return policy.user_has_permission(user, cls.permission_required) and cls.possible(record)
 
-    def get_base_object_queryset(self):
+    def get_base_object_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if self.user_has_permission(self.permission_required) and not self.possible(self.object):
             messages.warning(request, self.too_late())
             return redirect(self.back_url())
@@ -184,7 +191,7 @@ class TransitionView(BaseObjectMixin, ActionView):
     def back_url(self) -> str:
         return self.get_detail_url(self.object)
 
-    def get_page_subtitle(self):
+    def get_page_subtitle(self) -> str:
         return str(self.object)
 
     def trail(self) -> list[dict[str, str]]:

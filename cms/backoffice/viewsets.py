@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import Model, QuerySet
+from django.forms import ModelForm
 from django.http import HttpRequest
-from django.urls import path
+from django.urls import URLPattern, path
 from django.utils.text import capfirst
+from django.views import View
 from wagtail.admin.admin_url_finder import ModelAdminURLFinder
 from wagtail.admin.viewsets.base import ViewSet
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from cms.backoffice.display import detail_url_names
 from cms.backoffice.search import search_words
-from cms.backoffice.transitions import ActionView
+from cms.backoffice.transitions import ActionView, TransitionView
 from cms.backoffice.trash.deletions import enable_trash
 from cms.backoffice.views.editing import RecordCreateView, RecordDeleteView, RecordEditView
 from cms.backoffice.views.history import RecordHistoryView
@@ -24,6 +26,9 @@ from cms.backoffice.views.listing import RecordIndexView
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
+
+#: An attribute path, or a function of the record.
+Accessor = str | Callable[[Any], object]
 
 
 class RecordViewSet(ModelViewSet):
@@ -44,6 +49,7 @@ class RecordViewSet(ModelViewSet):
     - Forms select records through choosers that check permissions (`cms.backoffice.choosers`).
     """
 
+    model: type[Model]
     copy_view_enabled = False
     inspect_view_enabled = True
     delete_enabled = False
@@ -63,16 +69,16 @@ class RecordViewSet(ModelViewSet):
     inspect_template_name = "backoffice/record.html"
 
     #: The relations that the list and the export display.
-    select_related = ()
+    select_related: Sequence[str] = ()
     #: The export columns: (heading, dotted attribute path or function of the record). An optional third item
     #: is the permission that the column requires.
-    export = ()
+    export: Sequence[tuple[str, Accessor] | tuple[str, Accessor, str]] = ()
     #: The sections of the detail page: (heading, [field name or (label, function of the record)]).
-    sections = ()
+    sections: Sequence[tuple[str, Sequence[str | tuple[str, Accessor]]]] = ()
     #: TransitionView classes, in the order of their buttons.
-    transitions = ()
+    transitions: Sequence[type[TransitionView]] = ()
     #: Additional views: (URL route, view class, URL name).
-    screens = ()
+    screens: Sequence[tuple[str, type[View], str]] = ()
     #: The label of the add button, such as "Ajouter une organisation". It cannot be generated, because French
     #: needs the right article.
     add_label = ViewSet.UNDEFINED
@@ -81,7 +87,7 @@ class RecordViewSet(ModelViewSet):
         """Return the records available to the list, the export, the detail page, the history and actions."""
         return self.model._default_manager.select_related(*self.select_related)
 
-    def get_export_columns(self, user: AbstractUser) -> list[tuple[str, str | Callable]]:
+    def get_export_columns(self, user: AbstractUser) -> list[tuple[str, Accessor]]:
         """Return the (heading, accessor) pairs of the export columns that the user has permission for."""
         return [(heading, cell) for heading, cell, *permissions in self.export if user.has_perms(permissions)]
 
@@ -93,7 +99,7 @@ class RecordViewSet(ModelViewSet):
         """Run follow-up work after the add or edit form has saved a record, and return the record."""
         return record
 
-    def get_common_view_kwargs(self, **kwargs):
+    def get_common_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         view_kwargs = super().get_common_view_kwargs(**kwargs)
         view_kwargs["viewset"] = self
         view_kwargs["usage_url_name"] = None
@@ -105,14 +111,14 @@ class RecordViewSet(ModelViewSet):
             view_kwargs["edit_url_name"] = None
         return view_kwargs
 
-    def get_index_view_kwargs(self, **kwargs):
+    def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_index_view_kwargs(add_item_label=self.add_label, **kwargs)
 
-    def get_form_class(self, for_update=False):
+    def get_form_class(self, for_update: bool = False) -> type[ModelForm] | None:
         """Return None if panels define the form, so that it is built by the view and not at startup."""
         return None if self._edit_handler else super().get_form_class(for_update)
 
-    def get_add_view_kwargs(self, **kwargs):
+    def get_add_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         if issubclass(self.add_view_class, ActionView):
             return {}
         if self.add_label is not self.UNDEFINED:
@@ -124,18 +130,18 @@ class RecordViewSet(ModelViewSet):
         return capfirst(str(self.model._meta.verbose_name_plural)).replace("’", " ")
 
     @property
-    def url_finder_class(self):
+    def url_finder_class(self) -> type[ModelAdminURLFinder]:
         """The URL finder for Wagtail's reports: the edit form, or the detail page if editing is disabled."""
         url_name = self.get_url_name("edit" if self.edit_enabled else "inspect")
         return type("RecordURLFinder", (ModelAdminURLFinder,), {"edit_url_name": url_name})
 
-    def on_register(self):
+    def on_register(self) -> None:
         super().on_register()
         detail_url_names[self.model] = self.get_url_name("inspect")
         if self.delete_enabled:
             enable_trash(self.model)
 
-    def get_urlpatterns(self):
+    def get_urlpatterns(self) -> list[URLPattern]:
         optional_views = {"delete": self.delete_enabled, "add": self.add_enabled, "edit": self.edit_enabled}
         disabled = {"usage"} | {name for name, enabled in optional_views.items() if not enabled}
         urlpatterns = [pattern for pattern in super().get_urlpatterns() if pattern.name not in disabled]

@@ -11,8 +11,8 @@ calls `audit.register_app("pages")`.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Any, cast
 
 from django.contrib.contenttypes.models import ContentType
 from django.db.models import Model
@@ -23,16 +23,17 @@ from cms.core.models import AuditEntry
 
 if TYPE_CHECKING:
     from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
 
 #: The French label of every registered action, by action name.
-declared_actions = {}
+declared_actions: dict[str, str] = {}
 
 #: The labels of the apps whose records are logged in AuditEntry.
 audited_apps = set()
 
 #: The French labels of logged values that are not model fields: {app label: {name: label}}.
-value_labels = {}
+value_labels: dict[str, dict[str, str]] = {}
 
 
 def register(
@@ -85,7 +86,7 @@ def record(
     instance: Model,
     action: str,
     *,
-    changes: Mapping[str, Sequence] | None = None,
+    changes: Mapping[str, Any] | None = None,
     data: dict | None = None,
     user: AbstractUser | None = None,
 ) -> AuditEntry:
@@ -132,7 +133,7 @@ def record_all(
             action=action,
             timestamp=now,
             uuid=context.uuid,
-            user=user or context.user,
+            user=cast("User | None", user or context.user),
             data=_get_context_data(context) | (data or {}),
         )
         for instance in instances

@@ -10,6 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import cache
 from itertools import groupby, islice
+from typing import Literal
 
 import phonenumbers
 from django.core.exceptions import ValidationError
@@ -75,7 +76,7 @@ LONG_NON_LATIN_RUN = re.compile(f"[^\\x00-\\u02ff]{{{MAX_COMBINING_MARKS + 1},}}
 HALF_WIDTH_MARKS = "\uff9e\uff9f"
 
 
-def normalize_unicode(form: str, text: str) -> str:
+def normalize_unicode(form: Literal["NFC", "NFKC", "NFD", "NFKD"], text: str) -> str:
     """Apply `unicodedata.normalize` safely to untrusted text.
 
     That function takes minutes on thousands of accents over one letter, so the marks beyond
@@ -111,7 +112,7 @@ def normalize_line(text: str) -> str:
 
 def normalize_multiline(text: str) -> str:
     """Normalise text, collapse the spaces of each line, and keep at most one blank line in a row."""
-    lines = []
+    lines: list[str] = []
     for line in normalize_text(text).replace("\r\n", "\n").replace("\r", "\n").split("\n"):
         line = " ".join(line.split())
         if line or (lines and lines[-1]):
@@ -214,7 +215,7 @@ def clean_phone(text: str) -> str:
 def max_lines_validator(max_lines: int) -> Callable[[str], None]:
     """Return a validator that limits the number of lines. In a PDF, each line uses memory, however short."""
 
-    def check(text):
+    def check(text: str) -> None:
         if len(text.splitlines()) > max_lines:
             raise ValidationError(f"Ce texte a plus de {max_lines} lignes : raccourcissez-le.")
 

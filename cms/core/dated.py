@@ -4,11 +4,13 @@ Wherever a function takes `on`, None means today.
 """
 
 from datetime import date
-from typing import Self
+from typing import Self, TypeVar
 
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
+
+Row = TypeVar("Row", bound=models.Model, covariant=True)
 
 
 def today() -> date:
@@ -26,7 +28,7 @@ def ends_after_q(day: date) -> Q:
     return Q(end_on=None) | Q(end_on__gt=day)
 
 
-class DatedQuerySet(models.QuerySet):
+class DatedQuerySet(models.QuerySet[Row]):
     """A queryset for models that have `start_on` and `end_on`."""
 
     def active(self, on: date | None = None) -> Self:

@@ -1,8 +1,9 @@
 """The exception that services raise to refuse an action, and a helper for bulk actions."""
 
 from collections.abc import Callable, Iterable
+from typing import TypeVar
 
-from django.db.models import Model
+Item = TypeVar("Item")
 
 
 class BusinessRuleError(Exception):
@@ -10,8 +11,8 @@ class BusinessRuleError(Exception):
 
 
 def apply_to_each(
-    records: Iterable[Model], action: Callable[[Model], object]
-) -> tuple[list[Model], list[tuple[Model, str]]]:
+    records: Iterable[Item], action: Callable[[Item], object]
+) -> tuple[list[Item], list[tuple[Item, str]]]:
     """Call an action on each record, and continue when it raises BusinessRuleError.
 
     The caller should show the error messages. Otherwise the user thinks that there was nothing to do.

@@ -1,7 +1,9 @@
 """A model field that cleans its value before checking its length."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from typing import Any
 
+from django import forms
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxLengthValidator
 from django.db import models
@@ -25,19 +27,19 @@ class CleanedField(models.CharField):
         cleaner: Returns the cleaned text, or None if it is blank. It raises ValueError with a French message.
     """
 
-    def __init__(self, *args, cleaner: Callable[[str], str | None] | None = None, **options) -> None:
+    def __init__(self, *args: Any, cleaner: Callable[[str], str | None] = str, **options: Any) -> None:
         super().__init__(*args, **options)
         self.cleaner = cleaner
 
-    def deconstruct(self):
+    def deconstruct(self) -> tuple[str, str, Sequence[Any], dict[str, Any]]:
         """Appear as a plain CharField in migrations."""
         name, _, args, options = super().deconstruct()
         return name, "django.db.models.CharField", args, options
 
-    def formfield(self, **options):
-        return super().formfield(**{"max_length": None} | options)
+    def formfield(self, *args: Any, **options: Any) -> forms.Field | None:
+        return super().formfield(*args, **{"max_length": None} | options)
 
-    def clean(self, value, instance):
+    def clean(self, value: str | None, instance: models.Model | None) -> str | None:
         validate_raw_length(value, self.max_length)
         try:
             cleaned = self.cleaner(value) if value else value

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from copy import copy
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Any, ClassVar, NoReturn, Self
 
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
@@ -21,7 +22,7 @@ ANONYMOUS_LABEL = models.functions.Concat(models.Value("n° "), "object_id", out
 class ImmutableAuditLogError(Exception):
     """Raised on an attempt to change or delete an entry of the audit log."""
 
-    def __init__(self):
+    def __init__(self) -> None:
         super().__init__("The audit log is never rewritten nor removed; only its values can be erased.")
 
 
@@ -33,13 +34,13 @@ class AuditEntryQuerySet(LogEntryQuerySet):
         ]
         return self.exclude(action__in=hidden)
 
-    def update(self, **kwargs):
+    def update(self, **kwargs: Any) -> NoReturn:
         raise ImmutableAuditLogError
 
-    def delete(self):
+    def delete(self) -> NoReturn:
         raise ImmutableAuditLogError
 
-    def bulk_update(self, *args, **kwargs):
+    def bulk_update(self, *args: Any, **kwargs: Any) -> NoReturn:
         raise ImmutableAuditLogError
 
     def erase_values(self) -> int:
@@ -50,25 +51,29 @@ class AuditEntryQuerySet(LogEntryQuerySet):
         return super().update(values=None, label=ANONYMOUS_LABEL)
 
 
-class AuditEntryManager(BaseLogEntryManager.from_queryset(AuditEntryQuerySet)):
-    def get_queryset(self):
+BaseAuditEntryManager = BaseLogEntryManager.from_queryset(AuditEntryQuerySet)
+
+
+class AuditEntryManager(BaseAuditEntryManager):
+    def get_queryset(self) -> AuditEntryQuerySet:
         return AuditEntryQuerySet(self.model, using=self._db)
 
-    def log_action(self, instance, action, **kwargs):
+    def log_action(self, instance: models.Model, action: str, **kwargs: Any) -> AuditEntry:
         return super().log_action(instance, action, object_id=str(instance.pk), **kwargs)
 
-    def viewable_by_user(self, user):
+    def viewable_by_user(self, user: AbstractUser) -> AuditEntryQuerySet:
         """Return the entries that a user may see.
 
         Wagtail caches on the user the content types of the first log model that it queries. This log
         therefore uses a copy of the user, with a separate cache.
         """
-        if not hasattr(user, "audit_reader"):
-            user.audit_reader = copy(user)
-            vars(user.audit_reader).pop("_allowed_content_type_ids", None)
-        return super().viewable_by_user(user.audit_reader).exclude_restricted(user)
+        reader = getattr(user, "audit_reader", None)
+        if reader is None:
+            reader = user.audit_reader = copy(user)  # type: ignore[attr-defined]
+            vars(reader).pop("_allowed_content_type_ids", None)
+        return super().viewable_by_user(reader).exclude_restricted(user)
 
-    def for_instance(self, instance):
+    def for_instance(self, instance: models.Model) -> AuditEntryQuerySet:
         return self.get_for_model(type(instance)).filter(object_id=str(instance.pk))
 
 
@@ -79,9 +84,9 @@ class AuditEntry(BaseLogEntry):
     """
 
     #: {action: the permission required to see its entries}. `audit.register()` fills it.
-    known_with = {}
+    known_with: ClassVar[dict[str, str]] = {}
 
-    object_id = models.CharField(max_length=255, db_index=True)
+    object_id = models.CharField(max_length=255, db_index=True)  # type: ignore[assignment]
     values = models.JSONField(
         "valeurs",
         null=True,
@@ -90,21 +95,21 @@ class AuditEntry(BaseLogEntry):
         help_text="{champ: [ancienne, nouvelle]} ; vidé lors d’un effacement de données personnelles.",
     )
 
-    objects = AuditEntryManager()
+    objects: ClassVar[AuditEntryManager] = AuditEntryManager()
 
     class Meta(BaseLogEntry.Meta):
         app_label = "backoffice"  # That app holds the migrations of this table.
-        verbose_name = "entrée du journal"
-        verbose_name_plural = "entrées du journal"
+        verbose_name = "entrée du journal"  # type: ignore[assignment]
+        verbose_name_plural = "entrées du journal"  # type: ignore[assignment]
 
-    def clean_fields(self, exclude=None):
+    def clean_fields(self, exclude: Collection[str] | None = None) -> None:
         """Skip the validation queries for the user and the content type, which have just been loaded."""
         super().clean_fields({*(exclude or ()), "user", "content_type"})
 
-    def save(self, *args, **kwargs):
+    def save(self, *args: Any, **kwargs: Any) -> None:
         if not self._state.adding:
             raise ImmutableAuditLogError
         super().save(*args, **kwargs)
 
-    def delete(self, *args, **kwargs):
+    def delete(self, *args: Any, **kwargs: Any) -> NoReturn:
         raise ImmutableAuditLogError

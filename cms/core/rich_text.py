@@ -6,7 +6,7 @@ from html import unescape
 from django.utils.html import strip_tags
 
 #: The characters that have a raised or a lowered form which common fonts draw, by tag.
-SCRIPT_CHARACTERS = {
+SCRIPT_CHARACTERS: dict[str, dict[str, str | int | None]] = {
     "sup": dict(zip("0123456789+-−–=()o", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻⁼⁽⁾°", strict=True)),
     "sub": dict(zip("0123456789+-−–=()", "₀₁₂₃₄₅₆₇₈₉₊₋₋₋₌₍₎", strict=True)),
 }

@@ -17,5 +17,5 @@ class Revocation(models.Model):
         default_permissions = ()
         indexes = [models.Index(fields=["purpose", "target_id"], name="links_revocation_target")]
 
-    def __str__(self):
+    def __str__(self) -> str:
         return f"{self.purpose} {self.target_id}"

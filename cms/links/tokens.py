@@ -1,8 +1,8 @@
 """Make and verify the signed tokens of personal links. Making a token writes nothing to the database."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Protocol, Self
+from typing import Any, Generic, Protocol, Self, TypeVar, cast
 
 from django.conf import settings
 from django.core import signing
@@ -22,18 +22,23 @@ class Person(Protocol):
     """What a link needs to know of a person. The model is in an app that `cms` does not import."""
 
     pk: int
-    is_erased: bool
     handed_back_at: datetime | None
-    unverified_email: str
+
+    @property
+    def is_erased(self) -> bool: ...
+
+    @property
+    def unverified_email(self) -> str: ...
 
     def get_trusted_emails(self) -> list[str]: ...
 
 
 #: A person, the e-mail address of a shared mailbox, or None for whoever holds the link.
 Recipient = Person | str | None
+Target = TypeVar("Target", bound=Model)
 
 
-class PersonalLink:
+class PersonalLink(Generic[Target]):
     """A link that lets one recipient act on one record, its target.
 
     `SomeLink(target).url` makes a link, and `SomeLink.load(token)` verifies one. A link of any purpose ends
@@ -53,21 +58,21 @@ class PersonalLink:
     max_age: timedelta | None = None
     ends_with_unverified_email = True
 
-    def __init__(self, target: Model, recipient: Recipient = None):
+    def __init__(self, target: Target, recipient: Recipient = None) -> None:
         self.target = target
         self.recipient = self.get_recipient() if recipient is None else recipient
         self.issued_at = timezone.now()
         # In a loaded link, this differs from `target.pk` if the target has been merged into another record.
         self.original_target_id = target.pk
-        self.data = None
+        self.data: Any = None
 
     @classmethod
-    def get_queryset(cls) -> QuerySet:
+    def get_queryset(cls) -> QuerySet[Target]:
         """Return the records that a link may open today."""
         raise NotImplementedError
 
     @classmethod
-    def get_target(cls, pk: int) -> Model | None:
+    def get_target(cls, pk: int) -> Target | None:
         return merged_records.get_record_or_successor(cls.get_queryset(), pk)
 
     def get_recipient(self) -> Recipient:
@@ -86,9 +91,9 @@ class PersonalLink:
         """
         return self.person.unverified_email if self.person and self.ends_with_unverified_email else ""
 
-    def get_data(self):
+    def get_data(self) -> object:
         """Return the value that `data` will have when the link is loaded."""
-        return
+        return None
 
     def is_valid(self) -> bool:
         """Check the conditions of this purpose that the queryset cannot express."""
@@ -143,7 +148,7 @@ class PersonalLink:
             link.recipient = link._find_recipient(recipient_id)
         except LookupError:
             return None
-        if link.person and not link._is_valid_for_person(email_hash, known_recovery):
+        if link.person and not link._is_valid_for_person(link.person, email_hash, known_recovery):
             return None
         return link if link.is_valid() and not link.is_revoked() else None
 
@@ -155,20 +160,20 @@ class PersonalLink:
         """Hash an e-mail address with each signing key, the current key first."""
         return make_short_hashes(self.purpose, f"{self.original_target_id} {email.lower()}")
 
-    def _identify(self, recipient: Recipient) -> list:
+    def _identify(self, recipient: Recipient) -> Sequence[int | str | None]:
         """Return the values by which a token may name a recipient, the current one first."""
-        return self._hash(recipient) if isinstance(recipient, str) else [recipient and recipient.pk]
+        return self._hash(recipient) if isinstance(recipient, str) else [recipient.pk if recipient else None]
 
     def _find_recipient(self, recipient_id: int | str | None) -> Recipient:
         """Return the allowed recipient that a token names, or raise LookupError."""
-        people = []
+        people: list[Person] = []
         for recipient in self.get_allowed_recipients():
             if recipient_id in self._identify(recipient):
                 return recipient
-            if isinstance(recipient, Model):
+            if recipient and not isinstance(recipient, str):
                 people.append(recipient)
         for person in people:
-            if recipient_id in merged_records.get_merged_pks(person):
+            if recipient_id in _get_ids(person):
                 return person
         raise LookupError(recipient_id)
 
@@ -177,14 +182,13 @@ class PersonalLink:
         handed_back_at = self.person and self.person.handed_back_at
         return handed_back_at.timestamp() if handed_back_at else 0
 
-    def _is_valid_for_person(self, email_hash: str, known_recovery: float) -> bool:
-        person = self.person
+    def _is_valid_for_person(self, person: Person, email_hash: str, known_recovery: float) -> bool:
         if person.is_erased:
             return False
         # A request that was under way during the recovery makes a link that is slightly newer than it.
         if (
             known_recovery < self._get_recovery_timestamp()
-            and self.issued_at < person.handed_back_at + MAX_REQUEST_DURATION
+            and self.issued_at < cast(datetime, person.handed_back_at) + MAX_REQUEST_DURATION
         ):
             return False
         return not email_hash or any(
@@ -192,19 +196,21 @@ class PersonalLink:
         )
 
 
-class RevocableLink(PersonalLink):
+class RevocableLink(PersonalLink[Target]):
     """A personal link that staff can replace or withdraw. Loading one costs one more query."""
 
     @classmethod
     def revoke(cls, target: Model, people: Iterable[Person] | None = None) -> None:
         """End the links issued so far for a target: those of some people, or by default all of them."""
-        recipient_ids = [None] if people is None else [pk for person in people for pk in _get_ids(person)]
+        recipient_ids: Sequence[int | None] = (
+            [None] if people is None else [pk for person in people for pk in _get_ids(person)]
+        )
         Revocation.objects.bulk_create(
             Revocation(purpose=cls.purpose, target_id=target.pk, recipient_id=pk) for pk in recipient_ids
         )
 
     @classmethod
-    def get_revocations(cls, target_id: int) -> QuerySet:
+    def get_revocations(cls, target_id: int) -> QuerySet[Revocation]:
         return Revocation.objects.filter(purpose=cls.purpose, target_id=target_id)
 
     def get_revocation_target_id(self) -> int:
@@ -221,4 +227,4 @@ class RevocableLink(PersonalLink):
 
 def _get_ids(person: Person) -> list[int]:
     """Return the primary key of a person and those of the records that were merged into theirs."""
-    return [person.pk, *merged_records.get_merged_pks(person)]
+    return [person.pk, *merged_records.get_merged_pks(cast(Model, person))]

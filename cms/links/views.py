@@ -1,13 +1,20 @@
-from contextlib import nullcontext
+from contextlib import AbstractContextManager, nullcontext
+from typing import TYPE_CHECKING, Any, cast
 
-from django.http import Http404
+from django.db.models import Model
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.utils.cache import add_never_cache_headers
 
 from cms.core.audit import PersonalLinkLogContext
 from cms.links.tokens import PersonalLink
 
+if TYPE_CHECKING:
+    from django.views.generic import TemplateView as ViewBase
+else:
+    ViewBase = object
 
-class PersonalLinkMixin:
+
+class PersonalLinkMixin(ViewBase):
     """Serve a template view to whoever holds a valid link. The page is never cached or indexed.
 
     The audit log attributes what a POST does to the recipient of the link.
@@ -27,15 +34,16 @@ class PersonalLinkMixin:
     def load_link(self, token: str) -> PersonalLink | None:
         return self.link_class.load(token)
 
-    def get_log_context(self):
+    def get_log_context(self) -> AbstractContextManager:
         if self.request.method != "POST":
             return nullcontext()
         user = self.request.user
+        person = self.personal_link.person if self.personal_link else None
         return PersonalLinkLogContext(
-            user=user if user.is_authenticated else None, sent_to=self.personal_link.person
+            user=user if user.is_authenticated else None, sent_to=cast(Model | None, person)
         )
 
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         self.personal_link = self.load_link(kwargs["token"])
         if self.personal_link:
             setattr(self, self.target_name, self.personal_link.target)

@@ -1,4 +1,7 @@
-"""Cookie name prefixes and options that browsers enforce. Without HTTPS, names get no prefix."""
+"""Cookie name prefixes and options that browsers enforce, and the message storage that uses them.
+
+Without HTTPS, names get no prefix.
+"""
 
 from django.conf import settings
 from django.contrib.messages.storage import cookie, fallback, session

@@ -29,7 +29,7 @@ def get_ancestor_ids(page: Page) -> list[int]:
 
 
 def place_in_tree(
-    rows: list[dict], model: type[Page], page_id: int, ancestor_ids: list[int], user: AbstractUser
+    rows: list[dict], model: type[Page], page_id: int, ancestor_ids: list[int], user: AbstractUser | None
 ) -> None:
     """Update the serialised pages in `rows`, in place, with their new tree path, depth, slug and URL path.
 

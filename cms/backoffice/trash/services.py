@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from django.apps import apps
 from django.contrib.contenttypes.models import ContentType
@@ -24,7 +24,8 @@ from cms.backoffice.trash import page_placement, snapshot
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
+    from wagtail.permission_policies.collections import CollectionOwnershipPermissionPolicy
 
 
 UNIQUE_CONFLICT_MESSAGE = (
@@ -93,8 +94,8 @@ def resolve_foreign_keys(instance: Model, known: set[tuple[type[Model], object]]
 def iter_foreign_keys(instance: Model) -> Iterator[tuple[ForeignKey, type[Model]]]:
     """Yield (field, target model) for each non-null foreign key of an instance."""
     for field in instance._meta.local_fields:
-        if (field.many_to_one or field.one_to_one) and getattr(instance, field.attname) is not None:
-            yield field, field.remote_field.model._meta.concrete_model
+        if isinstance(field, ForeignKey) and getattr(instance, field.attname) is not None:
+            yield field, cast(type[Model], field.remote_field.model._meta.concrete_model)
 
 
 def restore_nulled_foreign_keys(emptied: list[list]) -> None:
@@ -114,7 +115,7 @@ TRASH_RETENTION = timedelta(days=30)
 
 
 @transaction.atomic
-def copy_to_trash(*, record: Model, user: AbstractUser | None) -> DeletedRecord:
+def copy_to_trash(*, record: Model, user: User | None) -> DeletedRecord:
     """Copy a record, its dependent rows and its files to the trash.
 
     This does not delete the record: the caller must do so, in the same transaction.
@@ -152,7 +153,7 @@ def _copy_file(trash_item: DeletedRecord, row: dict, field: FileField, name: str
 
 
 @transaction.atomic
-def restore(*, record: DeletedRecord, user: AbstractUser | None) -> Model:
+def restore(*, record: DeletedRecord, user: User | None) -> Model:
     """Restore a trash item, remove it from the trash, and return the restored record.
 
     A page returns to its former place and publication state where possible (see `page_placement`). A model
@@ -165,7 +166,7 @@ def restore(*, record: DeletedRecord, user: AbstractUser | None) -> Model:
     trash_item = DeletedRecord.objects.select_for_update().filter(pk=record.pk).first()
     if trash_item is None:
         raise BusinessRuleError("Cet élément n’est plus dans la corbeille.")
-    model = trash_item.kind.model_class()
+    model = cast(type[Model], trash_item.kind.model_class())
     key = model._meta.pk.to_python(trash_item.object_id)
     if issubclass(model, Page):
         page_placement.place_in_tree(trash_item.rows, model, key, trash_item.above, user)
@@ -174,7 +175,7 @@ def restore(*, record: DeletedRecord, user: AbstractUser | None) -> Model:
     restore_nulled_foreign_keys(trash_item.emptied)
     restored = model._base_manager.get(pk=key)
     if isinstance(restored, CollectionMember) and user:
-        policy = policy_registry.get_by_type(model)
+        policy = cast("CollectionOwnershipPermissionPolicy", policy_registry.get_by_type(model))
         if restored.collection not in policy.collections_user_has_any_permission_for(user, ["add", "change"]):
             raise BusinessRuleError("Vous ne pouvez plus déposer de fichier dans sa collection.")
     if reason := hasattr(restored, "objection_to_restoring") and restored.objection_to_restoring():
@@ -215,7 +216,7 @@ def _update_reference_index(used_by: list[list]) -> None:
 
 
 @transaction.atomic
-def delete_permanently(*, record: DeletedRecord, user: AbstractUser) -> None:
+def delete_permanently(*, record: DeletedRecord, user: User) -> None:
     """Delete a trash item before the end of its retention period, and log the action."""
     log(record, "backoffice.forget", user=user, deleted=True)
     record.delete()

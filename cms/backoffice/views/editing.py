@@ -1,18 +1,30 @@
 """Create, edit and delete views of `RecordViewSet`."""
 
+# Wagtail has no annotations, so mypy infers that its labels can only be lazy translations.
+# mypy: disable-error-code="assignment"
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, cast
+
 from django import forms
 from django.contrib.admin.utils import quote
 from django.db import transaction
-from django.db.models import ProtectedError
+from django.db.models import Model, ProtectedError
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
 from wagtail.admin import messages
 from wagtail.admin.views import generic
+from wagtail.admin.widgets.button import Button
 
 from cms.backoffice.changes import hash_editable_state
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.trash import snapshot
+
+if TYPE_CHECKING:
+    from cms.backoffice.viewsets import RecordViewSet
 
 EDIT_CONFLICT_MESSAGE = (
     "Quelqu’un a modifié cette fiche depuis que vous l’avez ouverte : rien n’est enregistré. Regardez "
@@ -23,18 +35,20 @@ EDIT_CONFLICT_MESSAGE = (
 class RecordFormMixin:
     """Mixin that calls the viewset's `saved()` hook after saving, then redirects to the detail page."""
 
-    viewset = None
-    inspect_url_name = None
-    error_message = "À corriger avant l’enregistrement."
+    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
+    request: HttpRequest
+    object: Any
+    inspect_url_name: str | None = None
+    error_message: Any = "À corriger avant l’enregistrement."
 
-    def get_success_url(self):
+    def get_success_url(self) -> str:
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])
 
-    def get_success_buttons(self):
+    def get_success_buttons(self) -> list[tuple[str, str, bool]]:
         return []
 
-    def save_instance(self):
-        return self.viewset.saved(super().save_instance(), self.request.user)
+    def save_instance(self) -> Model:
+        return self.viewset.saved(super().save_instance(), self.request.user)  # type: ignore[misc]
 
 
 class RecordCreateView(RecordFormMixin, generic.CreateView):
@@ -43,14 +57,14 @@ class RecordCreateView(RecordFormMixin, generic.CreateView):
     submit_button_label = "Enregistrer"
     submit_button_active_label = "Enregistrement…"
 
-    def get_success_buttons(self):
+    def get_success_buttons(self) -> list[tuple[str, str, bool]]:
         """Offer to add another record with the same query string, and so under the same parent."""
         return [messages.button(self.request.get_full_path(), self.get_page_title())]
 
-    def get_page_subtitle(self):
+    def get_page_subtitle(self) -> str:
         return ""
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         items = super().get_breadcrumbs_items()
         items[-1]["label"] = self.get_page_title()
         return items
@@ -59,7 +73,7 @@ class RecordCreateView(RecordFormMixin, generic.CreateView):
 class RecordDeleteView(generic.DeleteView):
     """Delete view that shows an error naming the dependent record if a foreign key protects this one."""
 
-    def dispatch(self, request, *args, **kwargs):
+    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         try:
             if self.user_has_permission(self.permission_required):
                 snapshot.collect_deletions([self.object])
@@ -84,7 +98,7 @@ class RecordEditView(RecordFormMixin, generic.EditView):
     delete_item_label = "Supprimer"
 
     @transaction.atomic
-    def post(self, request, *args, **kwargs):
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         """Reload the row under a lock, so that saving does not overwrite a concurrent change."""
         get_object_or_404(self.model._base_manager.select_for_update(of=("self",)), pk=self.object_pk)
         self.object = self.get_object()
@@ -95,24 +109,25 @@ class RecordEditView(RecordFormMixin, generic.EditView):
         """The hash of the record's editable values, as stored in the database."""
         return hash_editable_state(self.object)
 
-    def get_form(self, form_class=None):
+    def get_form(self, form_class: type[forms.ModelForm] | None = None) -> forms.ModelForm:
         form = super().get_form(form_class)
         form.fields["seen"] = forms.CharField(widget=forms.HiddenInput, initial=self.present, required=False)
         return form
 
-    def is_valid(self, form):
+    def is_valid(self, form: forms.ModelForm) -> bool:
         submitted_hash = self.request.POST.get("seen", self.present)
         if submitted_hash != self.present:
             form.add_error(None, EDIT_CONFLICT_MESSAGE)
-            form.data = form.data.copy()
-            form.data["seen"] = self.present
+            data = self.request.POST.copy()
+            data["seen"] = self.present
+            form.data = data
         return super().is_valid(form)
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         items = super().get_breadcrumbs_items()
         items[-1]["url"] = self.get_inspect_url()
         return [*items, {"url": "", "label": "Modifier"}]
 
     @property
-    def header_more_buttons(self):
+    def header_more_buttons(self) -> list[Button]:
         return [button for button in super().header_more_buttons if button.url != self.get_inspect_url()]

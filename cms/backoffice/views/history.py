@@ -1,26 +1,33 @@
 """The history of a record, from the audit log."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, cast
+
 from django.contrib.admin.utils import quote
-from django.db.models import Value
+from django.db.models import QuerySet, Value
 from django.urls import reverse
 from django.utils.text import capfirst
 from wagtail.admin.views.generic.history import HistoryView
-from wagtail.admin.widgets.button import HeaderButton
+from wagtail.admin.widgets.button import Button, HeaderButton
 
 from cms.core import audit, merged_records
 from cms.core.models import AuditEntry
 
+if TYPE_CHECKING:
+    from cms.backoffice.viewsets import RecordViewSet
+
 
 class RecordHistoryView(HistoryView):
-    page_title = "Historique"
-    inspect_url_name = None
-    viewset = None
+    page_title = "Historique"  # type: ignore[assignment]
+    inspect_url_name: str | None = None
+    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
 
-    def get_base_object_queryset(self):
+    def get_base_object_queryset(self) -> QuerySet:
         """Return the records whose detail page the user can open."""
         return self.viewset.get_queryset(self.request)
 
-    def get_base_queryset(self):
+    def get_base_queryset(self) -> QuerySet:
         """Return the log entries of this record and of the records that were merged into it."""
         if not audit.is_audited(self.model):
             return super().get_base_queryset()
@@ -36,10 +43,10 @@ class RecordHistoryView(HistoryView):
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])
 
     @property
-    def header_buttons(self):
+    def header_buttons(self) -> list[Button]:
         return [HeaderButton("Voir la fiche", url=self.get_detail_url(), icon_name="view")]
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         return [
             *self.breadcrumbs_items,
             {"url": reverse(self.index_url_name), "label": capfirst(self.model._meta.verbose_name_plural)},

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
+from datetime import date
+from typing import TYPE_CHECKING, Any, cast
 
 from django.contrib.admin.utils import quote, unquote
-from django.http import Http404
+from django.db.models import Model, QuerySet
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.text import capfirst
@@ -21,13 +24,16 @@ from cms.backoffice.log_formatting import get_field_label
 from cms.core import merged_records
 from cms.core.french import french_date
 
+if TYPE_CHECKING:
+    from cms.backoffice.viewsets import RecordViewSet
+
 
 @dataclass
 class FieldsSection:
     """Section that shows (label, value) rows. It is hidden if it has no rows."""
 
     heading: str
-    rows: list = field(default_factory=list)
+    rows: list[tuple[str, object]] = field(default_factory=list)
     template_name = "backoffice/sections/facts.html"
 
 
@@ -43,8 +49,8 @@ class TableSection:
     """
 
     heading: str
-    headings: list
-    rows: list
+    headings: Sequence[str]
+    rows: Sequence[Sequence[object]]
     empty: str = "Rien pour l’instant."
     template_name = "backoffice/sections/listing.html"
 
@@ -67,9 +73,9 @@ class TimelineEvent:
         tone: The suffix of the CSS modifier class `bo-moment--<tone>`, such as "bad".
     """
 
-    on: object
+    on: date
     label: str
-    details: list
+    details: list[str]
     recorded: str = ""
     tone: str = ""
 
@@ -84,7 +90,7 @@ class TimelineSection:
     """Section that shows a list of `TimelineEvent` objects."""
 
     heading: str
-    moments: list
+    moments: list[TimelineEvent]
     empty: str = "Rien pour l’instant."
     template_name = "backoffice/sections/timeline.html"
 
@@ -103,21 +109,21 @@ class RecordInspectView(generic.InspectView):
     The URL of a record that was merged into another redirects to that other record.
     """
 
-    viewset = None
-    history_url_name = None
+    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
+    history_url_name: str | None = None
     #: Any of these permissions shows the link to the history. They must match those that the history view
     #: requires.
     history_permissions = ["add", "change", "delete"]
-    page_title = "Fiche"
-    any_permission_required = READ_PERMISSIONS
+    page_title = "Fiche"  # type: ignore[assignment]
+    any_permission_required = list(READ_PERMISSIONS)
 
-    def get_object_queryset(self):
+    def get_object_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
     #: The primary key of the record into which the requested record was merged, if any.
-    successor = None
+    successor: int | None = None
 
-    def get_object(self, queryset=None):
+    def get_object(self, queryset: QuerySet | None = None) -> Model:
         key = unquote(str(self.pk))
         try:
             return get_object_or_404(self.get_object_queryset(), pk=key)
@@ -127,7 +133,7 @@ class RecordInspectView(generic.InspectView):
                 raise
             return get_object_or_404(self.get_object_queryset(), pk=self.successor)
 
-    def get(self, request, *args, **kwargs):
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
         if self.successor is not None:
             messages.info(request, "La fiche demandée a été fusionnée avec celle-ci.")
             return redirect(self.inspect_url)
@@ -137,24 +143,24 @@ class RecordInspectView(generic.InspectView):
     def inspect_url(self) -> str:
         return reverse(self.viewset.get_url_name("inspect"), args=[quote(self.object.pk)])
 
-    def get_fields(self):
+    def get_fields(self) -> list[str]:
         return []
 
-    def get_header_title(self):
+    def get_header_title(self) -> str:
         return str(self.object)
 
-    def get_breadcrumbs_items(self):
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
         items = super().get_breadcrumbs_items()
         index = [item for item in items if item["url"] not in ("", self.get_edit_url())]
         return [*index, {"url": "", "label": "Fiche"}]
 
     @property
-    def header_buttons(self):
+    def header_buttons(self) -> list[Button]:
         edit_url = self.get_edit_url()
         return [HeaderButton("Modifier", url=edit_url, icon_name="edit")] if edit_url else []
 
     @property
-    def header_more_buttons(self):
+    def header_more_buttons(self) -> list[Button]:
         buttons = []
         if self.history_url_name and self.user_has_any_permission(self.history_permissions):
             url = reverse(self.history_url_name, args=[quote(self.object.pk)])
@@ -178,10 +184,10 @@ class RecordInspectView(generic.InspectView):
         Args:
             names: Field names, or (label, attribute name or function of the record) pairs.
         """
-        rows = []
+        rows: list[tuple[str, object]] = []
         for name in names:
-            label, value = name if isinstance(name, tuple) else (self.label_of(name), name)
-            value = value(self.object) if callable(value) else self.value_of(value)
+            label, source = name if isinstance(name, tuple) else (self.label_of(name), name)
+            value = source(self.object) if callable(source) else self.value_of(source)
             if value not in (None, "", []):
                 rows.append((label, display_value(value)))
         return FieldsSection(heading, rows)
@@ -209,7 +215,7 @@ class RecordInspectView(generic.InspectView):
             if transition.offered(self.request.user, self.object)
         ]
 
-    def get_context_data(self, **kwargs):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
         sections = [
             section

@@ -1,11 +1,16 @@
 """The list view of `RecordViewSet`: search, filters, columns, row actions and export."""
 
+from __future__ import annotations
+
 from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING, Any, cast
 
 from django.contrib.admin.utils import quote
-from django.db.models import Model
+from django.db.models import Model, QuerySet
+from django.http import HttpResponseBase
 from django.urls import reverse
 from django.utils import timezone
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import Button, HeaderButton
 from wagtail.coreutils import multigetattr
@@ -13,34 +18,37 @@ from wagtail.coreutils import multigetattr
 from cms.documents import exports
 from cms.imports.formats import get_allowed_formats
 
+if TYPE_CHECKING:
+    from cms.backoffice.viewsets import RecordViewSet
+
 
 class RecordIndexView(generic.IndexView):
-    viewset = None
+    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
 
-    def get_base_queryset(self):
+    def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
-    def search_queryset(self, queryset):
+    def search_queryset(self, queryset: QuerySet) -> QuerySet:
         return self.viewset.search(queryset, self.search_query) if self.is_searching else queryset
 
-    def get_filterset_kwargs(self):
+    def get_filterset_kwargs(self) -> dict[str, Any]:
         """Pass a queryset, so that the filter set does not need a Meta class to know its model."""
         return super().get_filterset_kwargs() | {"queryset": self.model._default_manager.all()}
 
-    def filter_queryset(self, queryset):
+    def filter_queryset(self, queryset: QuerySet) -> QuerySet:
         """Return no rows, rather than all of them, if a filter is invalid (a mistyped date, for example)."""
         if self.filters and not self.filters.is_valid():
             return queryset.none()
         return super().filter_queryset(queryset)
 
-    def _get_title_column(self, field_name, *args, **kwargs):
+    def _get_title_column(self, field_name: str, *args: Any, **kwargs: Any) -> Column:
         """Link the title column to the detail page instead of the edit form."""
         column = super()._get_title_column(field_name, *args, **kwargs)
         column._get_url_func = self.get_inspect_url
         return column
 
     @property
-    def header_buttons(self):
+    def header_buttons(self) -> list[Button]:
         """Add an import button if the table is empty and the user can import its model."""
         buttons = list(super().header_buttons)
         importable = any(
@@ -51,7 +59,7 @@ class RecordIndexView(generic.IndexView):
             buttons.append(HeaderButton("Importer un tableur", url=url, icon_name="download"))
         return buttons
 
-    def get_list_more_buttons(self, instance):
+    def get_list_more_buttons(self, instance: Model) -> list[Button]:
         buttons = [
             Button("Voir la fiche", url=self.get_inspect_url(instance), icon_name="view", priority=10),
         ]
@@ -68,10 +76,10 @@ class RecordIndexView(generic.IndexView):
         return buttons
 
     @property
-    def show_export_buttons(self):
+    def show_export_buttons(self) -> bool:
         return bool(self.viewset.export)
 
-    def as_spreadsheet(self, queryset, spreadsheet_format):
+    def as_spreadsheet(self, queryset: QuerySet, spreadsheet_format: str) -> HttpResponseBase:
         headings = [heading for heading, _ in self.viewset.get_export_columns(self.request.user)]
         rows = self.export_rows(queryset)
         day = getattr(self.filters, "day", None)  # Only an AsOfDateFilterSet has this attribute.
