@@ -37,7 +37,7 @@ MAX_PANEL_LINES = 3
 CHANGE_BOARD_PERMISSION = "care.change_tumorboard"
 
 
-class GapsReport(reports.Report):
+class GapsReport(reports.ReportView):
     model = TumorBoard
     page_title = "Ce qui manque aux annuaires"
     header_icon = "warning"
@@ -48,7 +48,7 @@ class GapsReport(reports.Report):
     def gaps(self) -> Gaps:
         return Gaps()
 
-    def table(self):
+    def get_export_table(self):
         rows = [[gap.title, str(record), detail] for gap in self.gaps.all() for record, detail in gap.rows]
         return f"{self.page_title} {today():%Y-%m-%d}", ["Ce qui manque", "Où", "Précision"], rows
 

@@ -18,7 +18,7 @@ def merge_centre_attachments(sides: Sides) -> list:
     for kept_row in sides.kept_rows:
         for absorbed_row in sides.absorbed_rows:
             if kept_row.centre_id != absorbed_row.centre_id and (
-                kept_row.holds(absorbed_row.start_on) or absorbed_row.holds(kept_row.start_on)
+                kept_row.is_active(absorbed_row.start_on) or absorbed_row.is_active(kept_row.start_on)
             ):
                 return [
                     Obstacle(

@@ -112,7 +112,7 @@ def _slot(group, on, rng, user, state=None):
         meeting.minutes_at = None if waiting else starts_at + timedelta(days=9, hours=16)
     held = {}
     for role in group.insiders:
-        if role.holds(on):
+        if role.is_active(on):
             held.setdefault(role.person_id, {})[role.role] = role
     members = [roles[get_main_role(roles)] for _, roles in sorted(held.items())]
     return Slot(meeting, members)
@@ -120,7 +120,7 @@ def _slot(group, on, rng, user, state=None):
 
 def _active(group, meeting):
     on = timezone.localdate(meeting.starts_at)
-    return any(period.holds(on) for period in group.active_periods)
+    return any(period.is_active(on) for period in group.active_periods)
 
 
 def _invitees(slot, posts):
@@ -169,7 +169,7 @@ def _posts():
 
 
 def _main(posts, on):
-    return next((post.organisation_id for post in posts if post.holds(on)), None)
+    return next((post.organisation_id for post in posts if post.is_active(on)), None)
 
 
 def _decisions(meeting):

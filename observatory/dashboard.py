@@ -26,7 +26,7 @@ dashboard.register_quick_link(
 @dashboard.register(permission="observatory.change_alert")
 def alerts_to_explain(user: User) -> DashboardPanel:
     return build_panel(
-        "Alertes à expliquer", Alert.objects.filter(cause=""), reverse("alert:index"), pressing=True
+        "Alertes à expliquer", Alert.objects.filter(cause=""), reverse("alert:index"), is_urgent=True
     )
 
 
@@ -61,7 +61,7 @@ def severe_difficulties(user: User) -> DashboardPanel:
     )
     url = reverse("difficulty:index", query={"severity": Difficulty.Severity.SEVERE.value})
     return build_panel(
-        "Difficultés graves", severe.select_related("answer__organisation"), url, pressing=True
+        "Difficultés graves", severe.select_related("answer__organisation"), url, is_urgent=True
     )
 
 

@@ -18,160 +18,170 @@ LONG = "Anticonstitutionnellement et pluridisciplinairement, personne ne raccour
 
 @dataclass(frozen=True)
 class FillVariant:
-    """A way of filling block fields. `most` is the maximum text length, in characters."""
+    """A way of filling block fields. `max_length` is the maximum text length, in characters."""
 
     optional: bool = True
     long: bool = False
 
-    def say(self, words, most=120):
-        """Return the text, or filler of at most `most` characters in the overlong variant."""
-        return LONG[:most].strip() if self.long else words
+    def text(self, words, max_length=120):
+        """Return the text, or filler of at most `max_length` characters in the overlong variant."""
+        return LONG[:max_length].strip() if self.long else words
 
-    def may(self, words, most=120):
+    def optional_text(self, words, max_length=120):
         """Return the text of an optional field, which is empty in the minimal variant."""
-        return self.say(words, most) if self.optional else ""
+        return self.text(words, max_length) if self.optional else ""
 
-    def prose(self, words):
-        return RichText(f"<p>{self.say(words, len(LONG))}</p>")
+    def rich_text(self, words):
+        return RichText(f"<p>{self.text(words, len(LONG))}</p>")
 
 
 FULL, BARE, TOO_LONG = FillVariant(), FillVariant(optional=False), FillVariant(long=True)
 
 
-def every_block(way=FULL, *, pages):
+def every_block(variant=FULL, *, pages):
     """Return every block in chooser order. `pages` are the targets of their links."""
-    return [(name, build(way, pages)) for name, build in BUILDERS.items()]
+    return [(name, build(variant, pages)) for name, build in BUILDERS.items()]
 
 
-def an_image(way):
+def an_image(variant):
     """Return the value of an image block, with its alternative text."""
-    alt_text = way.say("Un pont sur le Tarn")
+    alt_text = variant.text("Un pont sur le Tarn")
     image = Image.objects.create(title="Un pont", description=alt_text, file=image_file())
     image.contextual_alt_text, image.decorative = alt_text, False
     return image
 
 
-def paragraph(way, pages):
-    text = way.say("Coordonner les acteurs de la cancérologie.", len(LONG))
-    title = way.say("Comment")
+def paragraph(variant, pages):
+    text = variant.text("Coordonner les acteurs de la cancérologie.", len(LONG))
+    title = variant.text("Comment")
     return RichText(f"<p>{text}</p><h2>{title}</h2><ul><li>{text}</li></ul><h3>{title}</h3><p>Ensemble.</p>")
 
 
-def callout(way, pages):
+def callout(variant, pages):
     return {
         "tone": "warning",
-        "title": way.may("Attention"),
-        "text": way.prose("Service fermé lundi."),
+        "title": variant.optional_text("Attention"),
+        "text": variant.rich_text("Service fermé lundi."),
     }
 
 
-def quote(way, pages):
-    return {"text": way.say("Personne ne soigne seul.", len(LONG)), "author": way.may("Une infirmière")}
+def quote(variant, pages):
+    return {
+        "text": variant.text("Personne ne soigne seul.", len(LONG)),
+        "author": variant.optional_text("Une infirmière"),
+    }
 
 
-def accordion(way, pages):
-    item = {"title": way.say("Puis-je venir accompagné ?", 160), "text": way.prose("Oui.")}
+def accordion(variant, pages):
+    item = {"title": variant.text("Puis-je venir accompagné ?", 160), "text": variant.rich_text("Oui.")}
     return {"folds": [item, item]}
 
 
-def picture(way, pages):
+def picture(variant, pages):
     return {
-        "image": an_image(way),
-        "caption": way.may("Le pont vieux", 250),
-        "credit": way.may("Claire Exemple"),
-        "licence": "cc-by" if way.optional else "",
+        "image": an_image(variant),
+        "caption": variant.optional_text("Le pont vieux", 250),
+        "credit": variant.optional_text("Claire Exemple"),
+        "licence": "cc-by" if variant.optional else "",
     }
 
 
-def video(way, pages):
+def video(variant, pages):
     """Return a hosted video, or an external link for the minimal variant."""
-    value = {"title": way.say("Une journée au centre"), "url": "https://exemple.invalid/film", "film": None}
-    if not way.optional:
+    value = {
+        "title": variant.text("Une journée au centre"),
+        "url": "https://exemple.invalid/film",
+        "film": None,
+    }
+    if not variant.optional:
         return value | {"captions": None, "poster": None, "transcript": RichText("")}
     return value | {
         "url": "",
         "film": document("Film", "film.mp4", b"\x00\x00\x00\x18ftypmp42"),
         "captions": document("Sous-titres", "film.vtt", b"WEBVTT\n\n00:00.000 --> 00:02.000\nBonjour.\n"),
-        "poster": an_image(way),
-        "transcript": way.prose("Bonjour."),
+        "poster": an_image(variant),
+        "transcript": variant.rich_text("Bonjour."),
     }
 
 
-def documents(way, pages):
-    files = [document(way.say(title, 200), f"{title}.pdf") for title in ("Plan", "Horaires")]
-    return {"title": way.may("À télécharger"), "documents": files}
+def documents(variant, pages):
+    files = [document(variant.text(title, 200), f"{title}.pdf") for title in ("Plan", "Horaires")]
+    return {"title": variant.optional_text("À télécharger"), "documents": files}
 
 
-def figures(way, pages):
-    figure = {"value": way.say("49 120", 16), "label": way.say("fiches en 2015", 90)}
-    return {"figures": [figure] * (3 if way.optional else 1), "source": way.may("Rapport 2015", 160)}
+def figures(variant, pages):
+    figure = {"value": variant.text("49 120", 16), "label": variant.text("fiches en 2015", 90)}
+    return {
+        "figures": [figure] * (3 if variant.optional else 1),
+        "source": variant.optional_text("Rapport 2015", 160),
+    }
 
 
-def table(way, pages):
-    head = "\t".join(["Collège", *(way.say(f"Année {number}", 40) for number in range(5))])
+def table(variant, pages):
+    head = "\t".join(["Collège", *(variant.text(f"Année {number}", 40) for number in range(5))])
     rows = "\n".join(
-        "\t".join([way.say(name, 60), *("1 024" for _ in range(5))]) for name in ("Usagers", "Soignants")
+        "\t".join([variant.text(name, 60), *("1 024" for _ in range(5))]) for name in ("Usagers", "Soignants")
     )
     return {
-        "caption": way.say("Sièges par collège", 160),
+        "caption": variant.text("Sièges par collège", 160),
         "cells": f"{head}\n{rows}",
-        "row_titles": way.optional,
-        "source": way.may("Statuts", 160),
+        "row_titles": variant.optional,
+        "source": variant.optional_text("Statuts", 160),
     }
 
 
-def chart(way, pages):
-    rows = "\n".join(f"{way.say(str(year), 60)}\t{year * 3}" for year in range(2010, 2015))
+def chart(variant, pages):
+    rows = "\n".join(f"{variant.text(str(year), 60)}\t{year * 3}" for year in range(2010, 2015))
     return {
-        "title": way.say("Fiches par an", 160),
-        "kind": "bars" if way.long else "lines",
+        "title": variant.text("Fiches par an", 160),
+        "kind": "bars" if variant.long else "lines",
         "cells": f"Année\tFiches\n{rows}",
-        "source": way.may("Rapport 2015", 160),
+        "source": variant.optional_text("Rapport 2015", 160),
     }
 
 
-def button(way, pages):
-    return {"label": way.say("Nous écrire", 80), "page": None, "url": "https://exemple.invalid/"}
+def button(variant, pages):
+    return {"label": variant.text("Nous écrire", 80), "page": None, "url": "https://exemple.invalid/"}
 
 
-def form(way, pages):
+def form(variant, pages):
     """Return a form block. Its one-question form page is created once and then reused."""
     form_page = FormPage.objects.filter(slug="une-question").first()
     if form_page is None:
         form_page = FormPage(title="Une question", slug="une-question", introduction="Posez-la.")
         publish(HomePage.objects.get(), form_page)
         FormField.objects.create(page=form_page, label="Question", field_type="multiline")
-    return {"title": way.may("Nous interroger"), "form": form_page}
+    return {"title": variant.optional_text("Nous interroger"), "form": form_page}
 
 
-def related(way, pages):
-    return {"title": way.say("À lire aussi"), "pages": pages}
+def related(variant, pages):
+    return {"title": variant.text("À lire aussi"), "pages": pages}
 
 
-def people(way, pages):
-    person = {"name": way.say("Claire Exemple"), "role": way.say("Médecin", 160)}
-    return {"title": way.say("Pôle médical"), "people": [person, person]}
+def people(variant, pages):
+    person = {"name": variant.text("Claire Exemple"), "role": variant.text("Médecin", 160)}
+    return {"title": variant.text("Pôle médical"), "people": [person, person]}
 
 
-def timeline(way, pages):
+def timeline(variant, pages):
     entry = {
-        "date": way.say("1999", 40),
-        "title": way.say("Convention constitutive", 160),
-        "text": way.prose("Signée à Albi.") if way.optional else RichText(""),
+        "date": variant.text("1999", 40),
+        "title": variant.text("Convention constitutive", 160),
+        "text": variant.rich_text("Signée à Albi.") if variant.optional else RichText(""),
     }
     return [entry, entry]
 
 
-def places(way, pages):
+def places(variant, pages):
     place = {
-        "name": way.say("Antenne de Toulouse"),
-        "address": way.may("1 place de l’Exemple\n31000 Toulouse", 250),
-        "phone": "0536490000" if way.optional else "",
-        "url": "https://exemple.invalid/" if way.optional else "",
+        "name": variant.text("Antenne de Toulouse"),
+        "address": variant.optional_text("1 place de l’Exemple\n31000 Toulouse", 250),
+        "phone": "0536490000" if variant.optional else "",
+        "url": "https://exemple.invalid/" if variant.optional else "",
         "latitude": 43.6,
         "longitude": 1.44,
     }
-    return {"title": way.say("Où nous trouver"), "places": [place, place | {"latitude": 44.1}]}
+    return {"title": variant.text("Où nous trouver"), "places": [place, place | {"latitude": 44.1}]}
 
 
 BUILDERS = {

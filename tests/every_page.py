@@ -81,7 +81,7 @@ def whole_site():
         *steering.every_page(site.home, LONG),
         *governance(site),
         *training(site),
-        *letters(site),
+        *newsletters(site),
     ]
     fill_home_and_layout(site)
     index_rebuild.rebuild()
@@ -97,7 +97,9 @@ def texts(site):
     created = [site.resources]
     for slug, variant in (("tout", FULL), ("le-moins", BARE), ("trop", TOO_LONG)):
         page = StandardPage(
-            title=variant.say("Parcours de soins"), slug=slug, introduction=variant.may("Ce qui vous attend.")
+            title=variant.text("Parcours de soins"),
+            slug=slug,
+            introduction=variant.optional_text("Ce qui vous attend."),
         )
         page.body = every_block(variant, pages=linked_pages)
         page.audience = "everyone" if variant is BARE else "patients"
@@ -365,7 +367,7 @@ def governance(site):
     return [page.url, f"{page.url}{board.slug}/", f"{page.url}{assembly.slug}/"]
 
 
-def letters(site):
+def newsletters(site):
     """Create a newsletter with a long name, an issue with every block type, and an empty issue."""
     index = add(site.home, LettersPage(title="Lettres d’information", slug="lettres", intro=LONG))
     newsletter = Letter.objects.create(

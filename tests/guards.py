@@ -19,21 +19,21 @@ WRITE = re.compile(r"\s*(INSERT|UPDATE|DELETE|REPLACE|MERGE|TRUNCATE)\b", re.IGN
 
 # Tables a GET may write to: the session, sign-in rate limits, the security log (which records exports), and
 # what Wagtail and allauth maintain themselves (editing sessions, e-mail addresses, image renditions).
-MAY_BE_WRITTEN = re.compile(
+TABLES_WRITABLE_ON_GET = re.compile(
     r'"(django_session|django_cache|wagtailadmin_editingsession|wagtailusers_userprofile'
     r"|wagtailimages_rendition|wagtailcore_pagesubscription|account_emailaddress|mfa_authenticator"
     r"|wagtailcore_referenceindex|auth_user|backoffice_securityevent|usersessions_usersession)\"",
 )
 
 # The OpenID Connect callback is a GET. Its state and nonce prove that this browser started the sign-in.
-MAY_WRITE = re.compile(r"/compte/oidc/[^/]+/login/callback/$")
+PATHS_THAT_WRITE_ON_GET = re.compile(r"/compte/oidc/[^/]+/login/callback/$")
 
 # The same statement six times in one request is treated as an N+1 query.
-REPEATS = 6
+N_PLUS_ONE_THRESHOLD = 6
 # Exempt: rate limits, and allauth, which queries each type of second factor on every check.
 REPEATABLE_QUERIES = re.compile('"django_cache"|^SELECT %s AS "a" FROM "mfa_authenticator"')
 # An indicator's detail page runs one query for each of seven years, whatever the number of rows.
-BY_YEAR = "/admin/indicator/inspect/"
+QUERY_PER_YEAR_PATH = "/admin/indicator/inspect/"
 
 
 class QueryGuard:
@@ -44,11 +44,13 @@ class QueryGuard:
         self.seen = Counter()
 
     def __call__(self, execute, sql, params, many, context):
-        if WRITE.match(sql) and not MAY_BE_WRITTEN.search(sql) and not is_security_alert_write():
+        if WRITE.match(sql) and not TABLES_WRITABLE_ON_GET.search(sql) and not is_security_alert_write():
             raise AssertionError(f"GET {self.request.path} writes: {sql[:200]}")
         if sql.lstrip().upper().startswith("SELECT") and not REPEATABLE_QUERIES.search(sql):
             self.seen[sql] += 1
-            if self.seen[sql] == REPEATS and not (from_wagtail() or self.request.path.startswith(BY_YEAR)):
+            if self.seen[sql] == N_PLUS_ONE_THRESHOLD and not (
+                from_wagtail() or self.request.path.startswith(QUERY_PER_YEAR_PATH)
+            ):
                 raise AssertionError(f"GET {self.request.path} repeats a query per row: {sql[:300]}")
         return execute(sql, params, many, context)
 
@@ -105,7 +107,7 @@ class RequestGuardMiddleware:
         self.get_response = get_response
 
     def __call__(self, request):
-        if request.method not in ("GET", "HEAD") or MAY_WRITE.match(request.path):
+        if request.method not in ("GET", "HEAD") or PATHS_THAT_WRITE_ON_GET.match(request.path):
             return self.get_response(request)
         with ExitStack() as stack:
             guard = QueryGuard(request)

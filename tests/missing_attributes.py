@@ -16,7 +16,7 @@ from django.template.context import BaseContext
 from tests.guards import is_our_template
 
 #: Types that may legitimately lack a key or attribute, such as forms and requests.
-MAY_LACK = (BaseContext, BaseForm, HttpRequest, dict, str, int, type(None))
+TYPES_WITH_OPTIONAL_KEYS = (BaseContext, BaseForm, HttpRequest, dict, str, int, type(None))
 
 
 @contextmanager
@@ -29,7 +29,7 @@ def missing_attributes():
             return resolve(variable, context)
         except VariableDoesNotExist as error:
             target = error.params[1]
-            if not isinstance(target, MAY_LACK) and (node := get_rendering_node()):
+            if not isinstance(target, TYPES_WITH_OPTIONAL_KEYS) and (node := get_rendering_node()):
                 name = ".".join(variable.lookups)
                 missing.add(f"{name} of {type(target).__name__} in {node.origin.name}")
             raise

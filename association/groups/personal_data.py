@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 
 from association.groups.models import Action, GroupDocument, GroupMeeting, GroupRole, Invitee
-from cms.backoffice.soft_deletion import declare_removable
+from cms.backoffice.soft_deletion import declare_soft_deletable
 from cms.core.dated import ends_after_q, today
 from cms.privacy.mentions import Mentions
 from cms.privacy.table_policies import Erasure, active_until, declare_table
@@ -126,4 +126,4 @@ declare_table(
 declare_table(
     "groups.Deliverable", "Livrable d’un groupe qui cite la personne", **GROUP_DATA_POLICY, texts=("title",)
 )
-declare_removable(GroupDocument, "Documents de groupe retirés")
+declare_soft_deletable(GroupDocument, "Documents de groupe retirés")

@@ -108,7 +108,7 @@ class BaseRemindView(RecipientListView):
     """The action that sends a reminder to the invitees who have not answered."""
 
     slug, label, icon = "relancer", "Relancer", "mail"
-    done_message = "la relance est faite."
+    success_message = "la relance est faite."
 
     @cached_property
     def error(self) -> str | None:
@@ -118,7 +118,7 @@ class BaseRemindView(RecipientListView):
     def can_send(self) -> bool:
         return not self.error
 
-    def consequences(self) -> list[str]:
+    def get_consequences(self) -> list[str]:
         return [self.error or f"{self.email_count_display}, à ceux qui n’ont pas répondu et à eux seuls."]
 
 
@@ -126,10 +126,10 @@ class BaseCancelView(NotifyingView):
     """The action that cancels a meeting and, unless it is a draft, e-mails the reason to the invitees."""
 
     slug, icon = "annuler", "cross"
-    serious = True
+    is_destructive = True
     form_class = CancelForm
 
-    def consequences(self) -> list[str]:
+    def get_consequences(self) -> list[str]:
         meeting = self.object
         if meeting.state == meeting.State.DRAFT:
             return [f"Personne n’est prévenu : la {meeting.noun} n’était pas convoquée."]

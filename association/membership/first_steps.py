@@ -10,7 +10,7 @@ from cms.backoffice import first_steps
     "college:index",
     rank=20,
     permission="membership.add_college",
-    about="Les familles d’adhérents de vos statuts : adhésions, sièges et cotisations en dépendent.",
+    description="Les familles d’adhérents de vos statuts : adhésions, sièges et cotisations en dépendent.",
 )
 def has_colleges() -> bool:
     return College.objects.exists()
@@ -21,7 +21,7 @@ def has_colleges() -> bool:
     "foundingtext:index",
     rank=30,
     permission="membership.add_foundingtext",
-    about="Convention, charte : ce que signe une organisation pour devenir membre. Vos statuts n’en "
+    description="Convention, charte : ce que signe une organisation pour devenir membre. Vos statuts n’en "
     "demandent pas ? Dites-le dans Paramètres, « Règles d’adhésion ».",
 )
 def has_required_founding_texts() -> bool:
@@ -34,7 +34,7 @@ def has_required_founding_texts() -> bool:
     "membership:index",
     rank=50,
     permission="membership.add_membership",
-    about="Qui est membre, dans quel collège et depuis quand : la carte se remplit.",
+    description="Qui est membre, dans quel collège et depuis quand : la carte se remplit.",
 )
 def has_active_memberships() -> bool:
     return Membership.objects.active().exists()
@@ -45,8 +45,8 @@ def has_active_memberships() -> bool:
     "representative:index",
     rank=70,
     permission="membership.add_representative",
-    about="Ils reçoivent lettres et convocations pour leur organisation. Un seul geste leur écrit à tous "
-    "comment ouvrir leur espace.",
+    description="Ils reçoivent lettres et convocations pour leur organisation. Un seul geste leur écrit "
+    "à tous comment ouvrir leur espace.",
 )
 def has_onboarded_representatives() -> bool:
     return services.has_onboarding_started()

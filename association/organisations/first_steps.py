@@ -12,7 +12,7 @@ from cms.site.pages.models import NetworkSettings
     lambda: reverse("wagtailsettings:edit", args=["pages", "networksettings"]),
     rank=10,
     permission="pages.change_networksettings",
-    about="Nom, logo, couleur, région, adresse : le site, la carte et les courriers les reprennent.",
+    description="Nom, logo, couleur, région, adresse : le site, la carte et les courriers les reprennent.",
 )
 def has_network_identity() -> bool:
     default_name = NetworkSettings._meta.get_field("name").default
@@ -25,7 +25,7 @@ def has_network_identity() -> bool:
     "organisation:index",
     rank=40,
     permission="organisations.add_organisation",
-    about="Hôpitaux, cliniques, associations : à la main, ou par « Imports » depuis votre "
+    description="Hôpitaux, cliniques, associations : à la main, ou par « Imports » depuis votre "
     "tableur ou le fichier FINESS.",
 )
 def has_organisations() -> bool:

@@ -26,7 +26,7 @@ audit.register(
         "people.edit_own_profile": "Fiche modifiée par la personne",
     },
     fields={"preferred": "adresse préférée", "emails": "adresses"},
-    known_with={
+    view_permissions={
         "people.read_interests": "people.read_interestdeclaration",
         "people.declare_interests": "people.view_interestdeclaration",
     },

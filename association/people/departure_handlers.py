@@ -90,7 +90,9 @@ class TermDepartureHandler(DepartureHandler):
         return [f"{self._role(row)}, {self._place(row)}" for row in self.terms.held_by(person)]
 
     def vacant(self, person):
-        sole_terms = [row for row in self.terms.held_by(person) if row.holds() and self._is_sole_holder(row)]
+        sole_terms = [
+            row for row in self.terms.held_by(person) if row.is_active() and self._is_sole_holder(row)
+        ]
         return [f"{self._place(row)} : {self.missing[self._code(row)]}" for row in sole_terms]
 
     def end(self, person, on, user):

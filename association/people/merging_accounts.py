@@ -201,7 +201,7 @@ def _log_reopened_accounts(user_ids: list[int], merged_at: datetime) -> None:
         if not last or last.kind != SecurityEvent.Kind.ACCOUNT_CLOSED:
             continue
         reopened = SecurityEvent.objects.filter(
-            user=account, kind=SecurityEvent.Kind.ACCOUNT_REOPENED, at__gt=merged_at
+            user=account, kind=SecurityEvent.Kind.ACCOUNT_REOPENED, created_at__gt=merged_at
         )
         if staff.get_rank_if_active(account) or reopened.exists():
             User.objects.filter(pk=account.pk).update(is_active=False)

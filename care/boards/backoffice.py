@@ -56,28 +56,28 @@ class SessionActionView(TransitionView):
     icon = "date"
 
     @classmethod
-    def possible(cls, board: TumorBoard) -> bool:
+    def is_possible(cls, board: TumorBoard) -> bool:
         return not board.is_closed
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"board": self.object}
 
     def perform(self, data):
-        self.done_message = self.form.perform(self.request.user)
+        self.success_message = self.form.perform(self.request.user)
         return self.object
 
 
 class RestoreSessionsView(SessionActionView):
     @classmethod
-    def possible(cls, board: TumorBoard) -> bool:
-        return super().possible(board) and board.has_exceptions
+    def is_possible(cls, board: TumorBoard) -> bool:
+        return super().is_possible(board) and board.has_exceptions
 
 
 SESSION_ACTION_VIEWS = [
     type(
         "SessionAct",
         (RestoreSessionsView if form is RestoreSessionsForm else SessionActionView,),
-        {"slug": slug, "label": form.label, "outcome": form.outcome, "form_class": form},
+        {"slug": slug, "label": form.label, "consequences": form.outcome, "form_class": form},
     )
     for slug, form in SESSION_FORMS.items()
 ]
@@ -206,7 +206,7 @@ class RequestReviewsView(ActionView):
     label = "Demander les bilans"
     permission_required = "add"
 
-    def consequences(self) -> list[str]:
+    def get_consequences(self) -> list[str]:
         unreviewed_count = reviews.filter_unreviewed(TumorBoard.objects.all()).count()
         return [
             f"Sans bilan de {reviews.reviewed_year()} : {unreviewed_count} RCP.",

@@ -82,7 +82,7 @@ class CrisisDirectoryView(ActionView):
         if self.user_has_permission(self.permission_required):
             if crises.get_ongoing_crisis() is None:
                 messages.warning(request, crises.NO_CRISIS)
-                return redirect(self.back_url())
+                return redirect(self.get_back_url())
             if self.kind is None:
                 return render(
                     request,
@@ -104,7 +104,7 @@ class CrisisDirectoryView(ActionView):
     def get_page_subtitle(self):
         return self.kind.label
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "La page de la crise mène à cet annuaire, qui montre l’« accès en temps de crise » "
             "de chaque ligne.",
@@ -115,9 +115,9 @@ class CrisisDirectoryView(ActionView):
 
     def perform(self, data):
         if "close" in self.request.POST:
-            self.done_message = "la page de la crise ne mène plus à cet annuaire."
+            self.success_message = "la page de la crise ne mène plus à cet annuaire."
             return crises.close_directory(kind=self.kind.code)
-        self.done_message = (
+        self.success_message = (
             f"l’annuaire est ouvert : {format_count(len(data['services']), 'ligne confirmée')}."
         )
         return crises.open_directory(kind=self.kind.code, user=self.request.user, **data)
@@ -147,7 +147,7 @@ def ongoing_crisis_panel(user: User) -> dashboard.DashboardPanel | None:
         for directory in CrisisDirectory.open_now()
     ]
     return dashboard.DashboardPanel(
-        "Crise en cours", 1, url, [(CRISIS_ACTION_LABEL, url), *lines], pressing=True
+        "Crise en cours", 1, url, [(CRISIS_ACTION_LABEL, url), *lines], is_urgent=True
     )
 
 
@@ -197,25 +197,25 @@ class AddServiceView(CreateEntryView):
 class RequestConfirmationView(TransitionView):
     slug, label, icon = "ecrire", "Demander une confirmation", "mail"
     service, subject = staticmethod(service_contacts.ask_to_confirm), "service"
-    done_message = "le message est écrit."
-    outcome = ("Qui tient la fiche reçoit un lien pour la confirmer ou la corriger, sans compte.",)
+    success_message = "le message est écrit."
+    consequences = ("Qui tient la fiche reçoit un lien pour la confirmer ou la corriger, sans compte.",)
 
     @classmethod
-    def possible(cls, service: CareService) -> bool:
+    def is_possible(cls, service: CareService) -> bool:
         return not (service.is_closed or service.awaits_proof)
 
 
 class RecordWithdrawalView(TransitionView):
-    slug, label, icon, serious = "retirer", "Noter son retrait", "cross", True
+    slug, label, icon, is_destructive = "retirer", "Noter son retrait", "cross", True
     service, subject = staticmethod(service_contacts.withdraw), "service"
-    done_message = "la fiche est retirée."
-    outcome = (
+    success_message = "la fiche est retirée."
+    consequences = (
         "La fiche quitte aussitôt le site, la recherche, les données ouvertes et les prochains dépliants.",
         "Son nom et ses coordonnées sont effacés pour de bon : seule la date du retrait reste.",
     )
 
     @classmethod
-    def possible(cls, service: CareService) -> bool:
+    def is_possible(cls, service: CareService) -> bool:
         return service.is_private_practice and not service.withdrawn_on
 
     def perform(self, data):
@@ -280,7 +280,7 @@ class ServiceViewSet(EntryViewSet):
         ("Pour l’équipe du réseau", ["keeper_email", "rpps", "withdrawn_on", "notes"]),
     ]
     transitions = (*EntryViewSet.transitions, RequestConfirmationView, RecordWithdrawalView)
-    screens = (("crise/", CrisisDirectoryView, "crisis"),)
+    extra_views = (("crise/", CrisisDirectoryView, "crisis"),)
 
 
 care_services = ServiceViewSet()

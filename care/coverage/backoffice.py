@@ -31,7 +31,7 @@ from cms.backoffice.viewsets import RecordViewSet
 from cms.core.french import format_count
 
 
-class CoverageReport(reports.Report):
+class CoverageReport(reports.ReportView):
     model = RegionalNeed
     page_title = "Ce qui manque à la région"
     header_icon = "site"
@@ -42,7 +42,7 @@ class CoverageReport(reports.Report):
     def coverage(self):
         return Coverage()
 
-    def table(self):
+    def get_export_table(self):
         coverage = self.coverage
         rows = [
             [
@@ -119,7 +119,7 @@ class SendView(ActionView):
     permission_required = "change"
     form_class = SendForm
     template_name = "backoffice/care/send_needs.html"
-    done_message = "le message à l’autorité est écrit."
+    success_message = "le message à l’autorité est écrit."
 
     @cached_property
     def count(self):
@@ -128,7 +128,7 @@ class SendView(ActionView):
     def get_initial(self):
         return {"to": ValidationBatch.objects.exclude(sent_to="").values_list("sent_to", flat=True).first()}
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.count:
             return [NO_OPEN_NEEDS_MESSAGE]
         return [
@@ -156,11 +156,11 @@ class AnswerForm(forms.Form):
 
 class AnswerView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "comment"
-    main = True
+    is_primary = True
     service, subject = staticmethod(answer_need), "need"
     form_class = AnswerForm
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.object.organisation:
             return ["Le réseau l’a noté lui-même : personne n’est prévenu."]
         email = get_requester_email(self.object)
@@ -178,10 +178,10 @@ class ForwardNeedView(TransitionView):
     slug, label, icon = "transmettre", "Transmettre à l’INCa", "mail"
     service, subject = staticmethod(forward_need_to_inca), "need"
     form_class = ForwardNeedForm
-    outcome = ["Le message donne le besoin, ses précisions et le nom du membre qui le demande."]
+    consequences = ["Le message donne le besoin, ses précisions et le nom du membre qui le demande."]
 
     @classmethod
-    def possible(cls, need):
+    def is_possible(cls, need):
         return need.topic == RegionalNeed.Topic.NATIONAL and not (need.sent_on or need.closed_on)
 
 
@@ -238,7 +238,7 @@ class NeedViewSet(RecordViewSet):
         ("Besoin", ["topic", "description", "organisation", "asked_by", "noted_on"]),
         ("Suite", ["state", "sent_on", "closed_on", "outcome"]),
     ]
-    screens = (("envoyer/", SendView, "send"), ("document/", NeedsPdfView, "paper"))
+    extra_views = (("envoyer/", SendView, "send"), ("document/", NeedsPdfView, "paper"))
 
 
 needs = NeedViewSet()

@@ -22,7 +22,7 @@ class RecordPrintView(ActionView):
     label, button_label = "Noter un tirage", "Noter ce tirage"
     permission_required = "add"
     form_class = PrintForm
-    outcome = (
+    consequences = (
         "Le site retient ce que le dépliant dit aujourd’hui.",
         "Il compare chaque jour, et vous prévient sur la page d’accueil dès qu’une ligne a changé.",
     )
@@ -32,8 +32,8 @@ class RecordPrintView(ActionView):
 
 
 class RecordReprintView(TransitionView):
-    slug, label, icon, main = "reimprime", "Noter un nouveau tirage", "doc-full", True
-    outcome = RecordPrintView.outcome
+    slug, label, icon, is_primary = "reimprime", "Noter un nouveau tirage", "doc-full", True
+    consequences = RecordPrintView.consequences
 
     def perform(self, data):
         return record_print(name=self.object.name, where=self.object.where)

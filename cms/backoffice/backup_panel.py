@@ -18,4 +18,4 @@ def daily_backup_panel(user: AbstractUser) -> dashboard.DashboardPanel | None:
         return None
     help_url = reverse("going_online")
     lines = [("Le site ne se sauvegarde pas tout seul : que faire ?", help_url)]
-    return dashboard.DashboardPanel("Sauvegarde quotidienne à régler", 1, help_url, lines, pressing=True)
+    return dashboard.DashboardPanel("Sauvegarde quotidienne à régler", 1, help_url, lines, is_urgent=True)

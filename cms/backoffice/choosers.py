@@ -52,17 +52,17 @@ class ChooserPermissionMixin:
     viewset = None
 
     def dispatch(self, request, *args, **kwargs):
-        if not self.may_read(request.user):
+        if not self.can_view_records(request.user):
             raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
-    def may_read(self, user: AbstractUser) -> bool:
+    def can_view_records(self, user: AbstractUser) -> bool:
         if self.viewset.choose_permission:
             return user.has_perm(self.viewset.choose_permission)
         return policy_registry.get_by_type(self.model_class).user_has_any_permission(user, READ_PERMISSIONS)
 
     def can_create(self):
-        return self.viewset.may_create(self.request.user)
+        return self.viewset.user_can_create(self.request.user)
 
 
 class ChooserColumnsMixin(ChooserPermissionMixin):
@@ -73,7 +73,7 @@ class ChooserColumnsMixin(ChooserPermissionMixin):
         name, *others = super().columns
         name.label = "Nom"
         extra_columns = [
-            Column(label, label=label, accessor=accessor) for label, accessor in self.viewset.beside
+            Column(label, label=label, accessor=accessor) for label, accessor in self.viewset.extra_columns
         ]
         return [name, *others, *extra_columns]
 
@@ -126,7 +126,7 @@ class RecordChooserViewSet(ChooserViewSet):
     choose_permission = None
     #: Extra columns that distinguish records with the same name: (heading, attribute name or function of the
     #: record).
-    beside = ()
+    extra_columns = ()
     create_action_label = "Enregistrer et choisir"
 
     def get_object_list(self) -> QuerySet:
@@ -137,7 +137,7 @@ class RecordChooserViewSet(ChooserViewSet):
         """Return the label that a form displays for the chosen record."""
         return str(record)
 
-    def may_create(self, user: AbstractUser) -> bool:
+    def user_can_create(self, user: AbstractUser) -> bool:
         """Return whether the user can create a record in the chooser, which needs a `creation_form_class`."""
         return bool(self.creation_form_class) and policy_registry.get_by_type(self.model).user_has_permission(
             user, "add"

@@ -29,12 +29,12 @@ MAX_PANEL_LINES = 3
 
 
 @dataclass
-class Entry:
+class PanelEntry:
     """An upcoming item, such as a meeting, with a short description and its remaining tasks."""
 
     title: str
     url: str
-    about: str
+    description: str
     #: The remaining tasks, as (label, URL of the screen where the task is done).
     lines: list[tuple[str, str]]
 
@@ -49,12 +49,12 @@ class DashboardPanel:
     #: The first few records, as (label, URL).
     lines: list[tuple[str, str]] = field(default_factory=list)
     #: Whether the task is urgent. The count is then shown in red.
-    pressing: bool = False
-    #: `Entry` objects to show instead of `lines`, in a full-width panel.
-    entries: list[Entry] = field(default_factory=list)
+    is_urgent: bool = False
+    #: `PanelEntry` objects to show instead of `lines`, in a full-width panel.
+    entries: list[PanelEntry] = field(default_factory=list)
 
     @property
-    def others(self) -> int:
+    def unlisted_count(self) -> int:
         """The number of records that are counted but not listed."""
         return max(self.count - len(self.entries or self.lines), 0)
 
@@ -64,7 +64,7 @@ class HasDetailPage(Protocol):
 
 
 def build_panel(
-    title: str, records: Iterable[HasDetailPage], url: str, pressing: bool = False
+    title: str, records: Iterable[HasDetailPage], url: str, is_urgent: bool = False
 ) -> DashboardPanel:
     """Build a panel that counts records and links the first few to their detail pages.
 
@@ -73,7 +73,7 @@ def build_panel(
     rows = records if isinstance(records, QuerySet) else list(records)
     count = rows.count() if isinstance(rows, QuerySet) else len(rows)
     lines = [(str(record), record.get_backoffice_url()) for record in rows[:MAX_PANEL_LINES]] if count else []
-    return DashboardPanel(title, count, url, lines, pressing)
+    return DashboardPanel(title, count, url, lines, is_urgent)
 
 
 @dataclass(frozen=True)
@@ -130,7 +130,7 @@ def get_dashboard_panels(user: AbstractUser, permissions: Collection[str]) -> li
     panels = [_panels[index][1](user) for _, index in ranked]
     return sorted(
         (panel for panel in panels if panel and panel.count),
-        key=lambda panel: (not panel.entries, not panel.pressing),
+        key=lambda panel: (not panel.entries, not panel.is_urgent),
     )
 
 

@@ -4,7 +4,7 @@ Each app registers its steps in its `first_steps` module. A step is a function t
 is done, so the checklist updates itself:
 
     @first_steps.register(
-        "Créer les collèges", "college:index", rank=20, permission="membership.view_college", about="…"
+        "Créer les collèges", "college:index", rank=20, permission="membership.view_college", description="…"
     )
     def has_colleges():
         return College.objects.exists()
@@ -38,7 +38,7 @@ class Step:
     target: str | Callable
     rank: int
     permission: str
-    about: str
+    description: str
     is_done: Callable
 
     @property
@@ -50,7 +50,7 @@ _steps: list[Step] = []
 
 
 def register(
-    title: str, target: str | Callable[[], str], *, rank: int, permission: str, about: str
+    title: str, target: str | Callable[[], str], *, rank: int, permission: str, description: str
 ) -> Callable:
     """Register a step. The decorated function takes no argument and returns whether the step is done.
 
@@ -59,11 +59,11 @@ def register(
         target: The URL name of the screen where it is done, or a function that returns the URL.
         rank: The position in the checklist. A step must come after those that it depends on.
         permission: The permission needed to do the step, as "app_label.codename".
-        about: Why the step is useful.
+        description: Why the step is useful.
     """
 
     def add(is_done):
-        _steps.append(Step(title, target, rank, permission, about, is_done))
+        _steps.append(Step(title, target, rank, permission, description, is_done))
         return is_done
 
     return add
@@ -91,7 +91,7 @@ def is_dismissed_by(user: AbstractUser) -> bool:
     "going_online",
     rank=5,
     permission="jobs.view_periodicjob",
-    about="Demandez un serveur dès maintenant : le message est prêt à copier. Continuez pendant ce "
+    description="Demandez un serveur dès maintenant : le message est prêt à copier. Continuez pendant ce "
     "temps : ce que vous saisissez ici y sera repris.",
 )
 def is_site_online() -> bool:
@@ -104,7 +104,8 @@ def is_site_online() -> bool:
     "going_online",
     rank=100,
     permission="jobs.view_periodicjob",
-    about="Une panne ou une erreur n’emporte alors qu’une journée de travail. La page dit quoi demander.",
+    description="Une panne ou une erreur n’emporte alors qu’une journée de travail. "
+    "La page dit quoi demander.",
 )
 def has_daily_backup() -> bool:
     return settings.DEMO or is_daily_backup_configured()

@@ -17,26 +17,26 @@ class TodayPanel(Component):
     def __init__(self, request):
         self.user = request.user
         #: Network administrators and superusers can also display the tasks of their colleagues.
-        self.whole_team = "equipe" in request.GET
+        self.shows_team_tasks = "equipe" in request.GET
         #: Whether to show the onboarding checklist even though the user dismissed it.
-        self.steps_again = "premiers-pas" in request.GET
+        self.shows_dismissed_steps = "premiers-pas" in request.GET
 
     def get_context_data(self, parent_context):
         groups = [group.name for group in self.user.groups.all()]
         own_permissions, team_permissions = roles.get_responsibilities(self.user)
-        permissions = team_permissions if self.whole_team else own_permissions
+        permissions = team_permissions if self.shows_team_tasks else own_permissions
         steps = first_steps.get_steps(self.user)
-        is_dismissed = not self.steps_again and first_steps.is_dismissed_by(self.user)
+        is_dismissed = not self.shows_dismissed_steps and first_steps.is_dismissed_by(self.user)
         return {
             "first_name": self.user.first_name,
             "day": french_date(timezone.localdate(), "l j F Y"),
             "roles": ", ".join(groups) or ("Administration technique" if self.user.is_superuser else ""),
             "steps": steps,
             "steps_done": sum(done for _, done in steps),
-            "steps_name": first_steps.DISMISSIBLE_ID,
-            "steps_put_away": is_dismissed,
-            "cards": dashboard.get_dashboard_panels(self.user, permissions),
+            "steps_dismissible_id": first_steps.DISMISSIBLE_ID,
+            "are_steps_dismissed": is_dismissed,
+            "panels": dashboard.get_dashboard_panels(self.user, permissions),
             "quick_links": dashboard.get_quick_links(permissions),
-            "whole_team": self.whole_team,
-            "minds_the_team": own_permissions < team_permissions,
+            "shows_team_tasks": self.shows_team_tasks,
+            "can_view_team_tasks": own_permissions < team_permissions,
         }

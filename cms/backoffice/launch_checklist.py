@@ -19,12 +19,12 @@ class HostingRequirement:
     """One requirement for running the site in production.
 
     Attributes:
-        asked: The request to send to the server administrator, with the names of the settings involved.
+        instructions: What to ask of the server administrator, with the names of the settings involved.
     """
 
     title: str
-    asked: str
-    done: bool
+    instructions: str
+    is_met: bool
 
 
 def is_public() -> bool:
@@ -66,7 +66,7 @@ def get_requirements() -> list[HostingRequirement]:
 class LaunchChecklistView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     model = PeriodicJob
     permission_required = "view"
-    template_name = "backoffice/going_online.html"
+    template_name = "backoffice/launch_checklist.html"
     page_title = "Mettre le site en ligne"
     header_icon = "site"
 
@@ -76,8 +76,8 @@ class LaunchChecklistView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Tem
     def get_context_data(self, **kwargs):
         requirements = get_requirements()
         return super().get_context_data(
-            done=[requirement for requirement in requirements if requirement.done],
-            lacking=[requirement for requirement in requirements if not requirement.done],
+            done=[requirement for requirement in requirements if requirement.is_met],
+            unmet=[requirement for requirement in requirements if not requirement.is_met],
             is_public=is_public(),
             **kwargs,
         )

@@ -23,18 +23,18 @@ class ExactEncoder(DjangoJSONEncoder):
 class DeletedRecord(models.Model):
     """A record in the trash: a serialised copy of its row and of the rows deleted in cascade."""
 
-    kind = models.ForeignKey(ContentType, models.CASCADE, related_name="+", verbose_name="nature")
+    content_type = models.ForeignKey(ContentType, models.CASCADE, related_name="+", verbose_name="nature")
     object_id = models.CharField("identifiant", max_length=40)
     title = models.CharField("nom", max_length=300)
     #: The deleted rows in `dumpdata` format: [{"model", "pk", "fields"}].
     rows = models.JSONField("contenu", encoder=ExactEncoder)
     #: The foreign keys of other rows that the deletion set to NULL: [[model label, field, [[pk, old
     #: value]]]].
-    emptied = models.JSONField("liens défaits", default=list)
+    nulled_foreign_keys = models.JSONField("liens défaits", default=list)
     #: The objects that referenced the record, from Wagtail's reference index: [[content type id, pk]].
-    used_by = models.JSONField("utilisé par", default=list)
+    referrers = models.JSONField("utilisé par", default=list)
     #: For a page, the primary keys of its ancestors, nearest first.
-    above = models.JSONField("pages au-dessus", default=list)
+    ancestor_ids = models.JSONField("pages au-dessus", default=list)
     deleted_at = models.DateTimeField("supprimé le", auto_now_add=True)
     deleted_by = account_field("supprimé par")
 
@@ -50,7 +50,7 @@ class DeletedRecord(models.Model):
         return self.title
 
 
-class KeptFile(models.Model):
+class DeletedFile(models.Model):
     """A copy of a file that belonged to a row in the trash. The original is deleted with the row."""
 
     record = models.ForeignKey(DeletedRecord, models.CASCADE, related_name="files", verbose_name="élément")

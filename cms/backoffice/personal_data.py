@@ -252,7 +252,7 @@ declare_table(
     describe={"Supprimé le": "deleted_at", "Élément": "title"},
     history=True,
 )
-declare_no_personal_data("backoffice", KeptFile="goes with its deleted record, whose rows say its name")
+declare_no_personal_data("backoffice", DeletedFile="goes with its deleted record, whose rows say its name")
 declare_table(
     "backoffice.ImportAnswer",
     "Réponses retenues pour les prochains fichiers, si elles citent la personne",

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from django.db.models import Model
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponseBase
 from django.urls import path, reverse
 from django.views.generic import TemplateView
 from wagtail import hooks
@@ -16,34 +16,34 @@ from cms.backoffice.menu import PermissionMenuItem
 from cms.documents import exports
 
 
-class Report(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
+class ReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateView):
     """Base view of a report, open to users who can view its `model`.
 
-    With `?export=csv` or `?export=xlsx`, it downloads the result of `table()`.
+    With `?export=csv` or `?export=xlsx`, it downloads the result of `get_export_table()`.
     """
 
     model: type[Model]
     permission_required: str = "view"  # type: ignore[assignment]
     url_name = ""
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         return [*self.breadcrumbs_items, {"url": reverse(self.url_name), "label": self.page_title}]
 
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:  # type: ignore[override]
         export_format = request.GET.get("export")
         if export_format not in ("csv", "xlsx"):
             return super().get(request, *args, **kwargs)
-        name, headings, rows = self.table()
+        name, headings, rows = self.get_export_table()
         return exports.spreadsheet_response(export_format, name, headings, rows, whole=True)
 
-    def table(self) -> tuple[str, Sequence[str], Iterable[Sequence]]:
+    def get_export_table(self) -> tuple[str, Sequence[str], Iterable[Sequence]]:
         """Return the file name, column headings and rows of the export."""
         raise NotImplementedError
 
 
-def register(report: type[Report], address: str, *, order: int) -> None:
-    """Serve a report at /admin/reports/<address>/ and add it to the reports menu."""
-    route = path(f"reports/{address}/", report.as_view(), name=report.url_name)
+def register(report: type[ReportView], slug: str, *, order: int) -> None:
+    """Serve a report at /admin/reports/<slug>/ and add it to the reports menu."""
+    route = path(f"reports/{slug}/", report.as_view(), name=report.url_name)
     hooks.register("register_admin_urls", lambda: [route])
     name, options = report.url_name, report.model._meta
     permission = f"{options.app_label}.{report.permission_required}_{options.model_name}"

@@ -47,10 +47,10 @@ def format_account(event: SecurityEvent) -> str:
 class SecurityEventFilterSet(WagtailFilterSet):
     kind = django_filters.ChoiceFilter(label="Événement", choices=SecurityEvent.Kind, empty_label="Tous")
     since = django_filters.DateFilter(
-        label="Depuis le", field_name="at", lookup_expr="date__gte", widget=AdminDateInput
+        label="Depuis le", field_name="created_at", lookup_expr="date__gte", widget=AdminDateInput
     )
     until = django_filters.DateFilter(
-        label="Jusqu’au", field_name="at", lookup_expr="date__lte", widget=AdminDateInput
+        label="Jusqu’au", field_name="created_at", lookup_expr="date__lte", widget=AdminDateInput
     )
 
     class Meta:
@@ -98,21 +98,21 @@ def link_to_exported_list(event: SecurityEvent) -> str:
 
 class SecurityEventInspectView(RecordInspectView):
     def get_sections(self):
-        facts = [
-            "at",
+        fields = [
+            "created_at",
             "kind",
             "user",
-            "by",
+            "actor",
             "ip",
             ("Emporté", link_to_exported_list),
             ("Recherche", lambda event: "Oui" if event.details.get("filters", {}).get("q") else ""),
             ("Filtres en trop, non notés", lambda event: event.details.get("filters_left_out", "")),
-            "rows",
-            "people",
+            "row_count",
+            "person_count",
             ("Fichier", lambda event: event.details.get("file", "")),
             ("Précisions", lambda event: "" if "filters" in event.details else format_event_details(event)),
         ]
-        return [self.facts("Événement", facts)]
+        return [self.build_fields_section("Événement", fields)]
 
 
 class SecurityEventViewSet(RecordViewSet):
@@ -126,26 +126,34 @@ class SecurityEventViewSet(RecordViewSet):
     inspect_view_class = SecurityEventInspectView
     filterset_class = SecurityEventFilterSet
     search_fields = ("last_name", "first_name", "email")
-    select_related = ("user", "by")
+    select_related = ("user", "actor")
     list_display = [
         "__str__",
         Column(
-            "at", label="Date", sort_key="at", accessor=lambda event: french_date(event.at, "j F Y à H:i")
+            "created_at",
+            label="Date",
+            sort_key="created_at",
+            accessor=lambda event: french_date(event.created_at, "j F Y à H:i"),
         ),
         Column("user", label="Compte", accessor=format_account),
         Column("ip", label="Adresse IP", accessor=lambda event: event.ip or "", classname="bo-wide"),
-        Column("people", label="Personnes", accessor=lambda event: event.people or "", classname="bo-wide"),
+        Column(
+            "person_count",
+            label="Personnes",
+            accessor=lambda event: event.person_count or "",
+            classname="bo-wide",
+        ),
         Column("told", label="Précisions", accessor=format_event_details, classname="bo-wide"),
     ]
     export = [
-        ("Date", "at"),
+        ("Date", "created_at"),
         ("Événement", "get_kind_display"),
         ("Compte", "user"),
         ("Adresse de connexion", lambda event: event.user.email if event.user else ""),
-        ("Fait par", "by"),
+        ("Fait par", "actor"),
         ("Adresse IP", "ip"),
-        ("Lignes", "rows"),
-        ("Personnes", "people"),
+        ("Lignes", "row_count"),
+        ("Personnes", "person_count"),
         ("Précisions", format_event_details),
     ]
 

@@ -16,7 +16,7 @@ class NotRemovedManager(models.Manager):
         return super().get_queryset().filter(removed_at=None)
 
 
-class Removable(models.Model):
+class SoftDeletable(models.Model):
     """Abstract model with soft deletion: `objects` hides removed rows and `with_removed` includes them.
 
     A subclass that defines its own Meta must set `default_manager_name = "objects"` in it.
@@ -32,7 +32,7 @@ class Removable(models.Model):
         default_manager_name = "objects"
 
 
-def declare_removable(model: type[Removable], label: str) -> None:
+def declare_soft_deletable(model: type[SoftDeletable], label: str) -> None:
     """Declare that the rows of a model, and their files, are purged 30 days after their soft deletion.
 
     Args:

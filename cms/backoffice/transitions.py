@@ -36,7 +36,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     """Base view for an action: a form, a list of its consequences in French, and one service call.
 
     Subclasses define `perform(data)`. It receives the form's cleaned data (the form itself is `self.form`),
-    calls the service, and returns the record to redirect to, or None to redirect to `back_url()`.
+    calls the service, and returns the record to redirect to, or None to redirect to `get_back_url()`.
 
     If the service raises `BusinessRuleError`, nothing is changed and the message is shown as a form error.
     Submitting twice is harmless provided that the service locks the row and rejects the second call.
@@ -50,12 +50,12 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     icon = "check"
     form_class = forms.Form
     #: Whether the action is destructive. Its button is then red.
-    serious = False
+    is_destructive = False
     #: The success message. It must not claim that an e-mail was sent, because sending may be disabled:
     #: warn_if_emails_not_sent() reports that.
-    done_message = "c’est enregistré."
+    success_message = "c’est enregistré."
     #: The consequences of the action as French sentences, when they are always the same.
-    outcome: Sequence[str] = ()
+    consequences: Sequence[str] = ()
     #: For an action on many records: reject the submission if the consequences, or the `rows` of the template
     #: context, have changed since the confirmation page was shown.
     reject_stale_preview = False
@@ -63,12 +63,12 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     index_url_name: str | None = None
     inspect_url_name: str | None = None
 
-    def consequences(self) -> list[str]:
+    def get_consequences(self) -> list[str]:
         """Return the French sentences that tell the user what confirming will do."""
-        return list(self.outcome)
+        return list(self.consequences)
 
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        submitted_hash = self.reject_stale_preview and request.POST.get("previewed")
+        submitted_hash = self.reject_stale_preview and request.POST.get("preview_hash")
         if not submitted_hash or submitted_hash == _hash_preview(self.get_context_data()):
             return super().post(request, *args, **kwargs)
         form = self.get_form()
@@ -76,8 +76,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         return self.form_invalid(form)
 
     def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
-        previewed = _hash_preview(context) if self.reject_stale_preview else ""
-        return super().render_to_response(context | {"previewed": previewed}, **kwargs)
+        preview_hash = _hash_preview(context) if self.reject_stale_preview else ""
+        return super().render_to_response(context | {"preview_hash": preview_hash}, **kwargs)
 
     def form_valid(self, form: forms.Form) -> HttpResponse:
         self.form = form
@@ -88,30 +88,30 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
             form.add_error(None, str(error))
             return self.form_invalid(form)
         subject = "" if record is None else f"« {record} » : "
-        messages.success(self.request, capfirst(f"{subject}{self.done_message}"))
+        messages.success(self.request, capfirst(f"{subject}{self.success_message}"))
         warn_if_emails_not_sent(self.request, since=started_at)
-        return redirect(self.back_url() if record is None else self.get_detail_url(record))
+        return redirect(self.get_back_url() if record is None else self.get_detail_url(record))
 
     def perform(self, data: dict[str, Any]) -> Model | None:
-        """Call the service, and return the record to redirect to, or None to redirect to `back_url()`."""
+        """Call the service, and return the record to redirect to, or None to redirect to `get_back_url()`."""
         raise NotImplementedError
 
     def get_detail_url(self, record: Model) -> str:
         """Return the URL of a record's detail page, to which a successful action redirects."""
         return reverse(self.inspect_url_name, args=[quote(record.pk)])
 
-    def back_url(self) -> str:
+    def get_back_url(self) -> str:
         """Return the URL of the cancel link, which is also the redirect when `perform()` returns None."""
         return reverse(self.index_url_name)
 
     def get_page_title(self) -> str:
         return self.label
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         index = {"url": reverse(self.index_url_name), "label": capfirst(self.model._meta.verbose_name_plural)}
-        return [*self.breadcrumbs_items, index, *self.trail()]
+        return [*self.breadcrumbs_items, index, *self.get_extra_breadcrumbs()]
 
-    def trail(self) -> list[dict[str, str]]:
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         """Return the breadcrumb items that follow the link to the list."""
         return [{"url": "", "label": self.label}]
 
@@ -120,11 +120,11 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         context["media"] = context["form"].media
         return context | {
             "subject": self.get_page_subtitle(),
-            "consequences": self.consequences(),
+            "consequences": self.get_consequences(),
             "label": self.label,
             "button_label": self.button_label or self.label,
-            "serious": self.serious,
-            "back_url": self.back_url(),
+            "is_destructive": self.is_destructive,
+            "back_url": self.get_back_url(),
         }
 
 
@@ -134,11 +134,11 @@ def _hash_preview(context: Mapping[str, Any]) -> str:
     return sha256(repr([context["consequences"], rows]).encode()).hexdigest()
 
 
-class TransitionView(BaseObjectMixin, ActionView):
+class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
     """Base view for an action on one record, usually a change of state.
 
-    Subclasses set the attributes below, override `possible()`, and describe the consequences with `outcome`
-    or, if they depend on the record, with `consequences()`.
+    Subclasses set the attributes below, override `is_possible()`, and list the effects in `consequences`
+    or, if they depend on the record, in `get_consequences()`.
 
     Attributes:
         slug: The URL segment and URL name of the action.
@@ -152,12 +152,12 @@ class TransitionView(BaseObjectMixin, ActionView):
     slug = ""
     permission_required: str = "change"  # type: ignore[assignment]
     #: Whether the button is one of the primary buttons of the detail page.
-    main = False
+    is_primary = False
     service: Callable[..., object]
     subject = ""
 
     @classmethod
-    def possible(cls, record: Model) -> bool:
+    def is_possible(cls, record: Model) -> bool:
         """Return whether the record's current state allows the action.
 
         This must not query the database, because list views call it for every row.
@@ -165,21 +165,21 @@ class TransitionView(BaseObjectMixin, ActionView):
         return True
 
     @classmethod
-    def offered(cls, user: AbstractUser, record: Model) -> bool:
+    def is_available(cls, user: AbstractUser, record: Model) -> bool:
         """Return whether to show the button: the user has the permission and the action is possible."""
         policy = policy_registry.get_by_type(type(record))
-        return policy.user_has_permission(user, cls.permission_required) and cls.possible(record)
+        return policy.user_has_permission(user, cls.permission_required) and cls.is_possible(record)
 
     def get_base_object_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
     def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if self.user_has_permission(self.permission_required) and not self.possible(self.object):
-            messages.warning(request, self.too_late())
-            return redirect(self.back_url())
+        if self.user_has_permission(self.permission_required) and not self.is_possible(self.object):
+            messages.warning(request, self.get_unavailable_message())
+            return redirect(self.get_back_url())
         return super().dispatch(request, *args, **kwargs)
 
-    def too_late(self) -> str:
+    def get_unavailable_message(self) -> str:
         """Return the warning shown when the action is no longer possible (another tab, a second click)."""
         return f"« {self.label} » n’est pas possible pour « {self.object} » dans son état actuel."
 
@@ -188,11 +188,11 @@ class TransitionView(BaseObjectMixin, ActionView):
         self.service(**{self.subject: self.object}, user=self.request.user, **data)
         return self.object
 
-    def back_url(self) -> str:
+    def get_back_url(self) -> str:
         return self.get_detail_url(self.object)
 
     def get_page_subtitle(self) -> str:
         return str(self.object)
 
-    def trail(self) -> list[dict[str, str]]:
-        return [{"url": self.back_url(), "label": "Fiche"}, {"url": "", "label": str(self.object)}]
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
+        return [{"url": self.get_back_url(), "label": "Fiche"}, {"url": "", "label": str(self.object)}]

@@ -78,7 +78,7 @@ class RecordViewSet(ModelViewSet):
     #: TransitionView classes, in the order of their buttons.
     transitions: Sequence[type[TransitionView]] = ()
     #: Additional views: (URL route, view class, URL name).
-    screens: Sequence[tuple[str, type[View], str]] = ()
+    extra_views: Sequence[tuple[str, type[View], str]] = ()
     #: The label of the add button, such as "Ajouter une organisation". It cannot be generated, because French
     #: needs the right article.
     add_label = ViewSet.UNDEFINED
@@ -95,7 +95,7 @@ class RecordViewSet(ModelViewSet):
         """Filter the list to the records that match every word of the search text."""
         return search_words(queryset, self.search_fields, text)
 
-    def saved(self, record: Model, user: AbstractUser) -> Model:
+    def after_save(self, record: Model, user: AbstractUser) -> Model:
         """Run follow-up work after the add or edit form has saved a record, and return the record."""
         return record
 
@@ -148,6 +148,6 @@ class RecordViewSet(ModelViewSet):
         for transition in self.transitions:
             route = f"{transition.slug}/<{self.pk_path_converter}:pk>/"
             urlpatterns.append(path(route, self.construct_view(transition), name=transition.slug))
-        for route, view, name in self.screens:
+        for route, view, name in self.extra_views:
             urlpatterns.append(path(route, self.construct_view(view), name=name))
         return urlpatterns

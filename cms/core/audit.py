@@ -40,17 +40,17 @@ def register(
     actions: Mapping[str, str],
     *,
     fields: Mapping[str, str] | None = None,
-    known_with: Mapping[str, str] | None = None,
+    view_permissions: Mapping[str, str] | None = None,
 ) -> None:
     """Register audit log actions, and the apps that they belong to.
 
     Args:
         actions: {"app_label.action": French label}.
         fields: The French labels of logged values that are not model fields.
-        known_with: {action: the permission required to see its entries}.
+        view_permissions: {action: the permission required to see its entries}.
     """
     declared_actions.update(actions)
-    AuditEntry.known_with.update(known_with or {})
+    AuditEntry.view_permissions.update(view_permissions or {})
     for label in {action.split(".")[0] for action in actions}:
         register_app(label, fields=fields)
 

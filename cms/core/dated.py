@@ -20,12 +20,12 @@ def today() -> date:
 def active_on_q(on: date | None = None, start: str = "start_on", end: str = "end_on") -> Q:
     """Return the filter for rows whose period includes a day. `start` and `end` are field lookups."""
     on = on or today()
-    return Q(**{f"{start}__lte": on}) & (Q(**{f"{end}__isnull": True}) | Q(**{f"{end}__gt": on}))
+    return Q(**{f"{start}__lte": on}) & ends_after_q(on, end)
 
 
-def ends_after_q(day: date) -> Q:
+def ends_after_q(day: date, end: str = "end_on") -> Q:
     """Return the filter for rows that have not ended on a day, including those that start later."""
-    return Q(end_on=None) | Q(end_on__gt=day)
+    return Q(**{f"{end}__isnull": True}) | Q(**{f"{end}__gt": day})
 
 
 class DatedQuerySet(models.QuerySet[Row]):
@@ -50,7 +50,7 @@ class Dated(models.Model):
     class Meta:
         abstract = True
 
-    def holds(self, on: date | None = None) -> bool:
+    def is_active(self, on: date | None = None) -> bool:
         """Return whether the period includes a day."""
         on = on or today()
         return self.start_on <= on and (self.end_on is None or self.end_on > on)

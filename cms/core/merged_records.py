@@ -16,13 +16,15 @@ _resolvers = []
 
 
 def register(
-    *, current_key: Callable[[type[Model], int], int | None], former_keys: Callable[[Model], Iterable[int]]
+    *,
+    current_key: Callable[[type[Model], int | str], int | None],
+    former_keys: Callable[[Model], Iterable[int]],
 ) -> None:
     """Register the implementations of `get_successor_pk()` and `get_merged_pks()`."""
     _resolvers.append((current_key, former_keys))
 
 
-def get_successor_pk(model: type[Model], pk: int) -> int | None:
+def get_successor_pk(model: type[Model], pk: int | str) -> int | None:
     """Return the primary key of the record that replaced a merged one, or None."""
     return next(
         (successor_pk for find, _ in _resolvers if (successor_pk := find(model, pk)) is not None), None

@@ -30,7 +30,9 @@ class AuditEntryQuerySet(LogEntryQuerySet):
     def exclude_restricted(self, user: AbstractUser) -> Self:
         """Exclude the actions that require a permission which the user does not have."""
         hidden = [
-            action for action, permission in AuditEntry.known_with.items() if not user.has_perm(permission)
+            action
+            for action, permission in AuditEntry.view_permissions.items()
+            if not user.has_perm(permission)
         ]
         return self.exclude(action__in=hidden)
 
@@ -84,7 +86,7 @@ class AuditEntry(BaseLogEntry):
     """
 
     #: {action: the permission required to see its entries}. `audit.register()` fills it.
-    known_with: ClassVar[dict[str, str]] = {}
+    view_permissions: ClassVar[dict[str, str]] = {}
 
     object_id = models.CharField(max_length=255, db_index=True)  # type: ignore[assignment]
     values = models.JSONField(

@@ -162,7 +162,9 @@ class PersonalLink(Generic[Target]):
 
     def _identify(self, recipient: Recipient) -> Sequence[int | str | None]:
         """Return the values by which a token may name a recipient, the current one first."""
-        return self._hash(recipient) if isinstance(recipient, str) else [recipient.pk if recipient else None]
+        if isinstance(recipient, str):
+            return self._hash(recipient)
+        return [recipient.pk if recipient else None]
 
     def _find_recipient(self, recipient_id: int | str | None) -> Recipient:
         """Return the allowed recipient that a token names, or raise LookupError."""

@@ -18,7 +18,7 @@ def get_due_reminder(
     deadline: date,
     on: date,
     *,
-    last_written: date | None = None,
+    last_sent: date | None = None,
     max_delay: timedelta | None = None,
 ) -> Name | None:
     """Return the name of the reminder that is due on a day, or None.
@@ -28,13 +28,13 @@ def get_due_reminder(
 
     Args:
         schedule: The offset of each reminder from the deadline (negative before it), earliest first.
-        last_written: When the person was asked or last reminded. Reminders up to then are skipped.
+        last_sent: When the person was asked or last reminded. Reminders up to then are skipped.
         max_delay: A reminder that is this late is dropped. By default, the last one stays due for ever.
     """
     for name, offset in reversed(list(schedule.items())):
         due = deadline + offset
         if due <= on:
-            is_redundant = last_written is not None and due <= last_written
+            is_redundant = last_sent is not None and due <= last_sent
             is_stale = max_delay is not None and on >= due + max_delay
             return None if is_redundant or is_stale else name
     return None
@@ -45,6 +45,6 @@ def get_reminder_number(start: date, on: date, *, every_days: int) -> int:
     return max((on - start).days, 0) // every_days
 
 
-def can_remind(last_written: date | None, on: date, *, min_days: int) -> bool:
+def can_remind(last_sent: date | None, on: date, *, min_days: int) -> bool:
     """Check that staff may write to somebody again: `min_days` have passed since the last e-mail, if any."""
-    return last_written is None or (on - last_written).days >= min_days
+    return last_sent is None or (on - last_sent).days >= min_days

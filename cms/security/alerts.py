@@ -40,12 +40,12 @@ def alert_if_burst(event: SecurityEvent) -> None:
     """Send an alert if this event, together with recent ones, reaches a threshold."""
     if event.kind in FAILURE_KINDS:
         alert_if_many_failures(event)
-    elif event.people:
+    elif event.person_count:
         alert_if_many_exports(event)
 
 
 def alert_if_many_failures(event: SecurityEvent) -> None:
-    recent = SecurityEvent.objects.filter(kind__in=FAILURE_KINDS, at__gt=event.at - HOUR)
+    recent = SecurityEvent.objects.filter(kind__in=FAILURE_KINDS, created_at__gt=event.created_at - HOUR)
     # Anybody can sign up with any e-mail address, so an unverified account has nothing to protect.
     is_verified = event.user and event.user.emailaddress_set.filter(verified=True).exists()
     if is_verified and (number := recent.filter(user=event.user).count()) >= ACCOUNT_FAILURE_THRESHOLD:
@@ -68,7 +68,9 @@ def count_from_network(events: QuerySet[SecurityEvent], ip: str) -> int:
     """Count the events from an IPv4 address, or the latest events from the network of an IPv6 address."""
     if ":" not in ip:
         return events.filter(ip=ip).count()
-    latest = events.exclude(ip=None).order_by("-at").values_list("ip", flat=True)[:MAX_COMPARED_EVENTS]
+    latest = (
+        events.exclude(ip=None).order_by("-created_at").values_list("ip", flat=True)[:MAX_COMPARED_EVENTS]
+    )
     return [get_ip_network(other_ip, IPV6_SITE_PREFIX) for other_ip in latest].count(
         get_ip_network(ip, IPV6_SITE_PREFIX)
     )
@@ -76,10 +78,13 @@ def count_from_network(events: QuerySet[SecurityEvent], ip: str) -> int:
 
 def alert_if_many_exports(event: SecurityEvent) -> None:
     exports = SecurityEvent.objects.filter(kind=Kind.EXPORTED, user=event.user).order_by()
-    people = exports.filter(at__gt=event.at - DAY).aggregate(people=Sum("people"))["people"]
+    last_day = exports.filter(created_at__gt=event.created_at - DAY)
+    people = last_day.aggregate(people=Sum("person_count"))["people"]
     if people < EXPORT_THRESHOLD:
         return
-    earlier = exports.filter(at__lte=event.at - DAY, at__gt=event.at - BASELINE_PERIOD)
+    earlier = exports.filter(
+        created_at__lte=event.created_at - DAY, created_at__gt=event.created_at - BASELINE_PERIOD
+    )
     # Only reported volumes raise the baseline. Otherwise a user could export slightly more each day
     # unnoticed.
     reported = earlier.filter(details__has_key="told").values_list("details__told", flat=True)
@@ -117,5 +122,5 @@ def send_alert(
 
 def get_alert_recipients() -> QuerySet[AbstractUser]:
     """Return the active users who may read the security log."""
-    may_read = Q(groups__permissions__codename="view_securityevent") | Q(is_superuser=True)
-    return get_user_model().objects.filter(may_read, is_active=True).distinct()
+    can_view_log = Q(groups__permissions__codename="view_securityevent") | Q(is_superuser=True)
+    return get_user_model().objects.filter(can_view_log, is_active=True).distinct()

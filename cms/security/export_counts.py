@@ -12,7 +12,7 @@ from contextvars import ContextVar
 from cms.ops.logs import EMAIL_PATTERN
 
 #: The counter of the current request.
-export_counter = ContextVar("tally", default=None)
+export_counter = ContextVar("export_counter", default=None)
 
 
 class ExportCounter:
@@ -24,27 +24,27 @@ class ExportCounter:
     """
 
     def __init__(self):
-        self.rows = self.unread = 0
-        self.seen, self.named = set(), set()
+        self.rows = self.opaque_rows = 0
+        self.identities, self.names = set(), set()
 
-    def add(self, cells: Sequence, naming: Iterable[int] = ()) -> None:
-        """Count a row. `naming` gives the positions of the cells that hold a person's name."""
+    def add(self, cells: Sequence, name_indexes: Iterable[int] = ()) -> None:
+        """Count a row. `name_indexes` gives the positions of the cells that hold a person's name."""
         self.rows += 1
         texts = (cell for cell in cells if isinstance(cell, str) and "@" in cell)
         emails = {email.lower() for text in texts for email in _find_emails(text)}
-        name = [cells[index] for index in naming if index < len(cells)]
+        name = [cells[index] for index in name_indexes if index < len(cells)]
         names = {tuple(map(str, name))} if any(name) else set()
-        self.seen |= emails or names
-        self.named |= names
+        self.identities |= emails or names
+        self.names |= names
 
     def add_opaque_rows(self, count: int) -> None:
         """Count rows whose cells are not available, each as one person."""
         self.rows += count
-        self.unread += count
+        self.opaque_rows += count
 
     @property
     def people(self) -> int:
-        return max(len(self.seen), len(self.named)) + self.unread
+        return max(len(self.identities), len(self.names)) + self.opaque_rows
 
 
 def _find_emails(text: str) -> list[str]:

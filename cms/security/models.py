@@ -8,7 +8,7 @@ from django.utils import timezone
 class SecurityEvent(models.Model):
     """An entry of the security log.
 
-    `user` is the account concerned, and `by` is the user who acted on it, if that was somebody else.
+    `user` is the account concerned, and `actor` is the user who acted on it, if that was somebody else.
     `details` holds identifiers, numbers and the filters of an exported list, but never search terms.
     """
 
@@ -39,27 +39,27 @@ class SecurityEvent(models.Model):
         ACCOUNT_EDITED = "account_edited", "Compte modifié par l’administration technique"
         EXPORTED = "exported", "Liste ou fichier emporté"
 
-    at = models.DateTimeField("date", default=timezone.now, db_index=True)
+    created_at = models.DateTimeField("date", default=timezone.now, db_index=True)
     kind = models.CharField("événement", max_length=20, choices=Kind)
     user = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="compte"
     )
-    by = models.ForeignKey(
+    actor = models.ForeignKey(
         settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+", verbose_name="fait par"
     )
     ip = models.GenericIPAddressField("adresse IP", null=True)
-    rows = models.PositiveIntegerField("lignes emportées", null=True)
-    people = models.PositiveIntegerField("personnes emportées", null=True)
+    row_count = models.PositiveIntegerField("lignes emportées", null=True)
+    person_count = models.PositiveIntegerField("personnes emportées", null=True)
     details = models.JSONField("précisions", default=dict)
 
     class Meta:
         app_label = "backoffice"  # That app holds the migrations of this table.
         verbose_name = "événement de sécurité"
         verbose_name_plural = "événements de sécurité"
-        ordering = ["-at", "-pk"]
+        ordering = ["-created_at", "-pk"]
         indexes = [
-            models.Index(fields=["user", "kind", "at"], name="security_event_of_user"),
-            models.Index(fields=["ip", "at"], name="security_event_of_ip"),
+            models.Index(fields=["user", "kind", "created_at"], name="security_event_of_user"),
+            models.Index(fields=["ip", "created_at"], name="security_event_of_ip"),
         ]
 
     def __str__(self):

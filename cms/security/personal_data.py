@@ -38,7 +38,7 @@ def anonymise_events(rows: QuerySet[SecurityEvent], subject: Subject) -> None:
         event.details["account"] = user_id
         event.user = None
     SecurityEvent.objects.bulk_update(exports, ["details", "user"])
-    rows.filter(by=user_id).update(by=None, ip=None)
+    rows.filter(actor=user_id).update(actor=None, ip=None)
     rows.filter(user=user_id).update(user=None, ip=None, details={})
 
 
@@ -48,11 +48,11 @@ declare_table(
     why="Voir une attaque ou une fuite, et prévenir la personne",
     kept="Douze mois",
     erasure=Erasure.ANONYMISE,
-    account=("user", "by"),
+    account=("user", "actor"),
     describe={
-        "Date": "at",
+        "Date": "created_at",
         "Événement": "kind",
-        "Adresse IP": lambda event: None if event.by_id else event.ip,
+        "Adresse IP": lambda event: None if event.actor_id else event.ip,
     },
     erase=anonymise_events,
     first=True,  # The account must still exist.
@@ -63,5 +63,5 @@ declare_retention(
     months=12,
     least=12,  # Otherwise an administrator could have the log of their own actions purged.
     basis="Délibération CNIL n° 2021-122 : journaux, six à douze mois",
-    due=lambda cutoff: SecurityEvent.objects.filter(at__lt=cutoff),
+    due=lambda cutoff: SecurityEvent.objects.filter(created_at__lt=cutoff),
 )

@@ -55,10 +55,10 @@ def record(
     event = SecurityEvent.objects.create(
         kind=kind,
         user=user,
-        by=actor if is_other_user else None,
+        actor=actor if is_other_user else None,
         ip=get_request_ip(request) if request else None,
-        rows=rows,
-        people=people,
+        row_count=rows,
+        person_count=people,
         details=details,
     )
     transaction.on_commit(partial(write_log_line, event))
@@ -84,10 +84,10 @@ def write_log_line(event: SecurityEvent) -> None:
         "event": str(event.kind),
         "event_id": event.pk,
         "account": event.user_id,
-        "by": event.by_id,
+        "by": event.actor_id,
         "ip": event.ip,
-        "rows": event.rows,
-        "people": event.people,
+        "rows": event.row_count,
+        "people": event.person_count,
         **event.details,
     }
     fields = {name: value for name, value in values.items() if value is not None and name != "filters"}

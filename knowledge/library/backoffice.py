@@ -58,9 +58,9 @@ class RestoreVersionView(TransitionView):
     label = "Remettre en place"
     icon = "redirect"
     permission_required = "restore"
-    done_message = "c’est le fichier que le public télécharge maintenant."
+    success_message = "c’est le fichier que le public télécharge maintenant."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"L’adresse {self.object.document.url} donnera le fichier de la version {self.object.number}.",
             "Le fichier d’aujourd’hui est gardé parmi les versions : rien n’est perdu.",

@@ -52,14 +52,18 @@ class IssueActionView(ActionView):
     def get_page_subtitle(self):
         return str(self.issue)
 
-    def back_url(self):
+    def get_back_url(self):
         return get_issue_edit_url(self.issue)
 
     def get_detail_url(self, record):
-        return self.back_url()
+        return self.get_back_url()
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": self.back_url(), "label": str(self.issue)}, *self.trail()]
+        return [
+            *self.breadcrumbs_items,
+            {"url": self.get_back_url(), "label": str(self.issue)},
+            *self.get_extra_breadcrumbs(),
+        ]
 
 
 PANELS = [
@@ -121,7 +125,7 @@ class LetterInspectView(RecordInspectView):
     def get_sections(self):
         issues = self.object.issues.order_by("-number")[:20]
         return [
-            self.facts(
+            self.build_fields_section(
                 "La lettre",
                 [("Abonnés", count_subscribers), *DETAIL_FIELDS, ("Modèle", describe_issue_template)],
             ),
@@ -231,7 +235,7 @@ class NewContentView(IssueActionView):
     label, icon = "Ajouter ce qui est nouveau", "plus"
     form_class = NewContentForm
     template_name = "backoffice/letters/news.html"
-    done_message = "c’est dans le brouillon."
+    success_message = "c’est dans le brouillon."
 
     def dispatch(self, request, *args, **kwargs):
         if not self.issue.permissions_for_user(request.user).can_edit():
@@ -259,7 +263,7 @@ class NewContentView(IssueActionView):
         since = day and timezone.make_aware(datetime.combine(day, time()))
         return services.find_new_content(self.issue, readers=self.readers, since=since)
 
-    def consequences(self):
+    def get_consequences(self):
         day = french_date(self.found.since)
         if not self.found.pages and not self.found.courses:
             return [f"Rien de nouveau n’a paru depuis le {day}. Vous pouvez remonter plus loin."]
@@ -313,7 +317,7 @@ class CanAddIssueMixin:
     """Mixin that restricts a view to users who may add a page below the newsletter index page."""
 
     model = IssuePage
-    done_message = "c’est un brouillon."
+    success_message = "c’est un brouillon."
 
     def dispatch(self, request, *args, **kwargs):
         index_page = LettersPage.objects.first()
@@ -330,7 +334,7 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
 
     label, icon = "Écrire un numéro", "plus"
     form_class = CreateIssueForm
-    outcome = (
+    consequences = (
         "Un brouillon s’ouvre, avec le modèle de la lettre si elle en a un. Vous y ajoutez en un clic ce que "
         "le site a publié.",
     )
@@ -338,11 +342,15 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
     def get_initial(self):
         return {"letter": self.request.GET.get("lettre")}
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("letter:index")
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": self.back_url(), "label": "Lettres"}, *self.trail()]
+        return [
+            *self.breadcrumbs_items,
+            {"url": self.get_back_url(), "label": "Lettres"},
+            *self.get_extra_breadcrumbs(),
+        ]
 
     def get_detail_url(self, record):
         return get_issue_edit_url(record)
@@ -354,7 +362,7 @@ class CreateIssueView(CanAddIssueMixin, ActionView):
 class DuplicateIssueView(CanAddIssueMixin, IssueActionView):
     label, icon = "Dupliquer", "copy"
     form_class = IssueTitleForm
-    outcome = (
+    consequences = (
         "Un brouillon reprend les textes, l’image et les parties de ce numéro, sous le numéro suivant.",
         "L’accroche reste à écrire : elle dit ce que ce numéro-là a de neuf.",
     )
@@ -372,9 +380,9 @@ class SaveAsTemplateView(IssueActionView):
     model = Letter
     permission_required = "change"
     label, icon = "En faire le modèle", "clipboard-list"
-    done_message = "les prochains numéros commenceront ainsi."
+    success_message = "les prochains numéros commenceront ainsi."
 
-    def consequences(self):
+    def get_consequences(self):
         letter = self.issue.letter
         return [
             f"Chaque nouveau numéro de « {letter} » commencera comme ce brouillon : mêmes "

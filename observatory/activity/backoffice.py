@@ -57,11 +57,13 @@ class ExplainForm(forms.Form):
 
 
 class ExplainView(TransitionView):
-    slug, label, icon, main = "expliquer", "Expliquer", "edit", True
+    slug, label, icon, is_primary = "expliquer", "Expliquer", "edit", True
     button_label = "Enregistrer l’explication"
     form_class = ExplainForm
     service, subject = staticmethod(explain_alert), "alert"
-    outcome = ["L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien ne leur part maintenant."]
+    consequences = [
+        "L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien ne leur part maintenant."
+    ]
 
     def get_initial(self):
         return {name: getattr(self.object, name) for name in ExplainForm.base_fields}
@@ -71,7 +73,7 @@ class ForwardAlertView(ForwardView):
     subject = "alert"
 
     @classmethod
-    def possible(cls, alert):
+    def is_possible(cls, alert):
         return bool(alert.cause)
 
     def proposed_text(self) -> str:
@@ -161,7 +163,7 @@ class ExcludedPeriodViewSet(RecordViewSet):
     ]
     sections = [("L’année suivante est comparée à l’année d’avant", ["reason", "first_on", "last_on"])]
 
-    def saved(self, period, user):
+    def after_save(self, period, user):
         raise_alerts()
         return period
 
@@ -178,7 +180,7 @@ def render_level_badge(assessment: rules.Assessment) -> SafeString:
     )
 
 
-class ActivityDashboardView(reports.Report):
+class ActivityDashboardView(reports.ReportView):
     """The activity dashboard: the assessment, a chart, recent fortnights, then each part of the region.
 
     Query parameters: `jour` (any day of the fortnight, such as 2020-04-20), `perimetre` (a scope key, such as
@@ -214,7 +216,7 @@ class ActivityDashboardView(reports.Report):
         }
         return reverse(self.url_name, query=query)
 
-    def table(self):
+    def get_export_table(self):
         series = self.series
         headings = [
             "Périmètre",
@@ -345,9 +347,9 @@ class PublishBulletinView(ActionView):
 
     label, icon = "Publier les chiffres", "globe"
     permission_required = "add"
-    done_message = "le bulletin est publié."
+    success_message = "le bulletin est publié."
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("observatory_activity")
 
     def dispatch(self, request, *args, **kwargs):
@@ -356,10 +358,10 @@ class PublishBulletinView(ActionView):
                 self.bulletin = services.build_next_bulletin()
             except BusinessRuleError as error:
                 messages.warning(request, str(error))
-                return redirect(self.back_url())
+                return redirect(self.get_back_url())
         return super().dispatch(request, *args, **kwargs)
 
-    def consequences(self):
+    def get_consequences(self):
         headline = self.bulletin.headline
         consequences = [
             f"Le site dira, pour la quinzaine {headline['period']} : {headline['sentence']}",

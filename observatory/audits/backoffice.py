@@ -26,7 +26,7 @@ class StartAuditView(ActionView):
     label = "Commencer un audit"
     permission_required = "add"
     form_class = StartAuditForm
-    outcome = [
+    consequences = [
         "Chaque critère d’adhésion du référentiel devient une mesure. Vous pourrez en ajouter, puis noter "
         "les résultats."
     ]

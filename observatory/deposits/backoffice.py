@@ -60,17 +60,17 @@ class CounterView(StaffUploadMixin, views.CounterView):
 
 
 class WithdrawView(TransitionView):
-    slug, label, icon, serious = "annuler", "Annuler ce dépôt", "rotate", True
+    slug, label, icon, is_destructive = "annuler", "Annuler ce dépôt", "rotate", True
     permission_required = "add"
     service, subject = staticmethod(services.withdraw), "extract"
-    done_message = "le dépôt est annulé."
-    outcome = [
+    success_message = "le dépôt est annulé."
+    consequences = [
         "Ses comptes sont retirés, et ceux qu’il remplaçait reviennent.",
         "Les bulletins déjà publiés ne changent pas.",
     ]
 
     @classmethod
-    def possible(cls, extract):
+    def is_possible(cls, extract):
         return extract.withdrawn_on is None
 
 
@@ -116,7 +116,7 @@ class ExtractViewSet(RecordViewSet):
         AbsoluteDateColumn("withdrawn_on", label="Annulé le"),
     ]
     sections = [("Dépôt", ["meetings", "cases", "received_on", "received_by", "sha256", "withdrawn_on"])]
-    screens = (
+    extra_views = (
         ("deposer/", DepositView, "deposit"),
         ("noms/", AliasesView, "aliases"),
         ("compteur/", CounterView, "counter"),
@@ -131,14 +131,14 @@ class ExtractViewSet(RecordViewSet):
         )
 
 
-class QualityReport(reports.Report):
+class QualityReport(reports.ReportView):
     model = Extract
     page_title = "Qualité des dépôts"
     header_icon = "tasks"
     url_name = "observatory_quality"
     template_name = "backoffice/observatory/quality.html"
 
-    def table(self):
+    def get_export_table(self):
         boards, due = TumorBoard.objects.validated(), get_due_fortnight()
         delivered = defaultdict(list)
         for board, is_delivered in get_submission_status(due, boards).items():
@@ -161,7 +161,7 @@ class QualityReport(reports.Report):
             for rejection in RefusedFile.objects.select_related("sent_by")[:30]
         ]
         sections = [
-            TableSection(capfirst(period), *self.table()[1:], "Aucun dépôt."),
+            TableSection(capfirst(period), *self.get_export_table()[1:], "Aucun dépôt."),
             TableSection(
                 "Derniers fichiers refusés : rien d’autre n’en est gardé",
                 ["Le", "Par", "Motif"],

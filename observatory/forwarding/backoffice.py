@@ -37,8 +37,8 @@ class ForwardView(TransitionView):
     button_label = "Transmettre"
     form_class = ForwardForm
     service = staticmethod(forward)
-    done_message = "la transmission est notée."
-    outcome = [
+    success_message = "la transmission est notée."
+    consequences = [
         "Avec une adresse, ce message part tel quel, et la réponse vous revient. Il est noté sur la fiche."
     ]
 
@@ -52,7 +52,7 @@ class ForwardView(TransitionView):
 
     def perform(self, data):
         if data["address"]:
-            self.done_message = "le message est écrit, et la transmission notée."
+            self.success_message = "le message est écrit, et la transmission notée."
         return super().perform(data)
 
 

@@ -86,7 +86,7 @@ class LessonViewSet(RecordViewSet):
         ("Suite", ["action", "responsible", "due_on", "done_on", "outcome"]),
     ]
 
-    def saved(self, lesson, user):
+    def after_save(self, lesson, user):
         notify_responsible(lesson)
         return lesson
 

@@ -71,7 +71,7 @@ class OpenCollectionView(ActionView):
     label = "Ouvrir une collecte"
     permission_required = "add"
     form_class = OpenCollectionForm
-    done_message = "la collecte est ouverte."
+    success_message = "la collecte est ouverte."
 
     def get_initial(self):
         """Preselect the six quality criteria with `?autoevaluation`, else all other indicators."""
@@ -83,7 +83,7 @@ class OpenCollectionView(ActionView):
             return {"title": "Autoévaluation des six critères", "indicators": offered.filter(**criteria)}
         return {"indicators": offered.exclude(**criteria)}
 
-    def consequences(self):
+    def get_consequences(self):
         centres, facilities = (
             services.get_expected_organisations(kind).count() for kind in Indicator.AskedOf
         )
@@ -104,13 +104,13 @@ class OpenCollectionView(ActionView):
 
 class CloseView(TransitionView):
     slug, label, icon = "clore", "Clore la collecte", "lock"
-    outcome = [
+    consequences = [
         "Plus personne ne peut répondre, ni n’est relancé. Les totaux ne sont plus provisoires.",
         "Ce qui est rendu peut encore être validé.",
     ]
 
     @classmethod
-    def possible(cls, collection):
+    def is_possible(cls, collection):
         return collection.closed_on is None
 
     def perform(self, data):
@@ -122,10 +122,10 @@ class CloseView(TransitionView):
 
 class ReopenView(CloseView):
     slug, label, icon = "rouvrir", "Rouvrir la collecte", "lock-open"
-    outcome = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
+    consequences = ["Les liens déjà envoyés permettent à nouveau de répondre. Personne n’est prévenu."]
 
     @classmethod
-    def possible(cls, collection):
+    def is_possible(cls, collection):
         return collection.closed_on is not None
 
 
@@ -246,7 +246,7 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
     def get_initial(self):
         return {"revision": self.one.revision}
 
-    def back_url(self):
+    def get_back_url(self):
         return self.one.collection.get_backoffice_url()
 
     def get_context_data(self, **kwargs):
@@ -269,10 +269,10 @@ class SubmissionReviewView(SubmissionMixin, ActionView):
         action, arguments = self.request.POST.get("acte"), {"one": self.one, "user": self.request.user}
         if action == "valider" and not data["objection"]:
             services.validate_submission(revision=data["revision"], **arguments)
-            self.done_message = f"les données de « {self.one.organisation} » sont validées."
+            self.success_message = f"les données de « {self.one.organisation} » sont validées."
         elif action == "renvoyer" and data["objection"]:
             services.request_correction(objection=data["objection"], **arguments)
-            self.done_message = f"les données sont renvoyées à « {self.one.organisation} »."
+            self.success_message = f"les données sont renvoyées à « {self.one.organisation} »."
         elif action == "adresse" and data["address"]:
             services.send_link_to_address(address=data["address"], **arguments)
         else:
@@ -307,7 +307,7 @@ class CollectionViewSet(RecordViewSet):
         AbsoluteDateColumn("due_on", label="Pour le"),
         AbsoluteDateColumn("closed_on", label="Close le"),
     ]
-    screens = (
+    extra_views = (
         ("rendu/<int:pk>/", SubmissionReviewView, "return"),
         ("remplir/<int:pk>/", StaffSubmissionFormView, "fill"),
     )

@@ -176,7 +176,7 @@ def send_reminders(on: date | None = None) -> None:
     on = on or today()
     for collection in Collection.objects.filter(closed_on=None):
         reminder = get_due_reminder(
-            REMINDERS, collection.due_on, on, last_written=collection.opened_on, max_delay=timedelta(weeks=1)
+            REMINDERS, collection.due_on, on, last_sent=collection.opened_on, max_delay=timedelta(weeks=1)
         )
         if reminder is not None:
             awaited = collection.returns.awaited().select_related("organisation", "collection")

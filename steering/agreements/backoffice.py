@@ -71,16 +71,16 @@ class RenewForm(forms.Form):
 
 class RenewView(TransitionView):
     slug, label, icon = "renouveler", "Renouveler", "rotate"
-    main = True
+    is_primary = True
     form_class = RenewForm
-    done_message = "elle est renouvelée. Joignez son nouveau texte."
-    outcome = [
+    success_message = "elle est renouvelée. Joignez son nouveau texte."
+    consequences = [
         "Une nouvelle fiche reprend celle-ci, avec ces dates. L’ancienne garde ses pièces, et finit au plus "
         "tard la veille, sans reconduction tacite."
     ]
 
     @classmethod
-    def possible(cls, agreement):
+    def is_possible(cls, agreement):
         return not hasattr(agreement, "renewal")
 
     def get_initial(self):
@@ -110,13 +110,13 @@ class EndView(TransitionView):
     slug, label, icon = "finir", "Mettre fin, sans renouveler", "cross"
     service, subject = staticmethod(services.end_agreement), "agreement"
     form_class = EndForm
-    outcome = [
+    consequences = [
         "Plus aucune alerte ne part.",
         "Le site ne prévient pas les autres signataires : écrivez-leur.",
     ]
 
     @classmethod
-    def possible(cls, agreement):
+    def is_possible(cls, agreement):
         return not agreement.is_settled
 
     def get_initial(self):
@@ -178,7 +178,7 @@ class AgreementViewSet(RecordViewSet):
     select_related = ("organisation", "person", "renewal")
     search_fields = ("title", "other_parties", "organisation__search_text", "person__search_text")
     transitions = (RenewView, EndView)
-    screens = child_tables.SCREENS
+    extra_views = child_tables.SCREENS
     edit_handler = ObjectList(
         [
             FieldPanel("title"),

@@ -119,7 +119,7 @@ class ChildRowView(TransitionView):
     def label(self):
         return f"{self.lines.heading} : modifier" if self.line.pk else self.lines.add_label
 
-    def consequences(self):
+    def get_consequences(self):
         is_public = (
             isinstance(self.object, Project)
             and self.object.public

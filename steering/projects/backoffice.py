@@ -119,7 +119,7 @@ class ProjectViewSet(RecordViewSet):
     select_related = ("lead",)
     search_fields = ("title", "summary", "evaluator")
     ordering = ("-pk",)
-    screens = child_tables.SCREENS
+    extra_views = child_tables.SCREENS
     edit_handler = ObjectList(
         [
             *map(FieldPanel, ("title", "summary", "evaluator", "method", "legal_frame")),
@@ -198,7 +198,7 @@ class CallViewSet(RecordViewSet):
     delete_enabled = True
     select_related = ("project",)
     search_fields = ("title", "funder")
-    screens = child_tables.SCREENS
+    extra_views = child_tables.SCREENS
     edit_handler = ObjectList(
         [
             *map(FieldPanel, ("title", "funder", "url", "closes_on", "project", "owner", "dropped")),

@@ -72,8 +72,8 @@ class RequestReadingView(ActionView):
     label, button_label = "Faire lire un texte", "Envoyer la demande"
     permission_required = "add"
     form_class = ReadingRequestForm
-    done_message = "la lecture est demandée."
-    outcome = [
+    success_message = "la lecture est demandée."
+    consequences = [
         "Chacun reçoit un lien à son nom, et confirme sans compte.",
         "Qui n’a pas confirmé est relancé à la date, puis une semaine après.",
     ]
@@ -88,7 +88,7 @@ class OpenRoundTransitionView(TransitionView):
     subject = "round"
 
     @classmethod
-    def possible(cls, round):
+    def is_possible(cls, round):
         return round.is_open
 
 
@@ -96,7 +96,7 @@ class AskNewcomersView(OpenRoundTransitionView):
     slug, label, icon = "nouveaux", "Demander aux nouveaux venus", "mail"
     service = staticmethod(services.ask_newcomers)
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "La demande part à "
             f"{format_count(len(services.build_missing_readings(self.object)), 'personne')} "
@@ -106,10 +106,10 @@ class AskNewcomersView(OpenRoundTransitionView):
 
 class RecordReadingsView(OpenRoundTransitionView):
     slug, label, icon = "noter", "Noter des lectures", "edit"
-    outcome = ["Pour qui l’a dit en réunion, ou sur papier. La fiche dira que vous l’avez noté."]
+    consequences = ["Pour qui l’a dit en réunion, ou sur papier. La fiche dira que vous l’avez noté."]
 
     @classmethod
-    def possible(cls, round):
+    def is_possible(cls, round):
         return round.is_open and round.read < round.asked
 
     def get_form(self):
@@ -134,7 +134,7 @@ class RecordReadingsView(OpenRoundTransitionView):
 class CloseView(OpenRoundTransitionView):
     slug, label, icon = "clore", "Clore", "lock"
     service = staticmethod(services.close_reading_round)
-    outcome = ["Plus personne ne confirme, ni n’est relancé. La liste reste."]
+    consequences = ["Plus personne ne confirme, ni n’est relancé. La liste reste."]
 
 
 def format_reading_progress(round: ReadingRound) -> str:

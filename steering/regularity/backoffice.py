@@ -109,13 +109,13 @@ class ReuseView(TransitionView):
 
     label = "Reprendre dans un brouillon"
     form_class = ReuseForm
-    done_message = "c’est dans le brouillon."
+    success_message = "c’est dans le brouillon."
     news = None
 
     def perform(self, data):
         if data["issue"]:
             services.add_to_newsletter_issue(item=self.object, issue=data["issue"], user=self.request.user)
-            self.done_message = f"c’est dans le brouillon de « {data['issue'].draft_title} »."
+            self.success_message = f"c’est dans le brouillon de « {data['issue'].draft_title} »."
         else:
             self.news = services.create_news_draft(item=self.object, user=self.request.user)
         return self.object
@@ -167,7 +167,7 @@ class WatchViewSet(RecordViewSet):
     list_filter = ("theme",)
     search_fields = ("title", "source", "summary")
     panels = ["title", "source", "url", FieldPanel("theme", widget=forms.Select), "published_on", "summary"]
-    screens = (("reprendre/<int:pk>/", ReuseView, "reuse"),)
+    extra_views = (("reprendre/<int:pk>/", ReuseView, "reuse"),)
     list_display = [
         "title",
         Column("source", label="Source", sort_key="source"),

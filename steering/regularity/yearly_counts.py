@@ -37,14 +37,14 @@ def get_publication_sources() -> dict[str, tuple[QuerySet, str | Coalesce]]:
     }
 
 
-class YearlyCountsReport(reports.Report):
+class YearlyCountsReport(reports.ReportView):
     model = Routine
     page_title = "Ce qui a paru"
     header_icon = "date"
     url_name = "steering_counts"
     template_name = "backoffice/steering/counts.html"
 
-    def table(self):
+    def get_export_table(self):
         counts = {
             heading: dict(
                 rows.annotate(year=ExtractYear(day)).order_by().values_list("year").annotate(Count("pk"))
@@ -57,7 +57,7 @@ class YearlyCountsReport(reports.Report):
 
     def get_context_data(self, **kwargs):
         return super().get_context_data(**kwargs) | {
-            "section": TableSection("Année par année", *self.table()[1:])
+            "section": TableSection("Année par année", *self.get_export_table()[1:])
         }
 
 

@@ -14,7 +14,7 @@ import pytest
 from tests.browser.axe import violations
 from tests.browser.conftest import wait_until_settled
 from tests.every_page import fill_home_and_layout, whole_site
-from tests.project.markup import faults
+from tests.project.markup import find_markup_errors
 from tests.public_site import make_site
 
 pytestmark = pytest.mark.browser
@@ -93,7 +93,7 @@ class Visit:
         self.requests = len([request for request in fetched if "favicon" not in request.url]) + 1
         self.wrongs += self.over(OWN_BUDGETS.get(re.sub(r"(\d+/)?(\?.*)?$", "", path), Budget()))
         self.wrongs += self.moves()
-        self.wrongs += faults(response.text())
+        self.wrongs += find_markup_errors(response.text())
         self.wrongs += self.unread(PHONE)
 
     def over(self, budget):

@@ -20,13 +20,11 @@ def day(offset: int) -> date:
 
 @given(SCHEDULES, OFFSETS, st.none() | st.integers(1, 10).map(timedelta))
 def test_daily_job_sends_each_reminder_after_the_request_once_on_its_day(schedule, asked, max_delay):
-    last_written, sent = day(asked), []
+    last_sent, sent = day(asked), []
     for offset in range(asked, 60):
-        reminder = get_due_reminder(
-            schedule, DEADLINE, day(offset), last_written=last_written, max_delay=max_delay
-        )
+        reminder = get_due_reminder(schedule, DEADLINE, day(offset), last_sent=last_sent, max_delay=max_delay)
         if reminder is not None:
-            last_written = day(offset)
+            last_sent = day(offset)
             sent.append((reminder, offset))
     assert sent == [(days, days) for days in schedule if days > asked]
 

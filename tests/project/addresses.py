@@ -53,7 +53,7 @@ from training.catalogue.models import CataloguePage
 from training.charter.models import FundingRegisterPage
 
 
-def instance_of(model):
+def get_first_row(model):
     """Return the first row of a model, given its class or its label."""
     if isinstance(model, str):
         model = apps.get_model(model)
@@ -61,7 +61,7 @@ def instance_of(model):
 
 
 def pk(model):
-    return instance_of(model).pk
+    return get_first_row(model).pk
 
 
 def page():
@@ -96,7 +96,7 @@ VALUES = (
     | steering_world.ADDRESSES
     | {
         ("/", "page_id"): lambda: page().pk,
-        ("/", "page_pk"): lambda: instance_of("wagtailcore.WorkflowPage").page_id,
+        ("/", "page_pk"): lambda: get_first_row("wagtailcore.WorkflowPage").page_id,
         ("/", "page_to_move_id"): lambda: page().pk,
         ("/", "parent_page_id"): lambda: page().get_parent().pk,
         ("/", "destination_id"): lambda: page().get_parent().pk,
@@ -124,13 +124,13 @@ VALUES = (
         ("/", "uidb36"): lambda: "1",
         ("/", "key"): lambda: "set-password",
         ("/", "a"): lambda: page().url_path.strip("/").partition("/")[2] + "/",
-        ("/", "index"): lambda: instance_of("pages.NewsIndexPage").slug,
-        ("/<path:index>/agenda.ics", "index"): lambda: instance_of("pages.EventIndexPage").slug,
+        ("/", "index"): lambda: get_first_row("pages.NewsIndexPage").slug,
+        ("/<path:index>/agenda.ics", "index"): lambda: get_first_row("pages.EventIndexPage").slug,
         ("/couleurs/", "colour"): lambda: "1f4e9c",
-        ("/", "event"): lambda: "agenda/" + instance_of("pages.EventPage").slug,
-        ("/admin/forms/submissions/", "page_id"): lambda: instance_of("pages.FormPage").pk,
+        ("/", "event"): lambda: "agenda/" + get_first_row("pages.EventPage").slug,
+        ("/admin/forms/submissions/", "page_id"): lambda: get_first_row("pages.FormPage").pk,
         ("/documents/", "a"): lambda: pk(Document),
-        ("/documents/", "b"): lambda: instance_of(Document).filename,
+        ("/documents/", "b"): lambda: get_first_row(Document).filename,
         ("/admin/pages/", "pk"): lambda: page().pk,
         ("/api/v2/pages/", "pk"): lambda: page().pk,
         ("/api/v2/documents/", "pk"): lambda: pk(Document),
@@ -158,7 +158,7 @@ VALUES = (
         ("/admin/documents/", "uploaded_file_id"): lambda: uploaded(Document),
         ("/admin/images/", "uploaded_file_id"): lambda: uploaded(Image),
         ("/admin/imports/", "pk"): lambda: pk(ImportBatch),
-        ("/admin/imports/", "line"): lambda: instance_of(ImportRow).line,
+        ("/admin/imports/", "line"): lambda: get_first_row(ImportRow).line,
         ("/admin/imports/<int:pk>/lignes/<int:line>/retenir/", "line"): lambda: 3,
         ("/admin/imports/", "format"): lambda: "organisations",
         ("/admin/imports/", "kind"): lambda: "csv",
@@ -172,9 +172,9 @@ VALUES = (
         ("/admin/membership/preuve/", "pk"): lambda: pk("membership.OnlineSignature"),
         ("/espace/organisation/signatures/", "pk"): lambda: pk("membership.OnlineSignature"),
         ("/admin/membership/lettre/", "pk"): lambda: pk("membership.Resignation"),
-        ("/adherer/suivi/", "token"): lambda: ApplicationLink(instance_of("membership.Application")).token,
+        ("/adherer/suivi/", "token"): lambda: ApplicationLink(get_first_row("membership.Application")).token,
         ("/avis/relecture/", "token"): lambda: ReviewLink(asked_review()).token,
-        ("/adherer/signer/", "token"): lambda: SignatureLink(instance_of("membership.SigningLink")).token,
+        ("/adherer/signer/", "token"): lambda: SignatureLink(get_first_row("membership.SigningLink")).token,
         ("/admin/message/", "pk"): lambda: uncertain_message().pk,
         ("/boite-locale/", "uuid"): lambda: uncertain_message().uuid,
         ("/boite-locale/", "pk"): lambda: pk(Attachment),
@@ -185,7 +185,7 @@ VALUES = (
         ("/confirmation/", "token"): lambda: "jeton",
         ("/espace/organisation/cotisations/", "pk"): lambda: pk("membership.Due"),
         ("/espace/organisation/cotisations/recus/", "pk"): lambda: pk("membership.Receipt"),
-        ("/espace/organisation/", "pk"): lambda: instance_of("membership.Representative").organisation_id,
+        ("/espace/organisation/", "pk"): lambda: get_first_row("membership.Representative").organisation_id,
         ("/espace/groupes/", "slug"): lambda: group_at_work().slug,
         ("/espace/groupes/", "meeting"): lambda: group_at_work().meetings.get().pk,
         ("/espace/groupes/actions/", "pk"): lambda: group_at_work().actions.get().pk,
@@ -200,7 +200,7 @@ VALUES = (
         ("/espace/groupes/<slug:slug>/animer/membres/", "pk"): lambda: group_at_work().roles.get().pk,
         ("/admin/versions-de-documents/", "pk"): lambda: pk("knowledge.DocumentVersion"),
         ("/admin/donnees/durees/", "code"): lambda: "outbox.messages",
-        ("/media/images/", "path"): lambda: instance_of(Image).get_rendition("width-100").file.name[7:],
+        ("/media/images/", "path"): lambda: get_first_row(Image).get_rendition("width-100").file.name[7:],
         ("/admin/declarations/", "pk"): lambda: pk("people.InterestDeclaration"),
         ("/admin/declarations/<int:pk>/demander/", "pk"): lambda: pk(Person),
         ("/declaration/", "token"): lambda: DeclarationLink(training_world.interest().person).token,
@@ -221,7 +221,7 @@ VALUES = (
         ("/admin/crisis/terminer/", "pk"): lambda: crisis_on().pk,
         ("/admin/groups/", "pk"): lambda: pk(Group),
         ("/admin/users/", "pk"): lambda: pk(User),
-        ("/admin/equipe/", "pk"): lambda: instance_of(RoleHolding).user_id,
+        ("/admin/equipe/", "pk"): lambda: get_first_row(RoleHolding).user_id,
         ("/admin/equipe/roles/", "pk"): lambda: pk(RoleHolding),
         ("/admin/equipe/invitations/", "pk"): lambda: pk(Invitation),
         ("/avis/referentiel/", "pk"): lambda: GuidelinePage.objects.live().get().pk,

@@ -67,7 +67,7 @@ def board():
     return TumorBoard.objects.get()
 
 
-def keeper_token():
+def contact_token():
     return DirectoryContactLink(KeeperLink.objects.get()).path.split("/")[-2]
 
 
@@ -80,7 +80,7 @@ ADDRESSES = {
     ("/annuaires/agendas/", "kind"): lambda: "rcp",
     ("/annuaires/erreur/", "kind"): lambda: "fiche",
     ("/annuaires/validation/", "token"): token,
-    ("/annuaires/mes-fiches/", "token"): keeper_token,
+    ("/annuaires/mes-fiches/", "token"): contact_token,
     ("/annuaires/mes-fiches/", "pk"): lambda: in_town().pk,
     ("/annuaires/depliants/", "name"): lambda: "usagers",
     ("/annuaires/liste/", "slug"): lambda: service().organisation.slug,

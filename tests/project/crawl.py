@@ -23,7 +23,7 @@ from tests.project.private import (
     get_forbidden_tables,
 )
 from tests.project.routes import page_routes, routes
-from tests.project.visitors import DENIED, LOGIN, cache_authentication, mark
+from tests.project.visitors import DENIED, LOGIN, cache_authentication, classify_response
 
 #: Generic POST data that most forms accept.
 FORM = {"action": "x", "on": "2025-01-01", "decision": "x", "reason": "x", "confirm": "1"}
@@ -36,7 +36,7 @@ class CrawlTarget:
     url: str
 
 
-def lines():
+def iter_crawl_targets():
     """Yield a crawl target for each URL pattern and each page route."""
     for route in routes():
         yield CrawlTarget(route.pattern, address(route))
@@ -44,23 +44,23 @@ def lines():
         yield CrawlTarget(label, page.url + fill_page_subpath(subpath, page))
 
 
-def reading(visitor, url, secrets, kinds=("csv", "xlsx")):
+def check_get(visitor, url, secrets, kinds=("csv", "xlsx")):
     """GET a URL and return (outcome, leaked secrets, text of the page and of its exports in `kinds`)."""
-    with visitor.asks("get", url) as response:
+    with visitor.request("get", url) as response:
         text = body(response)
     if secrets and response.status_code == 200:
         text += "".join(spreadsheet(visitor, url, kind) for kind in kinds)
     leaked = [
         secret for secret in secrets if secret in text and not url.startswith(URLS_ALLOWED_TO_SHOW_SECRETS)
     ]
-    return mark(response, url), leaked, text
+    return classify_response(response, url), leaked, text
 
 
 def spreadsheet(visitor, url, kind):
     """Return the CSV or XLSX export of a URL, or "" if it responds with its page instead."""
     if "?" in url:
         return ""
-    with skip_rendering(), visitor.asks("get", f"{url}?export={kind}") as response:
+    with skip_rendering(), visitor.request("get", f"{url}?export={kind}") as response:
         return body(response) if "Content-Disposition" in response else ""
 
 
@@ -78,11 +78,11 @@ def body(response):
     return content.decode("utf-8", "replace") + str(response.headers)
 
 
-def writing(visitor, url, tables):
+def check_post(visitor, url, tables):
     """POST a form and return (outcome, writes to the given tables)."""
-    with capture_writes(tables) as written, visitor.asks("post", url, FORM) as response:
+    with capture_writes(tables) as written, visitor.request("post", url, FORM) as response:
         response.getvalue()
-    return mark(response, url), written
+    return classify_response(response, url), written
 
 
 @contextmanager
@@ -115,8 +115,8 @@ def get_jointly_denied_roles(visitors, url, label, table):
     ]
     if len(denied) < 2:
         return []
-    outcome, leaked, _ = reading(
-        visitors[-1].colleague(visitor.name for visitor in denied), url, FORBIDDEN_READERS, kinds=()
+    outcome, leaked, _ = check_get(
+        visitors[-1].with_roles(visitor.name for visitor in denied), url, FORBIDDEN_READERS, kinds=()
     )
     return denied if outcome == DENIED and not leaked else []
 
@@ -135,7 +135,7 @@ def get_as_each_visitor(visitors, url, label, table):
         can_skip_rendering = results and not secrets
         can_skip_rendering = can_skip_rendering and not get_links_denied_by_table(visitor, all_links, table)
         with skip_rendering() if can_skip_rendering else nullcontext():
-            outcome, leaked, text = reading(visitor, url, secrets, kinds)
+            outcome, leaked, text = check_get(visitor, url, secrets, kinds)
         links = extract_admin_links(text, url)
         all_links = all_links or links
         denied_links = [
@@ -159,7 +159,7 @@ def post_as_each_visitor(visitors, url, label, table):
         tables = set().union(*(get_forbidden_tables(visitor.name) for visitor in group))
         # The page with the form errors is rendered only once, for the last visitor.
         with nullcontext() if group[-1] is visitors[-1] else skip_rendering():
-            results |= dict.fromkeys(group, writing(group[-1], url, tables))
+            results |= dict.fromkeys(group, check_post(group[-1], url, tables))
     return results
 
 

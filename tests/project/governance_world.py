@@ -84,9 +84,9 @@ def meeting(body, state):
     item = new_meeting.items.create(
         title="Parole des associations", kind="patients", said=f"{IN_CAMERA} a parlé"
     )
-    paper(item, "Note", "note")
-    paper(new_meeting.items.create(title="Bilan de l’année", audience="everyone"), "Bilan", "bilan")
-    paper(
+    add_document(item, "Note", "note")
+    add_document(new_meeting.items.create(title="Bilan de l’année", audience="everyone"), "Bilan", "bilan")
+    add_document(
         new_meeting.items.create(title="Recrutement", audience="confidential"),
         "Dossiers",
         f"{IN_CAMERA} dossiers",
@@ -100,7 +100,7 @@ def meeting(body, state):
     return new_meeting
 
 
-def paper(item, title, content):
+def add_document(item, title, content):
     """Attach a PDF document to an agenda item."""
     document = item.documents.create(title=title)
     document.file.save("document.pdf", ContentFile(b"%PDF-1.4 " + content.encode()))
@@ -186,7 +186,7 @@ def link():
     return ConvocationLink(participant, participant.person).token
 
 
-def papers(state, audience="body"):
+def get_document(state, audience="body"):
     return at(state).items.get(audience=audience).documents.get()
 
 
@@ -206,7 +206,7 @@ def held_mandate():
 ADDRESSES = {
     ("/seances/", "token"): link,
     ("/vote/recus/", "token"): lambda: ReceiptsLink(Ballot.objects.filter(state="closed").first()).token,
-    ("/seances/", "pk"): lambda: papers(State.CONVENED).pk,
+    ("/seances/", "pk"): lambda: get_document(State.CONVENED).pk,
     # Admin URLs use draft or open meetings, which can still be changed.
     ("/admin/body/", "pk"): lambda: board().pk,
     ("/admin/seat/", "pk"): lambda: held_mandate().seat_id,
@@ -225,7 +225,7 @@ ADDRESSES = {
     ("/admin/meeting/proces-verbal/", "pk"): lambda: at(State.CLOSED).pk,
     ("/admin/meeting/seconde/", "pk"): lambda: at(State.CLOSED).pk,
     ("/admin/meeting/approuver/", "pk"): lambda: at(State.DRAFTED).pk,
-    ("/admin/meeting/documents/", "pk"): lambda: papers(State.DRAFT).pk,
+    ("/admin/meeting/documents/", "pk"): lambda: get_document(State.DRAFT).pk,
     # Decisions: one being voted on, and the downloads of those already decided.
     ("/admin/resolution/", "pk"): lambda: Resolution.objects.get(kind="election").pk,
     ("/admin/resolution/suivi/", "pk"): lambda: Resolution.objects.filter(state="adopted").first().pk,
@@ -238,7 +238,7 @@ ADDRESSES = {
     ("/admin/seances/", "pk"): lambda: at(State.OPEN).pk,
     # Member area: a participant and a document of their meeting.
     ("/espace/instances/", "participant"): lambda: convened().pk,
-    ("/espace/instances/", "pk"): lambda: papers(State.CONVENED).pk,
+    ("/espace/instances/", "pk"): lambda: get_document(State.CONVENED).pk,
     ("/espace/instances/<int:participant>/proces-verbal/", "participant"): lambda: (
         first_line(State.APPROVED).pk
     ),
@@ -247,7 +247,7 @@ ADDRESSES = {
 
 def guesses():
     """Yield URLs that someone who has a link, or knows how files are named, might try."""
-    yield f"/seances/{link()}/documents/{papers(State.CONVENED, 'confidential').pk}/"
-    yield f"/seances/{link()}/documents/{papers(State.OPEN, 'confidential').pk}/"
+    yield f"/seances/{link()}/documents/{get_document(State.CONVENED, 'confidential').pk}/"
+    yield f"/seances/{link()}/documents/{get_document(State.OPEN, 'confidential').pk}/"
     yield f"/media/{at(State.CLOSED).minutes.name}"
-    yield f"/media/{papers(State.OPEN, 'confidential').file.name}"
+    yield f"/media/{get_document(State.OPEN, 'confidential').file.name}"

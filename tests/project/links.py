@@ -5,7 +5,7 @@ from html import unescape
 from urllib.parse import urljoin, urlsplit
 
 from tests.project.routes import get_route_pattern
-from tests.project.visitors import DENIED, mark
+from tests.project.visitors import DENIED, classify_response
 
 LINK = re.compile(r'<a\b[^>]*?\shref="([^"]+)"')
 #: Wagtail's parent page chooser. Users who cannot create pages are never linked to it.
@@ -33,5 +33,5 @@ def get_links_denied_by_table(visitor, links, table):
 
 
 def is_link_denied(visitor, link):
-    with visitor.asks("get", link) as response:
-        return mark(response, link) == DENIED
+    with visitor.request("get", link) as response:
+        return classify_response(response, link) == DENIED

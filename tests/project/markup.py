@@ -88,7 +88,7 @@ class _MarkupChecker(HTMLParser):
             self.wrong.append(f"<{tag}> stands in a link or a button")
 
 
-def faults(html):
+def find_markup_errors(html):
     """Return a short message for each markup error in a page."""
     checker = _MarkupChecker()
     checker.feed(html)

@@ -45,13 +45,13 @@ def sources(*patterns):
 def all_sources():
     ignored = [".git", "vendor", *(line.rstrip("/") for line in (ROOT / ".gitignore").read_text().split())]
 
-    def is_kept(name):
+    def is_source(name):
         return not any(fnmatch(name, pattern) for pattern in ignored)
 
     paths = []
     for parent, folders, files in os.walk(ROOT):
-        folders[:] = filter(is_kept, folders)
-        paths += [Path(parent, name) for name in filter(is_kept, files)]
+        folders[:] = filter(is_source, folders)
+        paths += [Path(parent, name) for name in filter(is_source, files)]
     return sorted(paths)
 
 

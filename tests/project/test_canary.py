@@ -9,11 +9,11 @@ from tests.project import governance_world
 from tests.project.crawl import (
     CRAWLERS_BY_METHOD,
     CrawlTarget,
+    check_get,
+    check_post,
     crawl,
-    lines,
-    reading,
+    iter_crawl_targets,
     skip_rendering,
-    writing,
 )
 from tests.project.governance_world import IN_CAMERA
 from tests.project.knowledge_world import DRAFT
@@ -56,9 +56,9 @@ def test_canary_secret_is_readable(built_world, staff):
     ):
         insider, targets = (
             Visitor("anonymous", staff(role)),
-            [url_entry for url_entry in lines() if url_entry.label.startswith(prefix)],
+            [url_entry for url_entry in iter_crawl_targets() if url_entry.label.startswith(prefix)],
         )
-        assert any(reading(insider, target.url, [secret])[1] for target in targets), role
+        assert any(check_get(insider, target.url, [secret])[1] for target in targets), role
 
 
 def test_canary_change_is_detectable(built_world, staff):
@@ -66,5 +66,6 @@ def test_canary_change_is_detectable(built_world, staff):
         insider = Visitor("anonymous", staff(role))
         with skip_rendering():
             assert any(
-                writing(insider, target.url, get_forbidden_tables(insider.name))[1] for target in lines()
+                check_post(insider, target.url, get_forbidden_tables(insider.name))[1]
+                for target in iter_crawl_targets()
             ), role

@@ -169,17 +169,17 @@ def test_postgresql_cancels_abandoned_query(db, tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("path", "said"),
+    ("path", "data"),
     [
         ("/espace/interets/declarer/", {"nothing": "on"}),
         ("/espace/consentements/", {"purpose": "newsletters", "given": "yes"}),
     ],
 )
-def test_declarations_and_consents_are_rate_limited(client, site, set_rate_limit, path, said):
+def test_declarations_and_consents_are_rate_limited(client, site, set_rate_limit, path, data):
     set_rate_limit("own_interest_declaration", "1/d/user")
     set_rate_limit("give_consent", "1/d/user")
     client.force_login(factories.person(user=factories.UserFactory()).user)
-    assert [client.post(path, said).status_code for _ in range(2)] == [302, 429]
+    assert [client.post(path, data).status_code for _ in range(2)] == [302, 429]
 
 
 def test_affiliations_and_public_profile_consents_are_limited(client, site, monkeypatch, set_rate_limit):
@@ -198,9 +198,9 @@ def test_affiliations_and_public_profile_consents_are_limited(client, site, monk
     assert [response.status_code for response in responses] == [302, 302, 429, 302]
 
 
-@pytest.mark.parametrize(("by_oneself", "found"), [(True, 1), (False, 3)])
-def test_own_data_search_is_capped_but_erasure_search_is_not(db, monkeypatch, by_oneself, found):
+@pytest.mark.parametrize(("by_oneself", "expected_count"), [(True, 1), (False, 3)])
+def test_own_data_search_is_capped_but_erasure_search_is_not(db, monkeypatch, by_oneself, expected_count):
     monkeypatch.setattr(mentions, "MAX_SEARCHED_CHARACTERS", 1)
     meeting, subject = held("Abel"), Subject(emails=("moi@exemple.invalid",), signed_in=by_oneself)
     Decision.objects.bulk_create(Decision(meeting=meeting, text=subject.emails[0], order=n) for n in range(3))
-    assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == found
+    assert mentions.Mentions(subject).rows(Decision.objects.all(), "text").count() == expected_count

@@ -10,7 +10,7 @@ from django.test import RequestFactory
 from association.membership.models import College
 from tests import guards
 from tests.factories import CollegeFactory
-from tests.guards import REPEATS, RequestGuardMiddleware, UndefinedVariable
+from tests.guards import N_PLUS_ONE_THRESHOLD, RequestGuardMiddleware, UndefinedVariable
 
 pytestmark = pytest.mark.django_db
 
@@ -41,7 +41,7 @@ def query_per_row_view(request):
 
 
 def test_a_query_per_row_fails(monkeypatch):
-    CollegeFactory.create_batch(REPEATS)
+    CollegeFactory.create_batch(N_PLUS_ONE_THRESHOLD)
     # The queries come from this test, not from one of our views, so the guard would take them for Wagtail's.
     monkeypatch.setattr(guards, "from_wagtail", lambda: False)
     with pytest.raises(AssertionError, match="per row"):
@@ -50,7 +50,7 @@ def test_a_query_per_row_fails(monkeypatch):
 
 def test_wagtail_repeated_queries_are_allowed():
     """The wrapper that monitors writes on each connection sits between the guard and the query's caller."""
-    CollegeFactory.create_batch(REPEATS)
+    CollegeFactory.create_batch(N_PLUS_ONE_THRESHOLD)
     assert visit(query_per_row_view).status_code == 200
 
 

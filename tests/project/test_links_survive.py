@@ -37,7 +37,7 @@ from tests.project import (
     training_world,
     world,
 )
-from tests.project.addresses import asked_review, instance_of
+from tests.project.addresses import asked_review, get_first_row
 from tests.project.routes import routes
 from training.catalogue.models import SessionAlert
 from training.catalogue.services import AlertLink
@@ -86,7 +86,7 @@ def get_sent_links():
         "guideline_review": (ReviewLink(reviewer).token, reviewer.person),
         "declaration_asked": (DeclarationLink(representative_person).token, representative_person),
         "sentinel_answer": (observatory_world.token(), observatory_world.sentinel().person),
-        "reading": (steering_world.token(), instance_of("steering.Reading").person),
+        "reading": (steering_world.token(), get_first_row("steering.Reading").person),
         "letters_choose": (
             letters.make_recipient_token(representative_person, newsletter),
             representative_person,

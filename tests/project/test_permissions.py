@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.factories import UserFactory
-from tests.project.crawl import CRAWLERS_BY_METHOD, crawl, lines, reading, render_menu_once
+from tests.project.crawl import CRAWLERS_BY_METHOD, check_get, crawl, iter_crawl_targets, render_menu_once
 from tests.project.routes import routes
 from tests.project.visitors import (
     ALLOWED,
@@ -103,12 +103,12 @@ def read_table():
     }
 
 
-def write_table(found):
+def write_table(results):
     """Update the table with the crawl results and drop the URLs that no longer exist."""
-    present = {line.label for line in lines()}
-    table = {key: marks for key, marks in read_table().items() if key[0] in present} | found
+    present = {line.label for line in iter_crawl_targets()}
+    table = {key: marks for key, marks in read_table().items() if key[0] in present} | results
     width = max(len(label) for label, _ in table)
-    visitors = list(next(iter(found.values())))
+    visitors = list(next(iter(results.values())))
     rows = ["\t".join(["address".ljust(width), "method", *visitors])]
     for (label, method), marks in sorted(table.items()):
         cells = [marks[visitor_name].ljust(len(visitor_name)) for visitor_name in visitors]
@@ -116,11 +116,11 @@ def write_table(found):
     TABLE.write_text(HEADER + "\n".join(rows) + "\n")
 
 
-def differences(found, table):
+def differences(results, table):
     return [
         f"{method} {label}: {role} meets {mark!r}, "
         f"the table says {table.get((label, method), {}).get(role)!r}"
-        for (label, method), marks in found.items()
+        for (label, method), marks in results.items()
         for role, mark in marks.items()
         if table.get((label, method), {}).get(role) != mark
     ]
@@ -129,7 +129,7 @@ def differences(found, table):
 def test_every_url_is_in_permission_table(built_world):
     table = read_table()
     table_labels = {label for label, _ in table}
-    url_labels = {line.label for line in lines()}
+    url_labels = {line.label for line in iter_crawl_targets()}
     assert not url_labels - table_labels, (
         "Addresses nobody classified: run `make permissions` and read what it adds."
     )
@@ -187,8 +187,8 @@ def test_every_screen_opens_for_a_superuser_and_not_for_a_plain_account(built_wo
     visitors = [Visitor("signed_in", UserFactory()), Visitor("superuser", UserFactory(is_superuser=True))]
     with render_menu_once(), cache_authentication():
         results = {
-            (line.label, "GET"): {visitor.name: reading(visitor, line.url, ())[0] for visitor in visitors}
-            for line in list(lines())[part::PARTS]
+            (line.label, "GET"): {visitor.name: check_get(visitor, line.url, ())[0] for visitor in visitors}
+            for line in list(iter_crawl_targets())[part::PARTS]
         }
     assert differences(results, read_table()) == []
 
@@ -198,7 +198,7 @@ def test_every_screen_opens_for_a_superuser_and_not_for_a_plain_account(built_wo
 @pytest.mark.parametrize("part", range(PARTS))
 def test_every_url_responds_as_permission_table_says(visitors, part, method):
     """The full crawl: request each URL as every role, and check for data leaks and unauthorised writes."""
-    results, faults = crawl(visitors, method, list(lines())[part::PARTS], read_table())
+    results, faults = crawl(visitors, method, list(iter_crawl_targets())[part::PARTS], read_table())
     if os.environ.get("WRITE_PERMISSIONS"):
         write_table(results)
     assert differences(results, read_table()) == []

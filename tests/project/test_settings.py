@@ -41,7 +41,7 @@ def start(folder, **environment):
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "message"),
     [
         ({"SECRET_KEY": ""}, "SECRET_KEY is not set"),
         ({"SECRET_KEY": "court"}, "SECRET_KEY is too short"),
@@ -55,10 +55,10 @@ def start(folder, **environment):
         ({"DEMO": "1"}, "DEMO is refused in production"),
     ],
 )
-def test_production_refuses_to_start_with_invalid_setting(tmp_path, changes, said):
+def test_production_refuses_to_start_with_invalid_setting(tmp_path, changes, message):
     result = start(tmp_path, **GOOD | changes)
     assert result.returncode != 0
-    assert said in result.stderr.splitlines()[-1]
+    assert message in result.stderr.splitlines()[-1]
 
 
 def test_production_starts_once_configured(tmp_path):

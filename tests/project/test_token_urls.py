@@ -37,7 +37,7 @@ def test_token_url_list_matches_url_patterns():
 
 
 @pytest.mark.parametrize(
-    ("said", "kept"),
+    ("message", "expected"),
     [
         ("Forbidden: /seances/WzE0:Za-J6VU/", "Forbidden: /seances/***"),
         (
@@ -51,10 +51,10 @@ def test_token_url_list_matches_url_patterns():
         ("Not Found: /presentation/equipe/", "Not Found: /presentation/equipe/"),
     ],
 )
-def test_logs_truncate_url_before_token(said, kept):
-    assert redact_tokens(said) == kept
-    record = logging.LogRecord("django.request", logging.WARNING, "", 0, "%s", (said,), None)
-    assert json.loads(JSONFormatter().format(record))["message"] == kept
+def test_logs_truncate_url_before_token(message, expected):
+    assert redact_tokens(message) == expected
+    record = logging.LogRecord("django.request", logging.WARNING, "", 0, "%s", (message,), None)
+    assert json.loads(JSONFormatter().format(record))["message"] == expected
 
 
 @pytest.mark.django_db

@@ -31,7 +31,7 @@ class Visitor:
             self.client.force_login(user)
         self.session = self.client.cookies.output(header="", sep=";")
 
-    def colleague(self, roles):
+    def with_roles(self, roles):
         """Return a visitor who has all these roles, created on first use."""
         roles = tuple(roles)
         if roles not in self.colleagues:
@@ -42,7 +42,7 @@ class Visitor:
         return self.colleagues[roles]
 
     @contextmanager
-    def asks(self, method, url, data=None):
+    def request(self, method, url, data=None):
         """Send a request and yield the response. Its database writes are rolled back when the block exits."""
         self.client.cookies = SimpleCookie(self.session)
         with transaction.atomic():
@@ -82,7 +82,7 @@ def cache_authentication():
         yield
 
 
-def mark(response, url):
+def classify_response(response, url):
     """Return the permissions.tsv value that describes a response."""
     code = response.status_code
     if code in (301, 302, 303, 307):

@@ -73,7 +73,7 @@ def get_seat_states(seats: SeatQuerySet, on: date | None = None) -> list[SeatSta
 def get_seat_state(seat: Seat, on: date | None = None) -> SeatState:
     """Return the state of a seat on a day. The seat must be loaded with `with_history()` for that day."""
     on = on or today()
-    active_mandates = {row.kind: row for row in seat.history if row.holds(on)}
+    active_mandates = {row.kind: row for row in seat.history if row.is_active(on)}
     holder, deputy = (active_mandates.get(kind) for kind in (Mandate.Kind.HOLDER, Mandate.Kind.DEPUTY))
     lost = next((row for row in (holder, deputy) if row and not (row.belongs and row.still_member)), None)
     status = get_seat_status([row.term for row in seat.history], on, belongs=lost is None)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from django.db.models import Q, QuerySet
 
 from association.governance.models import AgendaDocument, AgendaItem, Meeting, Participant, Presence
-from cms.backoffice.soft_deletion import declare_removable
+from cms.backoffice.soft_deletion import declare_soft_deletable
 from cms.privacy.mentions import Mentions
 from cms.privacy.table_policies import Erasure, declare_no_personal_data, declare_table
 
@@ -96,5 +96,5 @@ declare_no_personal_data(
     EmailBatch="the keys of those to write to, forgotten once it is done",
     QuorumStamp="figures, and the member of staff who stamped",
 )
-declare_removable(AgendaItem, "Points retirés d’un ordre du jour")
-declare_removable(AgendaDocument, "Documents de séance retirés")
+declare_soft_deletable(AgendaItem, "Points retirés d’un ordre du jour")
+declare_soft_deletable(AgendaDocument, "Documents de séance retirés")

@@ -68,7 +68,7 @@ class EntryInspectView(RecordInspectView):
             for decision in decisions
         ]
         return [
-            self.facts(
+            self.build_fields_section(
                 "Le procès-verbal",
                 [
                     "body",

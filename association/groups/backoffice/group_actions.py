@@ -118,9 +118,9 @@ class CreateView(ActionView):
     label = "Créer un groupe"
     permission_required = "add"
     form_class = CreateForm
-    done_message = "le groupe est créé."
+    success_message = "le groupe est créé."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le groupe est actif à partir du jour choisi. Ajoutez-y ensuite son animateur et ses membres.",
             "Il a une page sur le site : pour qu’il n’en ait pas, modifiez sa fiche.",
@@ -137,9 +137,9 @@ class ProposeView(ActionView):
     label = "Créer les groupes proposés"
     permission_required = "add"
     form_class = ProposeForm
-    done_message = "le premier des groupes proposés est créé, avec les autres."
+    success_message = "le premier des groupes proposés est créé, avec les autres."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Onze groupes de spécialité et onze groupes transversaux sont créés, sans personne dedans.",
             "Vous pourrez renommer chacun, changer les spécialités attendues, ou clore ceux que le réseau "
@@ -161,7 +161,7 @@ class GroupTransitionView(TransitionView):
     form_class = GroupTransitionForm
 
     @classmethod
-    def possible(cls, group: WorkingGroup) -> bool:
+    def is_possible(cls, group: WorkingGroup) -> bool:
         return group.last_status in SOURCE_STATUSES[cls.act]
 
     def perform(self, data):
@@ -190,9 +190,9 @@ class SuspendView(BaseStopGroupView):
     act = StatusAction.SUSPEND
     form_class = SuspendForm
     service = staticmethod(groups.suspend)
-    done_message = "le groupe est suspendu."
+    success_message = "le groupe est suspendu."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le groupe ne se réunit plus, jusqu’à sa réouverture. Les rôles de ses membres courent toujours.",
             "Sa page publique dit qu’il est suspendu ; le motif n’est jamais montré.",
@@ -203,11 +203,11 @@ class SuspendView(BaseStopGroupView):
 class ResumeView(GroupTransitionView):
     slug, label, icon = "rouvrir", "Rouvrir", "view"
     act = StatusAction.RESUME
-    main = True
+    is_primary = True
     service = staticmethod(groups.resume)
-    done_message = "le groupe est de nouveau actif."
+    success_message = "le groupe est de nouveau actif."
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = ["Le groupe est actif à partir du jour choisi."]
         if self.object.last_status is None:
             sentences.append(
@@ -219,12 +219,12 @@ class ResumeView(GroupTransitionView):
 class CloseView(BaseStopGroupView):
     slug, label, icon = "clore", "Clore", "circle-xmark"
     act = StatusAction.CLOSE
-    serious = True
+    is_destructive = True
     form_class = CloseForm
     service = staticmethod(groups.close)
-    done_message = "le groupe est clos."
+    success_message = "le groupe est clos."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le groupe existe jusqu’à la veille. Les rôles en cours se terminent le même jour.",
             "Son histoire, ses réunions et ses documents restent. On peut le rouvrir.",
@@ -239,12 +239,12 @@ class CorrectHistoryView(TransitionView):
     slug, label, icon = "corriger-histoire", "Corriger l’histoire", "edit"
     permission_required = "decide"
     form_class = HistoryForm
-    done_message = "son histoire est corrigée."
+    success_message = "son histoire est corrigée."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"periods": list(self.object.periods.all())}
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Pour une erreur de saisie : les périodes sont réécrites, et le journal garde ce qu’elles "
             "disaient. Pour un changement, suspendez, rouvrez ou clôturez le groupe.",

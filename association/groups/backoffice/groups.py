@@ -136,7 +136,7 @@ class GroupInspectView(RecordInspectView):
         buttons = []
         if group.last_status and user.has_perm("groups.add_grouprole"):
             buttons.append(
-                build_form_button("grouprole:add", group, "Ajouter une personne", "plus", main=True)
+                build_form_button("grouprole:add", group, "Ajouter une personne", "plus", is_primary=True)
             )
         if group.status and user.has_perm("groups.add_groupmeeting"):
             buttons.append(build_form_button("groupmeeting:add", group, "Préparer une réunion", "date"))
@@ -145,7 +145,7 @@ class GroupInspectView(RecordInspectView):
     def get_sections(self):
         group, user = self.object, self.request.user
         sections = [
-            self.facts(
+            self.build_fields_section(
                 "Le groupe",
                 [
                     "kind",
@@ -167,7 +167,7 @@ class GroupInspectView(RecordInspectView):
         return [
             *sections,
             TimelineSection("Histoire", build_timeline(periods)),
-            self.facts("Suivi", ["source", "updated_at"]),
+            self.build_fields_section("Suivi", ["source", "updated_at"]),
         ]
 
     def get_people_sections(self) -> list[TableSection | CollapsedTableSection]:
@@ -203,11 +203,11 @@ def get_group_roles(group: WorkingGroup) -> list[GroupRole]:
 
 
 def build_form_button(
-    url_name: str, group: WorkingGroup, label: str, icon: str, *, main: bool = False
+    url_name: str, group: WorkingGroup, label: str, icon: str, *, is_primary: bool = False
 ) -> dict[str, str | bool]:
     """Return a button that opens a form with the group preselected."""
     url = reverse(url_name, query={"group": group.pk})
-    return {"url": url, "label": label, "icon": icon, "serious": False, "main": main}
+    return {"url": url, "label": label, "icon": icon, "is_destructive": False, "is_primary": is_primary}
 
 
 def build_meetings_section(group: WorkingGroup) -> TableSection:

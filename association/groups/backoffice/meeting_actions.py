@@ -169,14 +169,14 @@ class PlanView(ActionView):
     label = "Préparer une réunion"
     permission_required = "add"
     form_class = PlanForm
-    done_message = "la réunion est préparée. Personne n’est encore prévenu."
+    success_message = "la réunion est préparée. Personne n’est encore prévenu."
 
     def get_initial(self):
         group_id = self.request.GET.get("group", "")
         initial = super().get_initial() | {"mode": GroupMeeting.Mode.MIXED}
         return initial | ({"group": group_id} if group_id.isdecimal() else {})
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Personne n’est prévenu : la convocation se fait ensuite, d’un clic, quand tout est prêt.",
             "Une réunion qui a déjà eu lieu se note aussi : elle s’émarge sans être convoquée.",
@@ -192,7 +192,7 @@ class MeetingTransitionView(TransitionView):
     act = None
 
     @classmethod
-    def possible(cls, meeting: GroupMeeting) -> bool:
+    def is_possible(cls, meeting: GroupMeeting) -> bool:
         return meetings.is_action_allowed(meeting, cls.act)
 
 
@@ -219,9 +219,9 @@ class ConveneView(RecipientListView, InviteesView):
     slug, label, icon = "convoquer", "Convoquer", "mail"
     act = GroupMeetingAction.CONVENE
     service = staticmethod(meetings.convene)
-    main = True
+    is_primary = True
     get_invitees = staticmethod(recipients.get_invitees_to_convene)
-    done_message = "la réunion est convoquée."
+    success_message = "la réunion est convoquée."
 
     def get(self, request, *args, **kwargs):
         if errors := get_location_errors(self.object):
@@ -229,7 +229,7 @@ class ConveneView(RecipientListView, InviteesView):
             return redirect(self.viewset.get_url_name(ChangeView.slug), self.object.pk)
         return super().get(request, *args, **kwargs)
 
-    def consequences(self):
+    def get_consequences(self):
         without_email = sum(1 for addressee in self.addressees if not addressee.email)
         sentences = [
             f"Réunion du groupe {self.object.group} : {format_meeting_time(self.object)}.",
@@ -251,12 +251,12 @@ class ChangeView(InviteesView):
     act = GroupMeetingAction.CHANGE
     service = staticmethod(meetings.change)
     form_class = MeetingForm
-    done_message = "la réunion est modifiée."
+    success_message = "la réunion est modifiée."
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.state == State.DRAFT:
             return ["Personne n’est prévenu : la réunion n’est pas encore convoquée."]
         return [
@@ -271,9 +271,9 @@ class InviteView(InviteesView):
     act = GroupMeetingAction.INVITE
     service = staticmethod(meetings.invite)
     form_class = InviteForm
-    done_message = "la personne est dans la liste."
+    success_message = "la personne est dans la liste."
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.state == State.DRAFT:
             return ["La personne recevra la convocation avec le groupe. Personne n’est prévenu maintenant."]
         return ["La personne reçoit la convocation tout de suite, et personne d’autre."]
@@ -289,7 +289,7 @@ class CancelView(BaseCancelView, InviteesView):
     label = "Annuler la réunion"
     act = GroupMeetingAction.CANCEL
     service = staticmethod(meetings.cancel)
-    done_message = "la réunion est annulée."
+    success_message = "la réunion est annulée."
 
 
 class AttendanceView(MeetingTransitionView):
@@ -297,12 +297,12 @@ class AttendanceView(MeetingTransitionView):
     act = GroupMeetingAction.ATTENDANCE
     form_class = StaffAttendanceForm
     template_name = "backoffice/groups/roll_call.html"
-    done_message = "l’émargement est enregistré."
+    success_message = "l’émargement est enregistré."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"meeting": self.object}
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             "La réunion est notée comme tenue, et la participation de chacun comptée.",
             "Sans coche, une personne invitée est notée absente ; excusée si elle avait répondu non.",
@@ -320,7 +320,7 @@ class NotesView(MeetingNotesMixin, MeetingTransitionView):
     act = GroupMeetingAction.NOTE
     form_class = MinutesForm
     template_name = "backoffice/groups/notes.html"
-    done_message = "les notes sont enregistrées."
+    success_message = "les notes sont enregistrées."
 
     def get_form_kwargs(self):
         saved_decisions = [(row.text, row.how) for row in self.object.decisions.all()]
@@ -329,7 +329,7 @@ class NotesView(MeetingNotesMixin, MeetingTransitionView):
     def get_initial(self):
         return {"summary": self.object.summary, "seen": get_notes_hash(self.object)}
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = ["Ce qui est écrit ici paraîtra dans le compte rendu, une fois publié."]
         if self.object.minutes_version:
             sentences.append(
@@ -345,12 +345,12 @@ class PublishView(MeetingTransitionView):
     slug, label, icon = "publier", "Publier le compte rendu", "doc-full"
     act = GroupMeetingAction.PUBLISH
     form_class = PublishForm
-    done_message = "le compte rendu est publié."
+    success_message = "le compte rendu est publié."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"corrects": bool(self.object.minutes_version)}
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.minutes_version:
             return [
                 f"La version {self.object.minutes_version + 1} remplace celle qui est publiée, et dit en "

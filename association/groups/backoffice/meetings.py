@@ -167,7 +167,7 @@ class MeetingInspectView(RecordInspectView):
 
     def get_sections(self):
         sections = [
-            self.facts(
+            self.build_fields_section(
                 "La réunion",
                 [
                     "group",
@@ -194,7 +194,9 @@ class MeetingInspectView(RecordInspectView):
                 [[row.text, row.get_how_display()] for row in meeting.decisions.all()],
                 "Aucune décision notée.",
             ),
-            self.facts("Compte rendu", ["summary", "minutes_at", ("Version", format_version_number)]),
+            self.build_fields_section(
+                "Compte rendu", ["summary", "minutes_at", ("Version", format_version_number)]
+            ),
         ]
 
     def totals(self) -> list[tuple[str, str]]:

@@ -30,7 +30,7 @@ def build_person_groups_section(person: Person, user: User) -> TableSection | No
         return None
     rows = sorted(
         person.group_roles.select_related("group", "organisation"),
-        key=lambda row: (not row.holds(), row.group.name, row.start_on),
+        key=lambda row: (not row.is_active(), row.group.name, row.start_on),
     )
     cells = [
         [

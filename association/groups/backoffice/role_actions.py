@@ -70,9 +70,9 @@ class AddView(term_actions.DesignateView):
     model, terms = GroupRole, roles
     label = "Ajouter une personne à un groupe"
     form_class = AddForm
-    done_message = "la personne est dans le groupe."
+    success_message = "la personne est dans le groupe."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "À partir de ce jour, la personne entre dans la salle du groupe, dans son espace : "
             "réunions, documents, actions. Un invité n’y entre pas.",
@@ -85,9 +85,9 @@ class ReplaceView(term_actions.ReplaceView):
     terms = roles
     label = "Remplacer l’animateur"
     form_class = ReplaceForm
-    done_message = "le nouvel animateur est enregistré."
+    success_message = "le nouvel animateur est enregistré."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"{self.object.person} cesse d’animer le groupe le jour choisi ; le nouvel animateur "
             "commence ce jour-là.",
@@ -99,7 +99,7 @@ class EndView(term_actions.EndView):
     terms = roles
     form_class = EndForm
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             f"{self.object.person} a ce rôle jusqu’à la veille.",
             "Sans autre rôle dans le groupe, la personne n’entre plus dans sa salle et ne lit plus ses "

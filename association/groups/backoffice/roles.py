@@ -35,7 +35,7 @@ class RoleInspectView(RecordInspectView):
         row = self.object
         if row.start_on > today():
             return [Notice(f"Ce rôle commence le {french_date(row.start_on)}.", tone="info")]
-        if not row.holds():
+        if not row.is_active():
             return [Notice(f"Ce rôle est terminé depuis le {french_date(row.end_on)}.", tone="info")]
         return []
 
@@ -50,8 +50,8 @@ class RoleInspectView(RecordInspectView):
             "source",
         ]
         return [
-            self.facts("Rôle", fields),
-            self.facts("Personne", ["person", ("Adresse e-mail", get_email_link)]),
+            self.build_fields_section("Rôle", fields),
+            self.build_fields_section("Personne", ["person", ("Adresse e-mail", get_email_link)]),
         ]
 
 

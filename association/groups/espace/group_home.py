@@ -98,7 +98,7 @@ def get_role_organisation(role: GroupRole) -> Organisation | None:
     """Return the organisation that a role names, or else that of the person's main current affiliation."""
     if role.organisation:
         return role.organisation
-    current = [affiliation for affiliation in role.person.affiliations.all() if affiliation.holds()]
+    current = [affiliation for affiliation in role.person.affiliations.all() if affiliation.is_active()]
     return current[0].organisation if current else None
 
 

@@ -5,10 +5,10 @@ from django.db import models
 
 from association.groups.models.groups import WorkingGroup
 from association.groups.models.meetings import GroupMeeting, private_storage
-from cms.backoffice.soft_deletion import Removable
+from cms.backoffice.soft_deletion import SoftDeletable
 
 
-class GroupDocument(Removable):
+class GroupDocument(SoftDeletable):
     """A file that only the members of a group can download. It has no public URL."""
 
     group = models.ForeignKey(WorkingGroup, models.PROTECT, related_name="documents", verbose_name="groupe")

@@ -35,7 +35,7 @@ def build_list_panel(
     url_name: str,
     line: Callable[..., str] = str,
     *,
-    pressing: bool = False,
+    is_urgent: bool = False,
     **query: str,
 ) -> dashboard.DashboardPanel:
     """Build a panel that shows the first pending records and links to their list view.
@@ -45,7 +45,7 @@ def build_list_panel(
         query: The query string parameters that filter the list view.
     """
     items = [(line(record), record.get_backoffice_url()) for record in records[:MAX_PANEL_ITEMS]]
-    return dashboard.DashboardPanel(title, records.count(), reverse(url_name, query=query), items, pressing)
+    return dashboard.DashboardPanel(title, records.count(), reverse(url_name, query=query), items, is_urgent)
 
 
 def get_organisation_name(record: ChangeProposal | Confirmation) -> str:
@@ -109,7 +109,7 @@ def dues_to_call_panel(user: User) -> dashboard.DashboardPanel:
 def overdue_dues_panel(user: User) -> dashboard.DashboardPanel:
     late = Due.objects.in_state(DueState.LATE).select_related("membership__organisation")
     late = late.order_by("due_on", "pk")
-    return build_list_panel("Cotisations en retard", late, "due:index", state=DueState.LATE, pressing=True)
+    return build_list_panel("Cotisations en retard", late, "due:index", state=DueState.LATE, is_urgent=True)
 
 
 @dashboard.register(permission="membership.settle_confirmation")

@@ -23,13 +23,13 @@ class ApplyView(ActionView):
     label = "Enregistrer une candidature"
     permission_required = "add"
     form_class = forms.ApplicationForm
-    done_message = "la candidature est enregistrée."
+    success_message = "la candidature est enregistrée."
 
     def get_initial(self):
         chosen = self.request.GET.get("organisation", "")
         return super().get_initial() | ({"organisation": chosen} if chosen.isdecimal() else {})
 
-    def consequences(self):
+    def get_consequences(self):
         needed = founding_texts.get_missing_requirements(
             Status.CANDIDATE, MembershipRules.current().required_texts
         )
@@ -52,7 +52,7 @@ class MembershipTransition(TransitionView):
     subject = "membership"
 
     @classmethod
-    def possible(cls, membership):
+    def is_possible(cls, membership):
         return (
             membership.status in ALLOWED_STATUSES_BY_EVENT.get(cls.kind, cls.statuses)
             and not membership.ended_on
@@ -64,17 +64,17 @@ class SignView(MembershipTransition):
     label = "Enregistrer une signature"
     icon = "edit"
     permission_required = "sign"
-    main = True
+    is_primary = True
     form_class = forms.SignatureForm
     service = staticmethod(memberships.sign_text)
-    done_message = "la signature est enregistrée."
+    success_message = "la signature est enregistrée."
 
     statuses = Status.open()
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"membership": self.object}
 
-    def consequences(self):
+    def get_consequences(self):
         lacking = get_missing_requirements(self.object)
         if not lacking:
             return ["La signature s’ajoute au dossier ; le statut de l’adhésion ne change pas."]
@@ -88,12 +88,12 @@ class AdmitView(MembershipTransition):
     slug = "admit"
     label = "Admettre"
     kind = EventKind.ADMISSION
-    main = True
+    is_primary = True
     form_class = forms.DecisionForm
     service = staticmethod(admissions.admit)
-    done_message = "l’admission est enregistrée."
+    success_message = "l’admission est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         if lacking := get_missing_requirements(self.object, Status.ADMITTED):
             return [
                 "L’organisation est admise.",
@@ -118,11 +118,11 @@ class SendLinkView(MembershipTransition):
     icon = "mail"
     permission_required = "sign"
     service = staticmethod(signing.send_signing_link)
-    done_message = "un nouveau lien de signature est fait."
+    success_message = "un nouveau lien de signature est fait."
 
     statuses = (Status.ADMITTED,)
 
-    def consequences(self):
+    def get_consequences(self):
         recipient = signing.get_signing_recipient(self.object)
         to = f"{recipient.name}, {recipient.address}" if recipient else "personne : aucune adresse connue"
         return [
@@ -136,12 +136,12 @@ class RefuseView(MembershipTransition):
     label = "Refuser la candidature"
     icon = "cross"
     kind = EventKind.REFUSAL
-    serious = True
+    is_destructive = True
     form_class = forms.RefusalForm
     service = staticmethod(admissions.refuse)
-    done_message = "le refus est enregistré."
+    success_message = "le refus est enregistré."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "La candidature est close ; l’organisation pourra en déposer une autre.",
             REPRESENTATION_ENDS_NOTICE,
@@ -162,9 +162,9 @@ class SuspendView(MembershipTransition):
     kind = EventKind.SUSPENSION
     form_class = forms.RefusalForm
     service = staticmethod(memberships.suspend)
-    done_message = "l’adhésion est suspendue."
+    success_message = "l’adhésion est suspendue."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "L’organisation ne compte plus parmi les membres, jusqu’à la levée de la suspension.",
             "Elle disparaît de la liste et de la carte publiques ; le motif n’est jamais montré.",
@@ -179,12 +179,12 @@ class ReinstateView(MembershipTransition):
     label = "Lever la suspension"
     icon = "view"
     kind = EventKind.REINSTATEMENT
-    main = True
+    is_primary = True
     form_class = forms.ReinstatementForm
     service = staticmethod(memberships.reinstate)
-    done_message = "la suspension est levée."
+    success_message = "la suspension est levée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["L’organisation est de nouveau membre, et de nouveau montrée au public."]
 
 
@@ -194,11 +194,11 @@ class ChangeCollegeView(MembershipTransition):
     icon = "group"
     form_class = forms.CollegeForm
     service = staticmethod(memberships.change_college)
-    done_message = "le changement de collège est enregistré."
+    success_message = "le changement de collège est enregistré."
 
     statuses = Status.open()
 
-    def consequences(self):
+    def get_consequences(self):
         current_college = self.object.college_name
         return [
             f"L’organisation quitte le collège « {current_college} » le jour choisi, pour le nouveau."
@@ -211,10 +211,10 @@ class ChangeCollegeView(MembershipTransition):
 class EndingView(MembershipTransition):
     """The base of the actions that end a membership permanently."""
 
-    serious = True
-    done_message = "la fin de l’adhésion est enregistrée."
+    is_destructive = True
+    success_message = "la fin de l’adhésion est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "L’adhésion prend fin le jour choisi : l’organisation est membre jusqu’à la veille.",
             REPRESENTATION_ENDS_NOTICE,
@@ -239,12 +239,12 @@ class OpenExclusionView(MembershipTransition):
     label = "Ouvrir une procédure de radiation"
     icon = "circle-xmark"
     kind = EventKind.EXCLUSION
-    serious = True
+    is_destructive = True
     form_class = forms.ReasonForm
     service = staticmethod(services.open_procedure)
-    done_message = "la procédure est ouverte ; convoquez l’adhérent à son audition."
+    success_message = "la procédure est ouverte ; convoquez l’adhérent à son audition."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "L’adhérent reste membre. Rien ne lui est encore envoyé.",
             "Il est ensuite convoqué par e-mail, avec le motif et le rendez-vous, puis entendu.",
@@ -271,9 +271,9 @@ class MergeView(EndingView):
     form_class = forms.MergerForm
     service = staticmethod(memberships.merge)
 
-    def consequences(self):
+    def get_consequences(self):
         return [
-            *super().consequences(),
+            *super().get_consequences(),
             "L’adhésion de l’organisation absorbante ne change pas.",
         ]
 
@@ -287,7 +287,7 @@ class EntryNetworkView(TransitionView):
     form_class = forms.EntryNetworkForm
 
     @classmethod
-    def possible(cls, membership):
+    def is_possible(cls, membership):
         return not membership.ended_on
 
     def get_initial(self):

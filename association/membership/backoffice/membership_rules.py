@@ -53,7 +53,7 @@ class MembershipRulesView(ActionView):
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": self.label}]
 
-    def back_url(self):
+    def get_back_url(self):
         return self.request.path
 
     def form_valid(self, form):
@@ -64,13 +64,13 @@ class MembershipRulesView(ActionView):
                 return self.render_to_response(self.get_context_data(form=form))
         services.change_rules(user=self.request.user, **form.cleaned_data)
         messages.success(self.request, "Les règles d’adhésion sont enregistrées.")
-        return redirect(self.back_url())
+        return redirect(self.get_back_url())
 
     @cached_property
     def effects(self):
         return services.preview_rule_change(self.previewed)
 
-    def consequences(self):
+    def get_consequences(self):
         if self.previewed is None:
             return []
         joining, leaving = len(self.effects.joining), len(self.effects.leaving)

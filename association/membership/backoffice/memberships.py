@@ -93,18 +93,18 @@ class DeleteMistakeView(TransitionView):
 
     slug, label, icon = "supprimer", "Supprimer l’adhésion", "bin"
     permission_required = "decide"
-    serious = True
-    done_message = "l’adhésion saisie par erreur est supprimée."
+    is_destructive = True
+    success_message = "l’adhésion saisie par erreur est supprimée."
     service, subject = staticmethod(deletion.delete_unused_membership), "membership"
 
     @classmethod
-    def possible(cls, record):
+    def is_possible(cls, record):
         return not deletion.get_usages(record)
 
-    def too_late(self):
+    def get_unavailable_message(self):
         return deletion.get_deletion_error(self.object)
 
-    def consequences(self):
+    def get_consequences(self):
         events = ", ".join(str(event) for event in self.object.events.all())
         sentences = [
             f"L’adhésion, saisie par erreur, reste {TRASH_RETENTION.days} jours dans la corbeille, puis est "
@@ -122,7 +122,7 @@ class DeleteMistakeView(TransitionView):
 
 @detail_buttons.register
 def get_delete_mistake_buttons(record: Model, user: User) -> list[Button]:
-    if not (isinstance(record, Membership) and DeleteMistakeView.offered(user, record)):
+    if not (isinstance(record, Membership) and DeleteMistakeView.is_available(user, record)):
         return []
     url = reverse("membership:supprimer", args=[record.pk])
     return [Button(DeleteMistakeView.label, url=url, icon_name="bin", priority=90)]
@@ -167,7 +167,7 @@ class MembershipInspectView(RecordInspectView):
         events = list(membership.events.select_related("recorded_by"))
         can_decide = self.user_has_permission("decide")
         return [
-            self.facts(
+            self.build_fields_section(
                 "Situation",
                 [
                     "organisation",
@@ -281,7 +281,7 @@ class MembershipViewSet(RecordViewSet):
     search_fields = ("organisation__search_text",)
     ordering = ("organisation__display_name", "pk")
     transitions = TRANSITIONS
-    screens = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
+    extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
     form_fields = []
     list_display = [
         "organisation",

@@ -59,7 +59,10 @@ class MemberOrganisationInspectView(OrganisationInspectView):
             return actions
         url = reverse("membership:add", query={"organisation": self.object.pk})
         label = "Enregistrer une candidature"
-        return [{"url": url, "label": label, "icon": "plus", "serious": False, "main": True}, *actions]
+        return [
+            {"url": url, "label": label, "icon": "plus", "is_destructive": False, "is_primary": True},
+            *actions,
+        ]
 
     @cached_property
     def representatives(self):

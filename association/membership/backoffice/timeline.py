@@ -55,7 +55,7 @@ def build_event_entry(event: MembershipEvent, with_reasons: bool) -> TimelineEve
         on=event.on,
         label=event.get_kind_display(),
         details=[text for text in texts if text],
-        recorded=f"Saisi le {event.recorded_at:%d/%m/%Y}{author}",
+        byline=f"Saisi le {event.recorded_at:%d/%m/%Y}{author}",
         tone=TONES.get(event.kind, ""),
     )
 

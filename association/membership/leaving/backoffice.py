@@ -66,10 +66,10 @@ class ProcedureTransitionView(TransitionView):
     target_state = None
 
     @classmethod
-    def possible(cls, procedure: ExclusionProcedure) -> bool:
+    def is_possible(cls, procedure: ExclusionProcedure) -> bool:
         return procedure.state in SOURCE_STATES[cls.target_state]
 
-    def too_late(self) -> str:
+    def get_unavailable_message(self) -> str:
         return f"La procédure est maintenant « {self.object.get_state_display().lower()} »."
 
 
@@ -77,9 +77,9 @@ class SummonView(ProcedureTransitionView):
     slug, label, icon = "convoquer", "Convoquer à l’audition", "mail"
     service = staticmethod(services.summon)
     target_state = State.SUMMONED
-    main = True
+    is_primary = True
     form_class = SummonForm
-    done_message = "la convocation est enregistrée."
+    success_message = "la convocation est enregistrée."
 
     def get_initial(self):
         return super().get_initial() | {
@@ -87,7 +87,7 @@ class SummonView(ProcedureTransitionView):
             "place": self.object.hearing_place,
         }
 
-    def consequences(self):
+    def get_consequences(self):
         notice = MembershipRules.current().hearing_notice
         earliest_date = get_earliest_hearing_date(timezone.localdate(), notice)
         people = [
@@ -109,11 +109,11 @@ class HeardView(ProcedureTransitionView):
     slug, label, icon = "entendue", "Enregistrer l’audition", "comment"
     service = staticmethod(partial(services.record_hearing, came=True))
     target_state = State.HEARD
-    main = True
+    is_primary = True
     form_class = HearingForm
-    done_message = "l’audition est enregistrée."
+    success_message = "l’audition est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le compte rendu entre au dossier. La décision peut ensuite être enregistrée."]
 
 
@@ -121,11 +121,11 @@ class AbsentView(HeardView):
     slug, label, icon = "absente", "Enregistrer l’absence", "no-view"
     service = staticmethod(partial(services.record_hearing, came=False))
     target_state = State.ABSENT
-    main = False
+    is_primary = False
     form_class = AbsenceForm
-    done_message = "l’absence est enregistrée."
+    success_message = "l’absence est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["L’adhérent, convoqué, n’est pas venu. La décision peut ensuite être enregistrée."]
 
 
@@ -133,11 +133,11 @@ class ExcludeMemberView(ProcedureTransitionView):
     slug, label, icon = "radier", "Radier", "circle-xmark"
     service = staticmethod(services.exclude_member)
     target_state = State.EXCLUDED
-    serious = True
+    is_destructive = True
     form_class = ExcludeMemberForm
-    done_message = "la radiation est enregistrée."
+    success_message = "la radiation est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "L’adhésion prend fin le jour choisi : l’organisation est membre jusqu’à la veille.",
             "Le motif, l’audition et la décision restent dans son histoire. Aucun message n’est "
@@ -150,9 +150,9 @@ class DropView(ProcedureTransitionView):
     service = staticmethod(services.drop_procedure)
     target_state = State.DROPPED
     form_class = DropForm
-    done_message = "la procédure est abandonnée."
+    success_message = "la procédure est abandonnée."
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = ["L’organisation reste membre. La procédure reste au dossier, avec votre raison."]
         if self.object.state == State.SUMMONED:
             sentences.append("Si l’audition est à venir, un e-mail l’annule et dit pourquoi.")
@@ -175,9 +175,11 @@ class ExclusionInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("Procédure", [("Adhérent", "membership"), "reason", "opened_on", "opened_by"]),
-            self.facts("Audition", ["summoned_on", "hearing_at", "hearing_place", "account"]),
-            self.facts("Issue", ["state", "decided_on", "decision", "closing_reason"]),
+            self.build_fields_section(
+                "Procédure", [("Adhérent", "membership"), "reason", "opened_on", "opened_by"]
+            ),
+            self.build_fields_section("Audition", ["summoned_on", "hearing_at", "hearing_place", "account"]),
+            self.build_fields_section("Issue", ["state", "decided_on", "decision", "closing_reason"]),
         ]
 
 

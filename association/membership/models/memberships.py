@@ -71,7 +71,7 @@ class Membership(models.Model):
     def get_backoffice_url(self) -> str:
         return reverse("membership:inspect", args=[self.pk])
 
-    def objection_to_restoring(self) -> str:
+    def get_restore_error(self) -> str:
         """Return why this membership cannot be restored from the trash, or "".
 
         An organisation has at most one membership on any day.

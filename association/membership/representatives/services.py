@@ -94,7 +94,7 @@ def _select_representatives_to_notify(rows: list[Representative]) -> list[Repres
     Nobody is returned for a candidate that has never been admitted.
     """
     reachable = [row for row in rows if (row.speaks or row.was_member) and row.person.preferred_email]
-    holders = [row for row in reachable if row.kind == Representative.Kind.HOLDER and row.holds()]
+    holders = [row for row in reachable if row.kind == Representative.Kind.HOLDER and row.is_active()]
     return holders or list({row.person_id: row for row in reachable}.values())
 
 

@@ -40,17 +40,17 @@ if TYPE_CHECKING:
 class DeleteMistakeView(TransitionView):
     slug, label, icon = "supprimer", "Supprimer", "bin"
     permission_required = "add"
-    serious = True
-    outcome = [
+    is_destructive = True
+    consequences = [
         f"La fiche, créée par erreur, reste {TRASH_RETENTION.days} jours "
         "dans la corbeille, puis est effacée.",
         "Rien d’autre ne s’y rattache.",
     ]
-    done_message = "la fiche est supprimée."
+    success_message = "la fiche est supprimée."
     service, subject = staticmethod(deletion.delete_unused_organisation), "organisation"
 
     @classmethod
-    def possible(cls, record):
+    def is_possible(cls, record):
         return deletion.has_no_related_records(record)
 
     def get_detail_url(self, record):
@@ -59,7 +59,7 @@ class DeleteMistakeView(TransitionView):
 
 @detail_buttons.register
 def get_delete_buttons(record: Model, user: AbstractUser) -> list[Button]:
-    if not (isinstance(record, Organisation) and DeleteMistakeView.offered(user, record)):
+    if not (isinstance(record, Organisation) and DeleteMistakeView.is_available(user, record)):
         return []
     url = reverse("organisation:supprimer", args=[record.pk])
     return [Button("Supprimer", url=url, icon_name="bin", priority=90)]
@@ -203,13 +203,19 @@ class OrganisationInspectView(RecordInspectView):
     def get_sections(self):
         organisation = self.object
         sections = [
-            self.facts("Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]),
-            self.facts("Identifiants", [("Notre référence", "reference"), "finess", "siret", "rna"]),
-            self.facts("Activité", ["sector", ("Statut en cancérologie", "cancer_status"), "regional_pole"]),
-            self.facts(
+            self.build_fields_section(
+                "Identité", ["display_name", "name", "short_name", "kind", "type", "parent"]
+            ),
+            self.build_fields_section(
+                "Identifiants", [("Notre référence", "reference"), "finess", "siret", "rna"]
+            ),
+            self.build_fields_section(
+                "Activité", ["sector", ("Statut en cancérologie", "cancer_status"), "regional_pole"]
+            ),
+            self.build_fields_section(
                 "Adresse", [("Adresse", format_postal_address), "department", ("Position", format_position)]
             ),
-            self.facts("Coordonnées", CONTACT_FACTS),
+            self.build_fields_section("Coordonnées", CONTACT_FACTS),
             *self.get_membership_sections(),
         ]
         if organisation.kind == Organisation.Kind.LEGAL_ENTITY:
@@ -217,7 +223,7 @@ class OrganisationInspectView(RecordInspectView):
         sections.append(licences_section(organisation))
         sections += [self.contacts_section(), self.partnerships_section()]
         sections += get_extra_sections(organisation, self.request.user)
-        sections.append(self.facts("Suivi", self.followed))
+        sections.append(self.build_fields_section("Suivi", self.followed))
         return sections
 
     def get_membership_sections(self) -> list:
@@ -292,7 +298,7 @@ class OrganisationViewSet(RecordViewSet):
     add_label = "Ajouter une organisation"
     inspect_view_class = OrganisationInspectView
     filterset_class = OrganisationFilterSet
-    screens = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
+    extra_views = [("supprimer/<int:pk>/", DeleteMistakeView, "supprimer")]
     search_fields = ("search_text",)
     ordering = ("display_name", "pk")
     edit_handler = ObjectList(PANELS, base_form_class=OrganisationForm)
@@ -341,7 +347,7 @@ class OrganisationChooserViewSet(RecordChooserViewSet):
     choose_one_text = "Choisir une organisation"
     choose_another_text = "Choisir une autre organisation"
     edit_item_text = "Modifier cette organisation"
-    beside = (("Commune", "town"), ("Type", "type"), ("Nature", "get_kind_display"))
+    extra_columns = (("Commune", "town"), ("Type", "type"), ("Nature", "get_kind_display"))
 
     def get_object_list(self):
         return Organisation.objects.select_related("type").defer("notes", "search_text")

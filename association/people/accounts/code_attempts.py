@@ -76,7 +76,7 @@ def _count_wrong_codes(user: User) -> int:
     A correct code does not reset the count, because the owner enters one every day. Nor does a new password,
     because an attacker may have access to the mailbox.
     """
-    events = SecurityEvent.objects.filter(user=user, at__gt=timezone.now() - WRONG_CODE_WINDOW)
+    events = SecurityEvent.objects.filter(user=user, created_at__gt=timezone.now() - WRONG_CODE_WINDOW)
     last_factor_event_id = events.filter(kind=Kind.FACTOR_ADDED).values_list("pk", flat=True).first() or 0
     return events.filter(
         kind=Kind.FACTOR_REFUSED, pk__gt=last_factor_event_id, details__new_browser=_is_new_browser(user)

@@ -59,7 +59,7 @@ def has_used_current_password(request: HttpRequest, user: User) -> bool:
 def _has_signed_in_since(request: HttpRequest, user: User, event_kinds: list[str]) -> bool:
     signed_in_at = read_browser_cookie(request)[1].get(user.pk, 0)
     later_events = SecurityEvent.objects.filter(
-        user=user, kind__in=event_kinds, at__gt=datetime.fromtimestamp(signed_in_at, UTC)
+        user=user, kind__in=event_kinds, created_at__gt=datetime.fromtimestamp(signed_in_at, UTC)
     )
     return time.time() - signed_in_at < MAX_AGE_SECONDS and not later_events.exists()
 

@@ -73,7 +73,7 @@ class PersonActionView(TransitionView):
     """The base view for an action on a person who has not died, left or been erased."""
 
     @classmethod
-    def possible(cls, person: Person) -> bool:
+    def is_possible(cls, person: Person) -> bool:
         return not (person.has_departed() or person.is_erased)
 
     def get_form_kwargs(self):
@@ -89,15 +89,15 @@ class ConfirmIdentityForm(forms.Form):
 
 class ConfirmIdentityView(PersonActionView):
     slug, label, icon = "reconnaitre", "Confirmer son identité", "check"
-    main = True
+    is_primary = True
     service, subject = staticmethod(public_profiles.confirm_identity), "person"
     form_class = ConfirmIdentityForm
-    done_message = "son identité est confirmée."
+    success_message = "son identité est confirmée."
 
     def get_initial(self):
         return {"seen": self.object.updated_at.isoformat()}
 
-    def consequences(self):
+    def get_consequences(self):
         person = self.object
         # Include self-declared affiliations that have ended: one may have been used to register on behalf of
         # its organisation.
@@ -125,15 +125,15 @@ class ConfirmIdentityView(PersonActionView):
         ]
 
     @classmethod
-    def possible(cls, person):
-        return super().possible(person) and person.needs_staff_confirmation
+    def is_possible(cls, person):
+        return super().is_possible(person) and person.needs_staff_confirmation
 
 
 class BeginAffiliationView(PersonActionView):
     slug, label, icon = "affilier", "Ajouter une affiliation", "plus"
     form_class = BeginAffiliationForm
-    main = True
-    done_message = "l’affiliation est notée."
+    is_primary = True
+    success_message = "l’affiliation est notée."
 
     def perform(self, data):
         return affiliations.begin_affiliation(person=self.object, user=self.request.user, **data).person
@@ -142,9 +142,9 @@ class BeginAffiliationView(PersonActionView):
 class ChangeAffiliationView(PersonActionView):
     slug, label, icon = "changer-de-fonction", "Changer de fonction", "edit"
     form_class = ChangeAffiliationForm
-    done_message = "la nouvelle fonction est notée."
+    success_message = "la nouvelle fonction est notée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["L’ancienne fonction prend fin ce jour-là et reste dans l’historique."]
 
     def perform(self, data):
@@ -158,8 +158,8 @@ class ChangeAffiliationView(PersonActionView):
 class EndAffiliationView(PersonActionView):
     slug, label, icon = "terminer-affiliation", "Terminer une affiliation", "cross"
     form_class = EndAffiliationForm
-    serious = True
-    done_message = "l’affiliation est terminée."
+    is_destructive = True
+    success_message = "l’affiliation est terminée."
 
     def perform(self, data):
         ended = affiliations.end_affiliation(
@@ -171,7 +171,7 @@ class EndAffiliationView(PersonActionView):
 class MainAffiliationView(PersonActionView):
     slug, label, icon = "affiliation-principale", "Choisir l’affiliation principale", "pick"
     form_class = ChooseAffiliationForm
-    done_message = "l’affiliation principale est choisie."
+    success_message = "l’affiliation principale est choisie."
 
     def perform(self, data):
         return affiliations.set_main_affiliation(
@@ -182,9 +182,9 @@ class MainAffiliationView(PersonActionView):
 class RecordConsentView(PersonActionView):
     slug, label, icon = "consentement", "Enregistrer un consentement", "check"
     form_class = ConsentForm
-    done_message = "la réponse est notée."
+    success_message = "la réponse est notée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["La réponse vaut pour le texte en vigueur ce jour-là. Gardez le document signé, s’il existe."]
 
     def perform(self, data):

@@ -24,7 +24,7 @@ class PersonChooserViewSet(RecordChooserViewSet):
     edit_item_text = "Modifier cette personne"
     creation_form_class = NewPersonForm
     creation_tab_label = "Nouvelle personne"
-    beside = (
+    extra_columns = (
         ("Profession", lambda person: prefix_if_unverified(person, format_professions(person))),
         ("Exerce à", "main_organisation"),
         ("Adresse e-mail", "preferred_email"),

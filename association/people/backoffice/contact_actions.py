@@ -49,7 +49,7 @@ class ConfirmProfileForm(forms.Form):
 class AddEmailView(PersonActionView):
     slug, label, icon = "ajouter-adresse", "Ajouter une adresse e-mail", "mail"
     form_class = AddressForm
-    done_message = "l’adresse est ajoutée."
+    success_message = "l’adresse est ajoutée."
 
     def perform(self, data):
         return emails.add_email(person=self.object, user=self.request.user, **data).person
@@ -69,11 +69,11 @@ class PersonEmailActionView(PersonActionView):
 
 class PreferEmailView(PersonEmailActionView):
     slug, label, icon = "preferer-adresse", "Choisir l’adresse préférée", "mail"
-    done_message = "l’adresse préférée est choisie."
+    success_message = "l’adresse préférée est choisie."
 
     @classmethod
-    def possible(cls, record):
-        return super().possible(record) and len(record.emails.all()) > 1
+    def is_possible(cls, record):
+        return super().is_possible(record) and len(record.emails.all()) > 1
 
     def choices(self):
         return self.object.emails.filter(preferred=False)
@@ -84,15 +84,15 @@ class PreferEmailView(PersonEmailActionView):
 
 class RemoveEmailView(PersonEmailActionView):
     slug, label, icon = "retirer-adresse", "Retirer une adresse e-mail", "cross"
-    serious = True
+    is_destructive = True
     form_class = RemoveAddressForm
-    done_message = "l’adresse est retirée."
+    success_message = "l’adresse est retirée."
 
     @classmethod
-    def possible(cls, record):
-        return super().possible(record) and len(record.emails.all()) > 0
+    def is_possible(cls, record):
+        return super().is_possible(record) and len(record.emails.all()) > 0
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le réseau n’écrit plus à cette adresse : un dernier message l’y dit.",
             "Une adresse qui ouvre son compte ne se retire pas ici : la personne la remplace elle-même.",
@@ -106,9 +106,9 @@ class RemoveEmailView(PersonEmailActionView):
 class ConfirmProfileView(PersonActionView):
     slug, label, icon = "confirmer", "Noter une confirmation", "check"
     form_class = ConfirmProfileForm
-    done_message = "la confirmation est notée."
+    success_message = "la confirmation est notée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Coordonnées et affiliations sont exactes, a dit la personne. On le redemandera dans un an."]
 
     def perform(self, data):

@@ -74,9 +74,9 @@ class DeclarationViewMixin(PermissionCheckedMixin, WagtailAdminTemplateMixin):
     page_title = "Déclarations d’intérêts"
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, *self.trail()]
+        return [*self.breadcrumbs_items, *self.get_extra_breadcrumbs()]
 
-    def trail(self) -> list[dict[str, str]]:
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         """Return the breadcrumbs that follow the home page."""
         return [{"url": "", "label": self.page_title}]
 
@@ -209,7 +209,7 @@ class ReadDeclarationView(DeclarationViewMixin, SingleObjectMixin, FormView):
             "reading": kwargs.get("reading"),
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         list_breadcrumb = {"url": reverse("declarations"), "label": DeclarationViewMixin.page_title}
         return [list_breadcrumb, {"url": "", "label": str(self.object.person)}]
 
@@ -225,12 +225,12 @@ class EnterSignedDeclarationView(PersonActionView):
     slug, label, icon = "declaration", "Saisir une déclaration d’intérêts", "doc-full-inverse"
     form_class = SignedDeclarationForm
     template_name = "backoffice/declarations/record.html"
-    done_message = "la déclaration est notée pour un an."
+    success_message = "la déclaration est notée pour un an."
     permission_required = "add"
 
     @classmethod
-    def offered(cls, user, record):
-        return cls.possible(record) and cls.allowed(user)
+    def is_available(cls, user, record):
+        return cls.is_possible(record) and cls.allowed(user)
 
     @staticmethod
     def allowed(user: User) -> bool:
@@ -239,7 +239,7 @@ class EnterSignedDeclarationView(PersonActionView):
     def user_has_permission(self, permission):
         return self.allowed(self.request.user)
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Elle remplace la précédente à partir de ce jour-là. Gardez le formulaire signé."]
 
     def post(self, request, *args, **kwargs):

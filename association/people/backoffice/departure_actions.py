@@ -19,11 +19,11 @@ class DepartureForm(forms.Form):
 class RecordDepartureView(TransitionView):
     slug, label, icon = "deces-ou-depart", "Noter un décès ou un départ", "cross"
     form_class = DepartureForm
-    serious = True
+    is_destructive = True
     service, subject = staticmethod(departures.record_departure), "person"
-    done_message = "tout a pris fin."
+    success_message = "tout a pris fin."
     template_name = "backoffice/people/gone.html"
-    outcome = [
+    consequences = [
         "Tout ce qui suit prend fin ce jour-là, et plus aucun message ne part à cette personne.",
         "Sauf si elle représente un adhérent ou occupe un siège : son adresse reçoit un avis de fin de "
         "fonctions, sans le motif, puis un autre si quelqu’un use de sa voix là où elle était convoquée.",
@@ -31,7 +31,7 @@ class RecordDepartureView(TransitionView):
     ]
 
     @classmethod
-    def possible(cls, person):
+    def is_possible(cls, person):
         return not person.has_departed()
 
     def get_context_data(self, **kwargs):
@@ -41,7 +41,7 @@ class RecordDepartureView(TransitionView):
 
 class UndoDepartureView(TransitionView):
     slug, label, icon = "annuler-le-depart", "Annuler le décès ou le départ", "rotate"
-    outcome = [
+    consequences = [
         "Ses affiliations, représentations, sièges et rôles reprennent comme avant, sauf ceux que quelqu’un "
         "d’autre a pris depuis.",
         "Ses inscriptions aux formations et ses invitations ne reviennent pas : refaites-les.",
@@ -49,10 +49,10 @@ class UndoDepartureView(TransitionView):
     ]
 
     @classmethod
-    def possible(cls, person):
+    def is_possible(cls, person):
         return person.has_departed()
 
     def perform(self, data):
         person, not_restored = departures.cancel_departure(person=self.object, user=self.request.user)
-        self.done_message = " ".join(["c’était une erreur, tout reprend.", *not_restored])
+        self.success_message = " ".join(["c’était une erreur, tout reprend.", *not_restored])
         return person

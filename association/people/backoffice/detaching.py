@@ -31,19 +31,19 @@ class DetachForm(forms.Form):
 class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
     slug, label, icon = "detacher-le-compte", "Détacher ce compte", "cross"
     permission_required = "merge"
-    serious = True
+    is_destructive = True
     form_class = DetachForm
     service, subject = staticmethod(account_detaching.detach_account), "person"
-    done_message = "le compte est détaché."
+    success_message = "le compte est détaché."
 
     @classmethod
-    def possible(cls, person):
-        return super().possible(person) and person.user_id is not None and not staff.is_staff(person.user)
+    def is_possible(cls, person):
+        return super().is_possible(person) and person.user_id is not None and not staff.is_staff(person.user)
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"person": self.object}
 
-    def consequences(self):
+    def get_consequences(self):
         person, account = self.object, self.object.user
         removed_emails = account_detaching.get_emails_verified_by_account(person)
         sentences = [

@@ -140,7 +140,7 @@ class PersonInspectView(RecordInspectView):
             notices.append(Notice(DOUBTFUL_ACCOUNT_MESSAGE))
         if not self.object.emails.all():
             notices.append(Notice("Sans adresse e-mail : le réseau ne peut pas lui écrire.", tone="info"))
-        if not any(affiliation.holds() for affiliation in self.affiliations):
+        if not any(affiliation.is_active() for affiliation in self.affiliations):
             notices.append(Notice("Sans affiliation en cours.", tone="info"))
         return notices
 
@@ -168,7 +168,7 @@ class PersonInspectView(RecordInspectView):
         person = self.object
         reads_declarations = self.request.user.has_perm("people.view_interestdeclaration")
         return [
-            self.facts(
+            self.build_fields_section(
                 "Identité",
                 [
                     ("Nom", "formal_name"),
@@ -188,7 +188,9 @@ class PersonInspectView(RecordInspectView):
             *filter(None, [build_rpps_comparison_section(person, self.request.user)]),
             self.account_section(),
             self.messages_section(),
-            self.facts("Suivi", ["notes", "source", "profile_confirmed_on", "created_at", "updated_at"]),
+            self.build_fields_section(
+                "Suivi", ["notes", "source", "profile_confirmed_on", "created_at", "updated_at"]
+            ),
         ]
 
     def emails_section(self) -> TableSection:

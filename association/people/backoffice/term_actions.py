@@ -87,17 +87,17 @@ class UnfinishedTermActionView(TermActionView):
     """The base view for an action on a term that has not ended."""
 
     @classmethod
-    def possible(cls, row):
+    def is_possible(cls, row):
         return row.end_on is None or row.end_on > today()
 
 
 class ReplaceView(UnfinishedTermActionView):
     slug, icon = "remplacer", "resubmit"
-    main = True
+    is_primary = True
 
     @classmethod
-    def possible(cls, row):
-        return getattr(row, cls.terms.role) == cls.terms.replaced and super().possible(row)
+    def is_possible(cls, row):
+        return getattr(row, cls.terms.role) == cls.terms.replaced and super().is_possible(row)
 
     def get_form_kwargs(self):
         within = self.terms.within
@@ -109,8 +109,8 @@ class ReplaceView(UnfinishedTermActionView):
 
 class EndView(UnfinishedTermActionView):
     slug, label, icon = "terminer", "Terminer", "cross"
-    serious = True
-    done_message = "la fin est enregistrée."
+    is_destructive = True
+    success_message = "la fin est enregistrée."
 
     def perform(self, data):
         return self.act(self.terms.end, data)
@@ -124,13 +124,13 @@ class CorrectView(TermActionView):
     """
 
     slug, label, icon = "corriger", "Corriger", "edit"
-    done_message = "la correction est enregistrée."
+    success_message = "la correction est enregistrée."
     instead = ""
 
     def get_initial(self):
         return {name: getattr(self.object, name) for name in self.form_class.base_fields}
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Pour une erreur de saisie : la ligne est réécrite, et le journal garde ce qu’elle disait.",
             f"Pour un changement, {self.instead}",

@@ -309,7 +309,7 @@ def get_expired_role_groups(user: User) -> list[str]:
     if not names:
         return []
     holdings = list(user.role_holdings.all())
-    ended = {holding.role for holding in holdings} - {h.role for h in holdings if h.holds()}
+    ended = {holding.role for holding in holdings} - {h.role for h in holdings if h.is_active()}
     return [name for name in names if ROLE_BY_GROUP[name] in ended]
 
 

@@ -106,7 +106,7 @@ class RequestInspectView(RecordInspectView):
 
     def get_sections(self):
         request = self.object
-        facts = self.facts(
+        facts = self.build_fields_section(
             "Demande",
             [
                 ("Personne", lambda record: link_to_record(record.person) if record.person else ""),
@@ -174,10 +174,10 @@ class ErasureDecisionView(TransitionView):
     """The base of the actions on an erasure request, which by default must be pending."""
 
     permission_required = "decide"
-    serious = True
+    is_destructive = True
 
     @classmethod
-    def possible(cls, record):
+    def is_possible(cls, record):
         return record.state == WAITING
 
     def get_page_subtitle(self):
@@ -197,11 +197,11 @@ class EraseForm(forms.Form):
 
 
 class EraseView(ReauthenticationRequiredMixin, ErasureDecisionView):
-    slug, label, icon, main = "effacer", "Effacer la personne", "bin", True
+    slug, label, icon, is_primary = "effacer", "Effacer la personne", "bin", True
     form_class = EraseForm
-    done_message = "l’effacement est fait."
+    success_message = "l’effacement est fait."
 
-    def consequences(self):
+    def get_consequences(self):
         subject = build_subject(person=self.object.person, user=self.object.user)
         plan = get_erasure_plan(subject)
         counts = {erasure: sum(line.number for line in plan.under(erasure)) for erasure in Erasure}
@@ -244,13 +244,13 @@ class ClearHistoriesForm(forms.Form):
 class ClearHistoriesView(ReauthenticationRequiredMixin, ErasureDecisionView):
     slug, label, icon = "historiques", "Effacer des historiques", "history"
     form_class = ClearHistoriesForm
-    done_message = "les historiques sont effacés, et la recherche est refaite."
+    success_message = "les historiques sont effacés, et la recherche est refaite."
 
     @classmethod
-    def possible(cls, record):
+    def is_possible(cls, record):
         return record.state == DONE
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le site ne sait plus son nom : écrivez-le comme dans les textes corrigés.",
             "Il quitte les journaux et les anciennes versions des pages, même s’il y désigne un homonyme.",
@@ -280,9 +280,9 @@ class RefuseForm(forms.Form):
 class RefuseView(ErasureDecisionView):
     slug, label, icon = "refuser", "Refuser", "cross"
     form_class = RefuseForm
-    done_message = "le refus est enregistré."
+    success_message = "le refus est enregistré."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Rien n’est effacé.",
             "La raison est envoyée à la personne, avec ses recours (CNIL, juge).",
@@ -308,11 +308,11 @@ class RecordErasureRequestView(ActionView):
     permission_required = "decide"
     label, icon, header_icon = "Noter une demande reçue", "plus", "bin"
     form_class = RecordErasureRequestForm
-    done_message = "la demande est enregistrée."
+    success_message = "la demande est enregistrée."
     index_url_name = "erasurerequest:index"
     inspect_url_name = "erasurerequest:inspect"
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "La demande rejoint la liste, avec son délai de réponse.",
             "La personne en est prévenue par e-mail, si une adresse est notée.",

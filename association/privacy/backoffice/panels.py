@@ -34,7 +34,7 @@ def pending_erasures_panel(user: User) -> dashboard.DashboardPanel:
             )
             for erasure_request in soonest
         ],
-        pressing=any(is_request_urgent(erasure_request.due_on, this_day()) for erasure_request in soonest),
+        is_urgent=any(is_request_urgent(erasure_request.due_on, this_day()) for erasure_request in soonest),
     )
 
 

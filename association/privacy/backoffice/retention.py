@@ -55,7 +55,7 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
     permission_required = "change"
     label, icon, header_icon = "Changer la durée", "edit", "time"
     form_class = RetentionLengthForm
-    done_message = "La durée est changée."
+    success_message = "La durée est changée."
 
     @property
     def rule(self) -> RetentionRule:
@@ -74,17 +74,17 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
         form.fields["length"].help_text = f"Par défaut : {default_period}. {self.rule.basis}."
         return form
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Dès la prochaine nuit, ce qui a été gardé plus longtemps que cette durée est effacé."]
 
     def get_page_subtitle(self):
         return self.rule.label
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("retention_periods")
 
     def get_breadcrumbs_items(self):
-        index = {"url": self.back_url(), "label": "Durées de conservation"}
+        index = {"url": self.get_back_url(), "label": "Durées de conservation"}
         return [*self.breadcrumbs_items, index, {"url": "", "label": self.rule.label}]
 
     def perform(self, data):
@@ -94,10 +94,10 @@ class ChangePeriodView(ReauthenticationRequiredMixin, ActionView):
 class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
     model = Purge
     permission_required = "run"
-    label, icon, header_icon, serious = "Purger maintenant", "bin", "bin", True
+    label, icon, header_icon, is_destructive = "Purger maintenant", "bin", "bin", True
     index_url_name = "retention_periods"
     inspect_url_name = "purge:inspect"
-    done_message = "c’est fait."
+    success_message = "c’est fait."
 
     def dispatch(self, request, *args, **kwargs):
         if not request.user.has_perm("privacy.run_purge"):
@@ -107,7 +107,7 @@ class PurgeNowView(ReauthenticationRequiredMixin, ActionView):
     def get_page_subtitle(self):
         return ""
 
-    def consequences(self):
+    def get_consequences(self):
         counts = [(expired, number) for expired in get_expired_rows() if (number := expired.number)]
         if not counts:
             return ["Rien n’a été gardé trop longtemps : il n’y a rien à effacer aujourd’hui."]

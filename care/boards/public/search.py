@@ -109,7 +109,7 @@ class BoardAvailability:
         return f"jusqu’{day} {french_time(closes)}"
 
     @property
-    def too_late(self) -> str:
+    def get_unavailable_message(self) -> str:
         """A French notice if registration has closed for an earlier session, otherwise an empty string.
 
         Example: « Jeudi 3 juin : inscriptions closes, prochaine le 10 ».

@@ -26,7 +26,7 @@ class CreateBatchView(ActionView):
     label, button_label = "Préparer un lot", "Préparer le lot"
     permission_required = "add"
     template_name = "backoffice/care/make_batch.html"
-    done_message = "il reste à l’envoyer à l’autorité."
+    success_message = "il reste à l’envoyer à l’autorité."
 
     @cached_property
     def obstacle(self):
@@ -40,7 +40,7 @@ class CreateBatchView(ActionView):
             else list(batches.get_next_batch_lines().select_related("entry__organisation"))
         )
 
-    def consequences(self):
+    def get_consequences(self):
         if self.obstacle:
             return []
         return [
@@ -59,7 +59,7 @@ class OpenBatchActionView(TransitionView):
     subject = "batch"
 
     @classmethod
-    def possible(cls, batch):
+    def is_possible(cls, batch):
         return batch.decided_on is None
 
 
@@ -68,11 +68,11 @@ class SendForm(forms.Form):
 
 
 class SendView(OpenBatchActionView):
-    slug, label, icon, main = "envoyer", "Envoyer le lien", "mail", True
+    slug, label, icon, is_primary = "envoyer", "Envoyer le lien", "mail", True
     form_class = SendForm
-    done_message = "le message à l’autorité est écrit."
+    success_message = "le message à l’autorité est écrit."
     service = staticmethod(batches.send_link)
-    outcome = (
+    consequences = (
         "Qui a ce lien accepte ou refuse chaque ligne, sans compte, "
         f"pendant {batches.VALIDATION_LINK_MAX_AGE.days} "
         "jours.",
@@ -93,7 +93,7 @@ class WrittenAnswerView(OpenBatchActionView):
     slug, label, icon = "reponse", "Noter une réponse écrite", "doc-full"
     form_class = WrittenAnswerForm
     template_name = "backoffice/care/lines_form.html"
-    outcome = (
+    consequences = (
         "Les lignes sans motif de refus sont publiées aussitôt. Cette réponse ne se reprend pas.",
         "Les autres retournent par e-mail à qui tient la fiche, avec leur motif.",
     )
@@ -109,9 +109,9 @@ class WrittenAnswerView(OpenBatchActionView):
 
 
 class WithdrawView(OpenBatchActionView):
-    slug, label, icon, serious = "retirer", "Retirer le lot", "cross", True
-    done_message = "le lot est retiré."
-    outcome = (
+    slug, label, icon, is_destructive = "retirer", "Retirer le lot", "cross", True
+    success_message = "le lot est retiré."
+    consequences = (
         "Son lien se ferme : dites-le à l’autorité si elle l’a reçu.",
         "Ses lignes attendent le prochain lot, sauf celles qu’une demande plus récente remplace.",
     )
@@ -120,8 +120,8 @@ class WithdrawView(OpenBatchActionView):
         batches.withdraw_batch(batch=self.object, user=self.request.user)
         self.object = None
 
-    def back_url(self):
-        return super().back_url() if self.object else reverse(self.index_url_name)
+    def get_back_url(self):
+        return super().get_back_url() if self.object else reverse(self.index_url_name)
 
 
 class BatchDownloadView(PermissionCheckedMixin, View):
@@ -186,7 +186,7 @@ class BatchViewSet(RecordViewSet):
         )
     ]
     transitions = (SendView, WrittenAnswerView, WithdrawView)
-    screens = (("document/<int:pk>/", BatchDownloadView, "paper"), ("lettre/<int:pk>/", FileView, "file"))
+    extra_views = (("document/<int:pk>/", BatchDownloadView, "paper"), ("lettre/<int:pk>/", FileView, "file"))
 
 
 validation_batches = BatchViewSet()

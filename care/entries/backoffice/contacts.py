@@ -34,7 +34,7 @@ class AttachmentViewSet(RecordViewSet):
     ]
     sections = [("Rattachement", ["facility", "centre", "start_on", "end_on"])]
 
-    def saved(self, attachment, user):
+    def after_save(self, attachment, user):
         update_board_centres(user)
         return attachment
 
@@ -54,7 +54,7 @@ class DirectoryContactViewSet(RecordViewSet):
     list_display = ["person", Column("organisation", label="3C ou établissement"), *PERIOD_COLUMNS]
     sections = [("Accès", ["person", "organisation", "start_on", "end_on"])]
 
-    def saved(self, keeper, user):
+    def after_save(self, keeper, user):
         send_contact_welcome(keeper)
         return keeper
 

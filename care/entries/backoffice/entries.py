@@ -37,7 +37,7 @@ class EntryFormMixin:
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"entry": self.object, "user": self.request.user, "staff": True}
 
-    def consequences(self):
+    def get_consequences(self):
         if not (self.object and self.object.validated_on):
             return [
                 "Dès qu’elle est complète, la fiche attend le prochain lot. Elle est publiée une fois "
@@ -63,10 +63,10 @@ class CreateEntryView(EntryFormMixin, ActionView):
 
 
 class ChangeView(EntryFormMixin, TransitionView):
-    slug, label, icon, main = "modifier", "Modifier", "edit", True
+    slug, label, icon, is_primary = "modifier", "Modifier", "edit", True
 
     @classmethod
-    def possible(cls, entry):
+    def is_possible(cls, entry):
         """Forbid editing the entry of a professional who has withdrawn from the directory."""
         return not (entry.is_closed and entry.organisation_id is None)
 
@@ -83,13 +83,13 @@ class CheckForm(ChangeReviewForm):
 
 
 class CheckView(TransitionView):
-    slug, label, icon, main = "verifier", "Vérifier les modifications", "check", True
+    slug, label, icon, is_primary = "verifier", "Vérifier les modifications", "check", True
     button_label = "Enregistrer la vérification"
     form_class = CheckForm
     template_name = "backoffice/care/lines_form.html"
 
     @classmethod
-    def possible(cls, entry):
+    def is_possible(cls, entry):
         return any(change.state == Change.State.PROPOSED for change in entry.changes.all())
 
     @cached_property
@@ -99,7 +99,7 @@ class CheckView(TransitionView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"lines": self.lines}
 
-    def consequences(self):
+    def get_consequences(self):
         later = [
             line.label for line in self.lines if changes.needs_authority_validation(self.object, line.field)
         ]
@@ -120,13 +120,13 @@ class CheckView(TransitionView):
 
 class ConfirmView(TransitionView):
     slug, label, icon = "confirmer", "Noter une confirmation", "clipboard-list"
-    outcome = (
+    consequences = (
         "L’établissement vous a dit aujourd’hui, par téléphone ou par écrit, que tout est exact.",
         "Le site montre cette date d’ici un quart d’heure.",
     )
 
     @classmethod
-    def possible(cls, entry):
+    def is_possible(cls, entry):
         return entry.validated_on is not None and not entry.is_closed
 
     def perform(self, data):

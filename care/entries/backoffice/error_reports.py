@@ -17,16 +17,16 @@ class AnswerForm(forms.Form):
 
 
 class AnswerView(TransitionView):
-    slug, label, icon, main = "repondre", "Dire la suite donnée", "mail", True
+    slug, label, icon, is_primary = "repondre", "Dire la suite donnée", "mail", True
     permission_required = "answer"
     form_class = AnswerForm
     service, subject = staticmethod(answer_report), "report"
 
     @classmethod
-    def possible(cls, report):
+    def is_possible(cls, report):
         return report.answered_on is None
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.email:
             return ["La personne reçoit votre texte par e-mail, puis son adresse est effacée."]
         return ["La personne n’a pas laissé d’adresse : votre texte reste ici."]

@@ -102,7 +102,7 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
 
 def send_contact_welcome(keeper: Keeper) -> None:
     """E-mail a new directory contact where to manage the tumour boards of their organisation."""
-    if keeper.holds(max(keeper.start_on, today())) and (email := keeper.person.preferred_email):
+    if keeper.is_active(max(keeper.start_on, today())) and (email := keeper.person.preferred_email):
         queue_email(
             kind="care.keeper",
             to=email,

@@ -27,7 +27,7 @@ class MessageActionView(TransitionView):
     states = ()
 
     @classmethod
-    def possible(cls, record: Message) -> bool:
+    def is_possible(cls, record: Message) -> bool:
         return record.state in cls.states
 
     def perform(self, data: dict) -> Message:
@@ -41,14 +41,14 @@ class ResendView(MessageActionView):
     slug, label, icon = "renvoyer", "Renvoyer", "resubmit"
     states = (State.UNCERTAIN, State.REJECTED)
     service = services.resend
-    main = True
-    done_message = "il part de nouveau."
+    is_primary = True
+    success_message = "il part de nouveau."
 
     @classmethod
-    def possible(cls, record):
-        return super().possible(record) and not record.forgotten
+    def is_possible(cls, record):
+        return super().is_possible(record) and not record.forgotten
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.state == State.UNCERTAIN:
             return [
                 "Le message est renvoyé sous le même identifiant.",
@@ -61,9 +61,9 @@ class MarkDeliveredView(MessageActionView):
     slug, label, icon = "marquer-remis", "Marquer remis", "check"
     states = (State.UNCERTAIN,)
     service = services.mark_delivered
-    done_message = "il est noté comme remis."
+    success_message = "il est noté comme remis."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le message est noté comme remis : il ne sera pas renvoyé."]
 
 
@@ -71,14 +71,14 @@ class CancelView(MessageActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
     states = (State.QUEUED, State.CLAIMED)
     service = services.cancel
-    serious = True
-    done_message = "il ne partira pas."
+    is_destructive = True
+    success_message = "il ne partira pas."
 
     @classmethod
-    def possible(cls, record):
-        return super().possible(record) and record.kind not in kinds.get_warning_codes()
+    def is_possible(cls, record):
+        return super().is_possible(record) and record.kind not in kinds.get_warning_codes()
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le message ne partira pas."]
 
 
@@ -90,7 +90,7 @@ class UncertainMessagesForm(forms.Form):
     chosen = forms.ModelMultipleChoiceField(
         Message.objects.all(), error_messages={"required": "Cochez au moins un message."}
     )
-    act = forms.ChoiceField(choices=[(name, name) for name in actions])
+    action = forms.ChoiceField(choices=[(name, name) for name in actions])
 
 
 class UncertainMessagesView(ActionView):
@@ -109,14 +109,14 @@ class UncertainMessagesView(ActionView):
     def get_context_data(self, **kwargs):
         uncertain = self.get_uncertain_messages()
         extra_context = {
-            "letters": uncertain[:MAX_MESSAGES_PER_PAGE],
-            "number": uncertain.count(),
-            "most": MAX_MESSAGES_PER_PAGE,
+            "emails": uncertain[:MAX_MESSAGES_PER_PAGE],
+            "count": uncertain.count(),
+            "max_per_page": MAX_MESSAGES_PER_PAGE,
         }
         return super().get_context_data(**kwargs) | extra_context
 
     def form_valid(self, form):
-        service, count, errors = UncertainMessagesForm.actions[form.cleaned_data["act"]], 0, []
+        service, count, errors = UncertainMessagesForm.actions[form.cleaned_data["action"]], 0, []
         for message in form.cleaned_data["chosen"]:
             try:
                 service(message=message, user=self.request.user)
@@ -124,7 +124,7 @@ class UncertainMessagesView(ActionView):
             except services.MessageActionError as error:
                 errors.append(f"« {message} » ({message.address}) : {error}")
         if count:
-            plural = "repartent" if form.cleaned_data["act"] == "renvoyer" else "sont notés comme remis"
+            plural = "repartent" if form.cleaned_data["action"] == "renvoyer" else "sont notés comme remis"
             singular = "repart" if plural == "repartent" else "est noté comme remis"
             summary = f"1 message {singular}." if count == 1 else f"{count} messages {plural}."
             notices.success(self.request, summary)

@@ -22,7 +22,7 @@ def uncertain_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
         messages.count(),
         reverse("message:uncertain"),
         _get_links(messages),
-        pressing=True,
+        is_urgent=True,
     )
 
 
@@ -34,7 +34,7 @@ def blocked_messages_panel(user: AbstractUser) -> dashboard.DashboardPanel:
         messages.count(),
         reverse("message:index", query={"state": State.QUEUED}),
         _get_links(messages),
-        pressing=True,
+        is_urgent=True,
     )
 
 

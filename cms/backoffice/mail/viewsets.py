@@ -57,13 +57,13 @@ class MessageFilterSet(WagtailFilterSet):
 
 
 @dataclass
-class Letter:
+class EmailPreviewSection:
     """A section of a detail page that shows an HTML e-mail in a sandboxed iframe."""
 
     url: str
     heading: str = "Tel qu’il est reçu"
     sandbox: str = preview.SANDBOX
-    template_name = "backoffice/sections/letter.html"
+    template_name = "backoffice/sections/email_preview.html"
 
 
 class MessageIndexView(RecordIndexView):
@@ -100,7 +100,7 @@ class MessageInspectView(RecordInspectView):
         return [Notice(text) for text in texts]
 
     def get_sections(self):
-        facts = self.facts(
+        fields_section = self.build_fields_section(
             "Message",
             [
                 ("Destinataire", "address"),
@@ -120,7 +120,7 @@ class MessageInspectView(RecordInspectView):
         history = TimelineSection(
             "Ce qui s’est passé", self.get_history(), "Rien pour l’instant : le message attend."
         )
-        return [facts, history, *self.get_body_sections()]
+        return [fields_section, history, *self.get_body_sections()]
 
     def get_recipient_link(self, message: Message) -> str:
         """Return a link to the recipient's record, or "" if there is none or the user may not view it."""
@@ -139,14 +139,14 @@ class MessageInspectView(RecordInspectView):
                 on=timezone.localdate(event.at),
                 label=event.get_kind_display(),
                 details=[event.detail] if event.detail else [],
-                recorded=f"{timezone.localtime(event.at):%d/%m/%Y %H:%M}"
+                byline=f"{timezone.localtime(event.at):%d/%m/%Y %H:%M}"
                 + (f" par {event.user}" if event.user else ""),
                 tone=TONES.get(event.kind, ""),
             )
             for event in events
         ]
 
-    def get_body_sections(self) -> list[FieldsSection | Letter]:
+    def get_body_sections(self) -> list[FieldsSection | EmailPreviewSection]:
         """Return the sections that show the body, or a placeholder if the message is confidential."""
         message = self.object
         if message.secret:
@@ -155,7 +155,7 @@ class MessageInspectView(RecordInspectView):
         if not message.html:
             return [text]
         url = reverse(self.viewset.get_url_name("letter"), args=[message.pk])
-        return [Letter(url), text]
+        return [EmailPreviewSection(url), text]
 
 
 class MessageViewSet(RecordViewSet):

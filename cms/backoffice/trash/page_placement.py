@@ -40,7 +40,7 @@ def place_in_tree(
     Args:
         rows: The value of `DeletedRecord.rows`.
         model: The specific class of the deleted page.
-        ancestor_ids: The page's former ancestors, nearest first (`DeletedRecord.above`).
+        ancestor_ids: The page's former ancestors, nearest first (`DeletedRecord.ancestor_ids`).
 
     Raises:
         BusinessRuleError: No former ancestor can hold the page, or the user cannot add a page there.

@@ -18,7 +18,7 @@ from wagtail.log_actions import log
 from wagtail.models import CollectionMember, Page, ReferenceIndex
 from wagtail.permissions import policy_registry
 
-from cms.backoffice.models import DeletedRecord, KeptFile
+from cms.backoffice.models import DeletedFile, DeletedRecord
 from cms.backoffice.soft_deletion import connect_file_cleanup
 from cms.backoffice.trash import page_placement, snapshot
 from cms.core.errors import BusinessRuleError
@@ -34,14 +34,14 @@ UNIQUE_CONFLICT_MESSAGE = (
 )
 
 
-def reinsert_rows(rows: list[dict], main: tuple[str, str]) -> None:
+def reinsert_rows(rows: list[dict], main_key: tuple[str, str]) -> None:
     """Insert serialised rows again with their original primary keys.
 
     Fields and models that a migration has since removed are ignored, as are rows whose required foreign key
     target no longer exists.
 
     Args:
-        main: The model label and primary key of the record that the user deleted.
+        main_key: The model label and primary key of the record that the user deleted.
 
     Raises:
         BusinessRuleError: The main record depends on a deleted row, or a unique value is now taken.
@@ -49,7 +49,7 @@ def reinsert_rows(rows: list[dict], main: tuple[str, str]) -> None:
     instances = filter_restorable(
         [instance.object for instance in deserialize("python", rows, ignorenonexistent=True)]
     )
-    if not any((instance._meta.label_lower, str(instance.pk)) == main for instance in instances):
+    if not any((instance._meta.label_lower, str(instance.pk)) == main_key for instance in instances):
         raise BusinessRuleError("Ce dont cet élément dépendait n’existe plus : il ne peut pas revenir.")
     try:
         with transaction.atomic():
@@ -98,9 +98,9 @@ def iter_foreign_keys(instance: Model) -> Iterator[tuple[ForeignKey, type[Model]
             yield field, cast(type[Model], field.remote_field.model._meta.concrete_model)
 
 
-def restore_nulled_foreign_keys(emptied: list[list]) -> None:
+def restore_nulled_foreign_keys(nulled_foreign_keys: list[list]) -> None:
     """Restore the foreign keys that the deletion set to NULL, unless they have been set again since."""
-    for label, column, pairs in emptied:
+    for label, column, pairs in nulled_foreign_keys:
         rows = apps.get_model(label)._base_manager.filter(**{column: None})
         if column.startswith("alias_of"):  # A live page must not become an alias of a draft.
             rows = rows.filter(live=False)
@@ -124,15 +124,17 @@ def copy_to_trash(*, record: Model, user: User | None) -> DeletedRecord:
         ProtectedError: A foreign key protects the record from deletion.
     """
     records = snapshot.with_descendants(record)
-    rows, emptied = snapshot.take_snapshot(records)
+    rows, nulled_foreign_keys = snapshot.take_snapshot(records)
     trash_item = DeletedRecord.objects.create(
-        kind=ContentType.objects.get_for_model(record.specific if isinstance(record, Page) else record),
+        content_type=ContentType.objects.get_for_model(
+            record.specific if isinstance(record, Page) else record
+        ),
         object_id=str(record.pk),
         title=str(record)[:300],
         rows=rows,
-        emptied=emptied,
-        used_by=snapshot.get_referrers(records),
-        above=page_placement.get_ancestor_ids(record) if isinstance(record, Page) else [],
+        nulled_foreign_keys=nulled_foreign_keys,
+        referrers=snapshot.get_referrers(records),
+        ancestor_ids=page_placement.get_ancestor_ids(record) if isinstance(record, Page) else [],
         deleted_by=user,
     )
     for row, field, name in snapshot.iter_stored_files(rows):
@@ -146,7 +148,7 @@ def _copy_file(trash_item: DeletedRecord, row: dict, field: FileField, name: str
     except FileNotFoundError:  # The file was already missing.
         return
     with content:
-        copy = KeptFile(
+        copy = DeletedFile(
             record=trash_item, model=row["model"], key=str(row["pk"]), field=field.name, name=name
         )
         copy.file.save(name.rpartition("/")[2], File(content))
@@ -157,7 +159,7 @@ def restore(*, record: DeletedRecord, user: User | None) -> Model:
     """Restore a trash item, remove it from the trash, and return the restored record.
 
     A page returns to its former place and publication state where possible (see `page_placement`). A model
-    with rules that no database constraint enforces can define `objection_to_restoring()`, which returns an
+    with rules that no database constraint enforces can define `get_restore_error()`, which returns an
     error message or "".
 
     Raises:
@@ -166,22 +168,22 @@ def restore(*, record: DeletedRecord, user: User | None) -> Model:
     trash_item = DeletedRecord.objects.select_for_update().filter(pk=record.pk).first()
     if trash_item is None:
         raise BusinessRuleError("Cet élément n’est plus dans la corbeille.")
-    model = cast(type[Model], trash_item.kind.model_class())
+    model = cast(type[Model], trash_item.content_type.model_class())
     key = model._meta.pk.to_python(trash_item.object_id)
     if issubclass(model, Page):
-        page_placement.place_in_tree(trash_item.rows, model, key, trash_item.above, user)
+        page_placement.place_in_tree(trash_item.rows, model, key, trash_item.ancestor_ids, user)
     _restore_files(trash_item)
     reinsert_rows(trash_item.rows, (model._meta.label_lower, trash_item.object_id))
-    restore_nulled_foreign_keys(trash_item.emptied)
+    restore_nulled_foreign_keys(trash_item.nulled_foreign_keys)
     restored = model._base_manager.get(pk=key)
     if isinstance(restored, CollectionMember) and user:
         policy = cast("CollectionOwnershipPermissionPolicy", policy_registry.get_by_type(model))
         if restored.collection not in policy.collections_user_has_any_permission_for(user, ["add", "change"]):
             raise BusinessRuleError("Vous ne pouvez plus déposer de fichier dans sa collection.")
-    if reason := hasattr(restored, "objection_to_restoring") and restored.objection_to_restoring():
+    if reason := hasattr(restored, "get_restore_error") and restored.get_restore_error():
         raise BusinessRuleError(reason)
     restored = _resave(restored)
-    _update_reference_index(trash_item.used_by)
+    _update_reference_index(trash_item.referrers)
     log(restored, "backoffice.restore", user=user)
     trash_item.delete()
     return restored
@@ -205,9 +207,9 @@ def _resave(record: Model) -> Model:
     return record
 
 
-def _update_reference_index(used_by: list[list]) -> None:
+def _update_reference_index(referrers: list[list]) -> None:
     """Rebuild Wagtail's reference index for the objects that referenced the restored record."""
-    for content_type_id, key in used_by:
+    for content_type_id, key in referrers:
         model = ContentType.objects.get_for_id(content_type_id).model_class()
         if model and (referrer := model._base_manager.filter(pk=key).first()):
             ReferenceIndex.create_or_update_for_object(
@@ -230,4 +232,4 @@ def purge_expired_trash(now: datetime | None = None) -> int:
     return count
 
 
-connect_file_cleanup(KeptFile)
+connect_file_cleanup(DeletedFile)

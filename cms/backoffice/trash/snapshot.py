@@ -39,7 +39,7 @@ def collect_deletions(records: Sequence[Model]) -> Collector:
 
 
 def take_snapshot(records: Sequence[Model]) -> tuple[list[dict], list[list]]:
-    """Return the values of `DeletedRecord.rows` and `DeletedRecord.emptied` for a deletion of the records.
+    """Return `DeletedRecord.rows` and `DeletedRecord.nulled_foreign_keys` for a deletion of the records.
 
     Raises:
         ProtectedError: A foreign key protects one of the records.

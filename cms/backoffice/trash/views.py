@@ -27,8 +27,8 @@ if TYPE_CHECKING:
 
 
 def get_type_label(record: DeletedRecord) -> str:
-    model = record.kind.model_class()
-    return capfirst(model._meta.verbose_name) if model else record.kind.name
+    model = record.content_type.model_class()
+    return capfirst(model._meta.verbose_name) if model else record.content_type.name
 
 
 def can_restore_for_others(user: AbstractUser, model: type[Model] | None) -> bool:
@@ -64,26 +64,26 @@ def get_purge_time(record: DeletedRecord) -> datetime:
 class RestoreView(TransitionView):
     slug, label, icon = "remettre", "Remettre en place", "rotate"
     permission_required = "view"
-    main = True
-    done_message = "c’est de nouveau en place."
+    is_primary = True
+    success_message = "c’est de nouveau en place."
     service, subject = staticmethod(services.restore), "record"
 
     def perform(self, data):
         return self.service(record=self.object, user=self.request.user)
 
-    def consequences(self):
-        model = self.object.kind.model_class()
+    def get_consequences(self):
+        model = self.object.content_type.model_class()
         if not issubclass(model, Page):
             return ["Il revient tel qu’il était, et ce qui l’utilisait l’utilise de nouveau."]
         try:
-            parent = page_placement.find_restore_parent(model, self.object.above)
+            parent = page_placement.find_restore_parent(model, self.object.ancestor_ids)
         except BusinessRuleError as error:
             return [str(error)]
         pages = [row["fields"] for row in self.object.rows if row["model"] == page_placement.PAGE_MODEL_LABEL]
         sentences = [f"Dans « {parent} » : {format_count(len(pages), 'page')}, avec l’historique."]
         if published := sum(page["live"] for page in pages):
             stays_live = page_placement.can_restore_as_live(
-                parent, self.object.above, self.request.user, self.object.rows
+                parent, self.object.ancestor_ids, self.request.user, self.object.rows
             )
             status_text = "de nouveau sur le site" if stays_live else "en brouillon, à faire publier"
             sentences.append(f"{format_count(published, 'page publiée')} : {status_text}.")
@@ -99,12 +99,12 @@ class RestoreView(TransitionView):
 class DeletePermanentlyView(TransitionView):
     slug, label, icon = "oublier", "Supprimer pour de bon", "bin"
     permission_required = "delete"
-    serious = True
-    outcome = [
+    is_destructive = True
+    consequences = [
         "Personne ne pourra plus le remettre en place.",
         "Les sauvegardes du site le gardent jusqu’à ce que d’autres les remplacent.",
     ]
-    done_message = "c’est supprimé pour de bon."
+    success_message = "c’est supprimé pour de bon."
     service, subject = staticmethod(services.delete_permanently), "record"
 
     def get_detail_url(self, record):
@@ -126,7 +126,7 @@ class TrashViewSet(RecordViewSet):
     transitions = (RestoreView, DeletePermanentlyView)
     list_display = [
         "__str__",
-        Column("kind", label="Nature", accessor=get_type_label, classname="bo-wide"),
+        Column("content_type", label="Nature", accessor=get_type_label, classname="bo-wide"),
         AbsoluteDateColumn("deleted_at", label="Supprimé le", sort_key="deleted_at"),
         Column("deleted_by", label="Par", classname="bo-wide"),
         AbsoluteDateColumn("gone_on", label="Gardé jusqu’au", accessor=get_purge_time),
@@ -148,7 +148,9 @@ class TrashViewSet(RecordViewSet):
     def get_queryset(self, request):
         """Return the items that the user can restore for anyone, and their own if they still have access."""
         user = request.user
-        content_types = ContentType.objects.filter(pk__in=DeletedRecord.objects.order_by().values("kind"))
+        content_types = ContentType.objects.filter(
+            pk__in=DeletedRecord.objects.order_by().values("content_type")
+        )
         restorable_types = [
             content_type
             for content_type in content_types
@@ -162,7 +164,7 @@ class TrashViewSet(RecordViewSet):
         visible = DeletedRecord.objects.filter(
             Q(kind__in=restorable_types) | Q(deleted_by=user, kind__in=own_types)
         )
-        return visible.select_related("kind", "deleted_by")
+        return visible.select_related("content_type", "deleted_by")
 
 
 trash_viewset = TrashViewSet()

@@ -5,13 +5,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from django import forms
 from django.contrib.admin.utils import quote
 from django.db import transaction
 from django.db.models import Model, ProtectedError
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.functional import cached_property
@@ -22,9 +22,7 @@ from wagtail.admin.widgets.button import Button
 from cms.backoffice.changes import hash_editable_state
 from cms.backoffice.link_permissions import can_view_model
 from cms.backoffice.trash import snapshot
-
-if TYPE_CHECKING:
-    from cms.backoffice.viewsets import RecordViewSet
+from cms.backoffice.views.base import ViewSetMixin
 
 EDIT_CONFLICT_MESSAGE = (
     "Quelqu’un a modifié cette fiche depuis que vous l’avez ouverte : rien n’est enregistré. Regardez "
@@ -32,14 +30,12 @@ EDIT_CONFLICT_MESSAGE = (
 )
 
 
-class RecordFormMixin:
-    """Mixin that calls the viewset's `saved()` hook after saving, then redirects to the detail page."""
+class RecordFormMixin(ViewSetMixin):
+    """Mixin that calls the viewset's `after_save()` hook after saving, then redirects to the detail page."""
 
-    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
-    request: HttpRequest
-    object: Any
+    object: Model
     inspect_url_name: str | None = None
-    error_message: Any = "À corriger avant l’enregistrement."
+    error_message = "À corriger avant l’enregistrement."
 
     def get_success_url(self) -> str:
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])
@@ -48,10 +44,10 @@ class RecordFormMixin:
         return []
 
     def save_instance(self) -> Model:
-        return self.viewset.saved(super().save_instance(), self.request.user)  # type: ignore[misc]
+        return self.viewset.after_save(super().save_instance(), self.request.user)  # type: ignore[misc]
 
 
-class RecordCreateView(RecordFormMixin, generic.CreateView):
+class RecordCreateView(RecordFormMixin, generic.CreateView):  # type: ignore[misc]
     page_title = "Ajouter"
     success_message = "Ajout enregistré : « %(object)s »."
     submit_button_label = "Enregistrer"
@@ -64,7 +60,7 @@ class RecordCreateView(RecordFormMixin, generic.CreateView):
     def get_page_subtitle(self) -> str:
         return ""
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         items = super().get_breadcrumbs_items()
         items[-1]["label"] = self.get_page_title()
         return items
@@ -84,11 +80,11 @@ class RecordDeleteView(generic.DeleteView):
                 request,
                 f"Rien n’est supprimé : {dependent_label} ({dependent._meta.verbose_name}) en dépend.",
             )
-            return redirect(self.index_url_name)
+            return redirect(cast(str, self.index_url_name))
         return super().dispatch(request, *args, **kwargs)
 
 
-class RecordEditView(RecordFormMixin, generic.EditView):
+class RecordEditView(RecordFormMixin, generic.EditView):  # type: ignore[misc]
     """Edit view that rejects the form if the record has changed since the form was displayed."""
 
     page_title = "Modifier"
@@ -98,36 +94,38 @@ class RecordEditView(RecordFormMixin, generic.EditView):
     delete_item_label = "Supprimer"
 
     @transaction.atomic
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         """Reload the row under a lock, so that saving does not overwrite a concurrent change."""
         get_object_or_404(self.model._base_manager.select_for_update(of=("self",)), pk=self.object_pk)
         self.object = self.get_object()
         return super().post(request, *args, **kwargs)
 
     @cached_property
-    def present(self) -> str:
+    def stored_hash(self) -> str:
         """The hash of the record's editable values, as stored in the database."""
         return hash_editable_state(self.object)
 
     def get_form(self, form_class: type[forms.ModelForm] | None = None) -> forms.ModelForm:
         form = super().get_form(form_class)
-        form.fields["seen"] = forms.CharField(widget=forms.HiddenInput, initial=self.present, required=False)
+        form.fields["stored_hash"] = forms.CharField(
+            widget=forms.HiddenInput, initial=self.stored_hash, required=False
+        )
         return form
 
     def is_valid(self, form: forms.ModelForm) -> bool:
-        submitted_hash = self.request.POST.get("seen", self.present)
-        if submitted_hash != self.present:
+        submitted_hash = self.request.POST.get("stored_hash", self.stored_hash)
+        if submitted_hash != self.stored_hash:
             form.add_error(None, EDIT_CONFLICT_MESSAGE)
             data = self.request.POST.copy()
-            data["seen"] = self.present
+            data["stored_hash"] = self.stored_hash
             form.data = data
         return super().is_valid(form)
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         items = super().get_breadcrumbs_items()
         items[-1]["url"] = self.get_inspect_url()
         return [*items, {"url": "", "label": "Modifier"}]
 
     @property
-    def header_more_buttons(self) -> list[Button]:
+    def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
         return [button for button in super().header_more_buttons if button.url != self.get_inspect_url()]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, cast
+from typing import Any
 
 from django.contrib.admin.utils import quote
 from django.db.models import QuerySet, Value
@@ -11,17 +11,14 @@ from django.utils.text import capfirst
 from wagtail.admin.views.generic.history import HistoryView
 from wagtail.admin.widgets.button import Button, HeaderButton
 
+from cms.backoffice.views.base import ViewSetMixin
 from cms.core import audit, merged_records
 from cms.core.models import AuditEntry
 
-if TYPE_CHECKING:
-    from cms.backoffice.viewsets import RecordViewSet
 
-
-class RecordHistoryView(HistoryView):
+class RecordHistoryView(ViewSetMixin, HistoryView):  # type: ignore[misc]
     page_title = "Historique"  # type: ignore[assignment]
     inspect_url_name: str | None = None
-    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
 
     def get_base_object_queryset(self) -> QuerySet:
         """Return the records whose detail page the user can open."""
@@ -43,10 +40,10 @@ class RecordHistoryView(HistoryView):
         return reverse(self.inspect_url_name, args=[quote(self.object.pk)])
 
     @property
-    def header_buttons(self) -> list[Button]:
+    def header_buttons(self) -> list[Button]:  # type: ignore[override]
         return [HeaderButton("Voir la fiche", url=self.get_detail_url(), icon_name="view")]
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         return [
             *self.breadcrumbs_items,
             {"url": reverse(self.index_url_name), "label": capfirst(self.model._meta.verbose_name_plural)},

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, TypedDict
 
 from django.contrib.admin.utils import quote, unquote
 from django.db.models import Model, QuerySet
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.text import capfirst
@@ -21,11 +21,9 @@ from cms.backoffice import detail_buttons
 from cms.backoffice.display import display_value
 from cms.backoffice.link_permissions import READ_PERMISSIONS
 from cms.backoffice.log_formatting import get_field_label
+from cms.backoffice.views.base import ViewSetMixin
 from cms.core import merged_records
 from cms.core.french import french_date
-
-if TYPE_CHECKING:
-    from cms.backoffice.viewsets import RecordViewSet
 
 
 @dataclass
@@ -34,7 +32,7 @@ class FieldsSection:
 
     heading: str
     rows: list[tuple[str, object]] = field(default_factory=list)
-    template_name = "backoffice/sections/facts.html"
+    template_name = "backoffice/sections/fields.html"
 
 
 @dataclass
@@ -52,14 +50,14 @@ class TableSection:
     headings: Sequence[str]
     rows: Sequence[Sequence[object]]
     empty: str = "Rien pour l’instant."
-    template_name = "backoffice/sections/listing.html"
+    template_name = "backoffice/sections/table.html"
 
 
 @dataclass
 class CollapsedTableSection(TableSection):
     """Table section that is collapsed until it is clicked, used for past items."""
 
-    template_name = "backoffice/sections/folded.html"
+    template_name = "backoffice/sections/collapsed_table.html"
 
 
 @dataclass
@@ -69,14 +67,14 @@ class TimelineEvent:
     Attributes:
         on: The date of the event.
         details: Lines of text shown under the label.
-        recorded: A note on who recorded the event.
+        byline: A note on who recorded the event.
         tone: The suffix of the CSS modifier class `bo-moment--<tone>`, such as "bad".
     """
 
     on: date
     label: str
     details: list[str]
-    recorded: str = ""
+    byline: str = ""
     tone: str = ""
 
     @property
@@ -90,9 +88,19 @@ class TimelineSection:
     """Section that shows a list of `TimelineEvent` objects."""
 
     heading: str
-    moments: list[TimelineEvent]
+    events: list[TimelineEvent]
     empty: str = "Rien pour l’instant."
     template_name = "backoffice/sections/timeline.html"
+
+
+class ActionButton(TypedDict):
+    """A button in the row of actions at the top of the detail page."""
+
+    url: str
+    label: str
+    icon: str
+    is_destructive: bool
+    is_primary: bool
 
 
 @dataclass
@@ -103,13 +111,12 @@ class Notice:
     tone: str = "warning"
 
 
-class RecordInspectView(generic.InspectView):
+class RecordInspectView(ViewSetMixin, generic.InspectView):  # type: ignore[misc]
     """The detail page of a record: summary, notices, sections and available actions.
 
     The URL of a record that was merged into another redirects to that other record.
     """
 
-    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
     history_url_name: str | None = None
     #: Any of these permissions shows the link to the history. They must match those that the history view
     #: requires.
@@ -133,7 +140,7 @@ class RecordInspectView(generic.InspectView):
                 raise
             return get_object_or_404(self.get_object_queryset(), pk=self.successor)
 
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if self.successor is not None:
             messages.info(request, "La fiche demandée a été fusionnée avec celle-ci.")
             return redirect(self.inspect_url)
@@ -149,18 +156,18 @@ class RecordInspectView(generic.InspectView):
     def get_header_title(self) -> str:
         return str(self.object)
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+    def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         items = super().get_breadcrumbs_items()
         index = [item for item in items if item["url"] not in ("", self.get_edit_url())]
         return [*index, {"url": "", "label": "Fiche"}]
 
     @property
-    def header_buttons(self) -> list[Button]:
+    def header_buttons(self) -> list[Button]:  # type: ignore[override]
         edit_url = self.get_edit_url()
         return [HeaderButton("Modifier", url=edit_url, icon_name="edit")] if edit_url else []
 
     @property
-    def header_more_buttons(self) -> list[Button]:
+    def header_more_buttons(self) -> list[Button]:  # type: ignore[override]
         buttons = []
         if self.history_url_name and self.user_has_any_permission(self.history_permissions):
             url = reverse(self.history_url_name, args=[quote(self.object.pk)])
@@ -176,9 +183,11 @@ class RecordInspectView(generic.InspectView):
 
     def get_sections(self) -> list[FieldsSection | TableSection | TimelineSection]:
         """Return the sections of the page in display order. By default they come from `viewset.sections`."""
-        return [self.facts(heading, names) for heading, names in self.viewset.sections]
+        return [self.build_fields_section(heading, names) for heading, names in self.viewset.sections]
 
-    def facts(self, heading: str, names: Iterable[str | tuple[str, str | Callable]]) -> FieldsSection:
+    def build_fields_section(
+        self, heading: str, names: Iterable[str | tuple[str, str | Callable]]
+    ) -> FieldsSection:
         """Build a section of labelled values, omitting the empty ones.
 
         Args:
@@ -186,33 +195,33 @@ class RecordInspectView(generic.InspectView):
         """
         rows: list[tuple[str, object]] = []
         for name in names:
-            label, source = name if isinstance(name, tuple) else (self.label_of(name), name)
-            value = source(self.object) if callable(source) else self.value_of(source)
+            label, source = name if isinstance(name, tuple) else (self.get_label(name), name)
+            value = source(self.object) if callable(source) else self.get_value(source)
             if value not in (None, "", []):
                 rows.append((label, display_value(value)))
         return FieldsSection(heading, rows)
 
-    def label_of(self, name: str) -> str:
+    def get_label(self, name: str) -> str:
         """Return the capitalised label of a field."""
         return capfirst(get_field_label(self.model, name))
 
-    def value_of(self, name: str) -> object:
+    def get_value(self, name: str) -> object:
         """Return an attribute of the record, or its label if the field has choices."""
         display = getattr(self.object, f"get_{name}_display", None)
         return display() if display else getattr(self.object, name)
 
-    def get_action_buttons(self) -> list[dict[str, str | bool]]:
+    def get_action_buttons(self) -> list[ActionButton]:
         """Return the template data of a button for each transition that the user can perform now."""
         return [
             {
                 "url": reverse(self.viewset.get_url_name(transition.slug), args=[quote(self.object.pk)]),
                 "label": transition.label,
                 "icon": transition.icon,
-                "serious": transition.serious,
-                "main": transition.main,
+                "is_destructive": transition.is_destructive,
+                "is_primary": transition.is_primary,
             }
             for transition in self.viewset.transitions
-            if transition.offered(self.request.user, self.object)
+            if transition.is_available(self.request.user, self.object)
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -225,7 +234,7 @@ class RecordInspectView(generic.InspectView):
         return context | {
             "notices": self.get_notices(),
             "sections": sections,
-            "acts": self.get_action_buttons(),
+            "actions": self.get_action_buttons(),
             "summary": self.get_summary(),
         }
 

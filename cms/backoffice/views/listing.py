@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any
 
 from django.contrib.admin.utils import quote
 from django.db.models import Model, QuerySet
@@ -15,16 +15,12 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import Button, HeaderButton
 from wagtail.coreutils import multigetattr
 
+from cms.backoffice.views.base import ViewSetMixin
 from cms.documents import exports
 from cms.imports.formats import get_allowed_formats
 
-if TYPE_CHECKING:
-    from cms.backoffice.viewsets import RecordViewSet
 
-
-class RecordIndexView(generic.IndexView):
-    viewset = cast("RecordViewSet", None)  # The viewset passes itself to as_view().
-
+class RecordIndexView(ViewSetMixin, generic.IndexView):  # type: ignore[misc]
     def get_base_queryset(self) -> QuerySet:
         return self.viewset.get_queryset(self.request)
 
@@ -48,7 +44,7 @@ class RecordIndexView(generic.IndexView):
         return column
 
     @property
-    def header_buttons(self) -> list[Button]:
+    def header_buttons(self) -> list[Button]:  # type: ignore[override]
         """Add an import button if the table is empty and the user can import its model."""
         buttons = list(super().header_buttons)
         importable = any(
@@ -66,7 +62,7 @@ class RecordIndexView(generic.IndexView):
         if edit_url := self.get_edit_url(instance):
             buttons.append(Button("Modifier", url=edit_url, icon_name="edit", priority=20))
         for rank, transition in enumerate(self.viewset.transitions):
-            if transition.offered(self.request.user, instance):
+            if transition.is_available(self.request.user, instance):
                 url = reverse(self.viewset.get_url_name(transition.slug), args=[quote(instance.pk)])
                 buttons.append(
                     Button(transition.label, url=url, icon_name=transition.icon, priority=30 + rank)

@@ -12,7 +12,7 @@ from cms.site.editorial.models import PublishingRules
     lambda: reverse("wagtailsettings:edit", args=["editorial", "publishingrules"]),
     rank=75,
     permission="editorial.change_publishingrules",
-    about="Une personne peut-elle publier seule ce qu’elle écrit, ou quelqu’un relit-il d’abord ?",
+    description="Une personne peut-elle publier seule ce qu’elle écrit, ou quelqu’un relit-il d’abord ?",
 )
 def has_publishing_rules() -> bool:
     return settings.DEMO or PublishingRules.objects.exclude(read_by="").exists()

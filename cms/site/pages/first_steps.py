@@ -28,8 +28,8 @@ def get_home_page_edit_url() -> str:
     get_home_page_edit_url,
     rank=80,
     permission="wagtailcore.publish_page",
-    about="Quelques phrases, et les liens que patients et professionnels cherchent d’abord. Les autres pages "
-    "(agenda, documents, groupes…) se créent dans « Site », « Rubriques du site ».",
+    description="Quelques phrases, et les liens que patients et professionnels cherchent d’abord. Les "
+    "autres pages (agenda, documents, groupes…) se créent dans « Site », « Rubriques du site ».",
 )
 def has_home_page_introduction() -> bool:
     return HomePage.objects.exclude(introduction="").exists()
@@ -54,7 +54,7 @@ def get_next_legal_page_url() -> str:
     get_next_legal_page_url,
     rank=90,
     permission="wagtailcore.publish_page",
-    about="La loi en demande trois : mentions légales, données personnelles, accessibilité. Elles sont "
+    description="La loi en demande trois : mentions légales, données personnelles, accessibilité. Elles sont "
     "écrites : complétez les « [à compléter…] », puis publiez. Nom, adresse et téléphone du "
     "réseau s’y mettent seuls.",
 )

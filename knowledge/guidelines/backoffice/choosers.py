@@ -11,7 +11,7 @@ class AuthorChooserViewSet(PersonChooserViewSet):
     register_widget = False
     choose_permission = "knowledge.view_guidelinestanding"
     search_fields = ("search_text",)
-    beside = PersonChooserViewSet.beside[:2]
+    extra_columns = PersonChooserViewSet.extra_columns[:2]
     creation_form_class = None
 
 

@@ -38,7 +38,7 @@ def overdue_guidelines(user: User) -> dashboard.DashboardPanel:
     rows = GuidelineStanding.objects.filter(overdue_condition()).order_by("current__review_due", "pk")
     url = reverse("guideline:index", query={"due": OVERDUE_FILTER_VALUE})
     return dashboard.DashboardPanel(
-        "Référentiels à réviser", rows.count(), url, get_panel_links(rows), pressing=True
+        "Référentiels à réviser", rows.count(), url, get_panel_links(rows), is_urgent=True
     )
 
 

@@ -29,15 +29,15 @@ class FeedbackFilterSet(WagtailFilterSet):
 
 class HandleFeedbackView(TransitionView):
     slug, label, icon = "traiter", "Marquer comme traité", "check"
-    main = True
+    is_primary = True
     form_class = OutcomeForm
-    done_message = "l’avis est traité."
+    success_message = "l’avis est traité."
 
     @classmethod
-    def possible(cls, opinion):
+    def is_possible(cls, opinion):
         return opinion.handled_at is None
 
-    def consequences(self):
+    def get_consequences(self):
         return ["L’avis reste ici, avec la suite que vous notez, jusqu’à la fin de sa durée de conservation."]
 
     def perform(self, data):

@@ -53,7 +53,7 @@ class GuidelineTransition(TransitionView):
     service = None
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return is_transition_allowed(State(standing.state), cls.act, published=standing.published)
 
     def perform(self, data):
@@ -64,11 +64,11 @@ class GuidelineTransition(TransitionView):
 class SubmitView(GuidelineTransition):
     slug, label, icon = "soumettre", "Soumettre à la relecture", "comment"
     act, permission_required = GuidelineAction.SUBMIT, "submit"
-    main = True
+    is_primary = True
     service = staticmethod(reviews.submit)
-    done_message = "le texte est en relecture interne."
+    success_message = "le texte est en relecture interne."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le dernier brouillon enregistré part en relecture interne, puis externe.",
             "Il ne se modifie plus : pour le reprendre, il faudra le rendre aux auteurs.",
@@ -80,13 +80,13 @@ class RequestReviewView(GuidelineTransition):
     permission_required = "submit"
     form_class = forms.RequestReviewForm
     service = staticmethod(reviews.request_review)
-    done_message = "la relecture est notée."
+    success_message = "la relecture est notée."
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.state in PREPARATION_STATES
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le relecteur est noté pour cette version.",
             "Si vous lui écrivez d’ici, il reçoit un lien à son nom : il lit le texte et répond, sans "
@@ -101,7 +101,7 @@ class PendingReviewTransition(GuidelineTransition):
     permission_required = "submit"
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.state in PREPARATION_STATES
 
     def get_form(self, form_class=None):
@@ -114,9 +114,9 @@ class RecordReviewAnswerView(PendingReviewTransition):
     slug, label, icon = "noter-avis", "Noter l’avis d’un relecteur", "edit"
     form_class = forms.AnswerForm
     service = staticmethod(reviews.record_review_answer)
-    done_message = "l’avis est noté."
+    success_message = "l’avis est noté."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le nom du relecteur, le jour et l’avis paraîtront avec la version publiée."]
 
 
@@ -124,10 +124,10 @@ class ResendReviewRequestView(PendingReviewTransition):
     slug, label, icon = "ecrire-relecteur", "Écrire à un relecteur", "mail"
     form_class = forms.ReviewForm
     service = staticmethod(review_requests.resend_review_link)
-    done_message = "le message est écrit."
+    success_message = "le message est écrit."
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.state in State.reviewed() and standing.reviews_closed_on is None
 
     def get_form(self, form_class=None):
@@ -136,7 +136,7 @@ class ResendReviewRequestView(PendingReviewTransition):
         form.fields["review"].queryset = requests.filter(stage=STAGE_BY_STATE[self.object.state])
         return form
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le relecteur reçoit un nouveau message, avec son lien, valable de nouveau "
             f"{REVIEW_LINK_LIFETIME_DAYS} jours.",
@@ -148,23 +148,23 @@ class WithdrawRequestView(PendingReviewTransition):
     slug, label, icon = "retirer-demande", "Retirer une demande de relecture", "cross"
     form_class = forms.ReviewForm
     service = staticmethod(review_requests.withdraw_request)
-    done_message = "la demande est retirée."
+    success_message = "la demande est retirée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le lien de ce relecteur ne s’ouvre plus. Aucun message ne part : prévenez-le."]
 
 
 class CloseReviewView(GuidelineTransition):
     slug, label, icon = "clore-relecture", "Clore la relecture", "check"
-    main = True
+    is_primary = True
     service = staticmethod(reviews.close_review)
-    done_message = "la relecture est close."
+    success_message = "la relecture est close."
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.state in State.reviewed() and standing.reviews_closed_on is None
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.state == State.INTERNAL_REVIEW:
             return ["La relecture interne est close, la relecture externe commence."]
         return ["Les deux relectures sont closes : le texte peut être validé."]
@@ -175,25 +175,25 @@ class SendBackView(GuidelineTransition):
     act = GuidelineAction.SEND_BACK
     form_class = forms.ReasonForm
     service = staticmethod(reviews.send_back)
-    done_message = "le texte est rendu aux auteurs."
+    success_message = "le texte est rendu aux auteurs."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le texte peut de nouveau être modifié. Il sera relu et validé encore."]
 
 
 class ValidateView(GuidelineTransition):
     slug, label, icon = "valider", "Valider", "success"
     act = GuidelineAction.VALIDATE
-    main = True
+    is_primary = True
     form_class = forms.ValidateForm
     service = staticmethod(publication.validate)
-    done_message = "il est validé."
+    success_message = "il est validé."
 
     @classmethod
-    def possible(cls, standing):
-        return super().possible(standing) and standing.reviews_closed_on is not None
+    def is_possible(cls, standing):
+        return super().is_possible(standing) and standing.reviews_closed_on is not None
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "L’instance qui valide et le jour paraîtront sur la page.",
             "La validation est refusée si une source, la méthode ou le texte d’un arbre manque, ou si la "
@@ -204,11 +204,11 @@ class ValidateView(GuidelineTransition):
 class PublishView(GuidelineTransition):
     slug, label, icon = "publier", "Publier", "upload"
     act = GuidelineAction.PUBLISH
-    main = True
+    is_primary = True
     service = staticmethod(publication.publish)
-    done_message = "il est publié."
+    success_message = "il est publié."
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [f"La version {self.object.next_number} est publiée telle qu’elle a été validée."]
         if self.object.published:
             sentences.append(
@@ -222,9 +222,9 @@ class ReviseView(GuidelineTransition):
     act, permission_required = GuidelineAction.REVISE, "submit"
     form_class = forms.ReviseForm
     service = staticmethod(publication.revise)
-    done_message = "la révision est ouverte."
+    success_message = "la révision est ouverte."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Le texte peut de nouveau être modifié. La version publiée reste en ligne pendant ce temps, et "
             "dit qu’une révision est en cours.",
@@ -234,12 +234,12 @@ class ReviseView(GuidelineTransition):
 class WithdrawView(GuidelineTransition):
     slug, label, icon = "retirer", "Retirer", "no-view"
     act = GuidelineAction.WITHDRAW
-    serious = True
+    is_destructive = True
     form_class = forms.WithdrawForm
     service = staticmethod(publication.withdraw)
-    done_message = "il est retiré."
+    success_message = "il est retiré."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "La page reste à son adresse et dit que ce référentiel est retiré, avec le motif.",
             "Il ne paraît plus dans la liste, sauf pour qui cherche les référentiels retirés.",
@@ -255,11 +255,11 @@ class DispatchView(GuidelineTransition):
         before = dispatch.get_dispatch_messages(self.object.current).count()
         super().perform(data)
         added = dispatch.get_dispatch_messages(self.object.current).count() - before
-        self.done_message = f"{format_count(added, 'message')} de plus."
+        self.success_message = f"{format_count(added, 'message')} de plus."
         return self.object
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.state == State.PUBLISHED
 
     @cached_property
@@ -271,7 +271,7 @@ class DispatchView(GuidelineTransition):
         )
         return [(circle, count) for circle, count in counts if count]
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.remaining_audiences:
             return ["Il ne reste personne à qui l’écrire."]
         return [
@@ -300,7 +300,7 @@ class DispatchRecipientsView(GuidelineTransition):
     http_method_names = ["get", "head"]
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.published
 
     def get_context_data(self, **kwargs):
@@ -337,17 +337,17 @@ class AskDeclarationsView(GuidelineTransition):
 
     slug, label, icon = "declarations", "Demander les déclarations d’intérêts", "mail"
     permission_required = "submit"
-    done_message = "les déclarations sont demandées."
+    success_message = "les déclarations sont demandées."
 
     @classmethod
-    def possible(cls, standing):
+    def is_possible(cls, standing):
         return standing.state in PREPARATION_STATES
 
     @cached_property
     def people(self) -> list[Person]:
         return validation_checks.get_authors_without_declaration(self.object)
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.people:
             return ["Tous les auteurs ont une déclaration à jour : il n’y a rien à demander."]
         with_email = [str(person) for person in self.people if person.preferred_email]

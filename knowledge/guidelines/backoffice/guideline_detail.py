@@ -108,7 +108,7 @@ class GuidelineInspectView(RecordInspectView):
         actions, request_view = super().get_action_buttons(), AskDeclarationsView
         authors = validation_checks.get_authors_with_status([self.text])
         if not (
-            request_view.offered(self.request.user, self.object)
+            request_view.is_available(self.request.user, self.object)
             and validation_checks.get_undeclared_authors(self.text, authors)
         ):
             return actions
@@ -118,8 +118,8 @@ class GuidelineInspectView(RecordInspectView):
                 "url": url,
                 "label": request_view.label,
                 "icon": request_view.icon,
-                "serious": False,
-                "main": True,
+                "is_destructive": False,
+                "is_primary": True,
             },
             *actions,
         ]
@@ -166,7 +166,7 @@ class GuidelineInspectView(RecordInspectView):
 
     def get_next_version_section(self):
         names = ["reviews_closed_on", "validating_body", "validated_on", "review_due"]
-        return self.facts("Version en préparation", names)
+        return self.build_fields_section("Version en préparation", names)
 
     def get_authors_section(self) -> TableSection:
         roles = {author["person"]: author for author in reversed(self.text.get("authors", ()))}

@@ -147,7 +147,7 @@ class GuidelineViewSet(RecordViewSet):
     ordering = ("page__localisation__order", "page__title", "pk")
     select_related = ("page__localisation", "current")
     transitions = TRANSITIONS
-    screens = (("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),)
+    extra_views = (("declarations/<int:pk>/", AskDeclarationsView, AskDeclarationsView.slug),)
     form_fields = ["state"]
     list_display = [
         "__str__",

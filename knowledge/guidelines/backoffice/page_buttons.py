@@ -31,6 +31,6 @@ def get_guideline_buttons(page: Page, user: User) -> Iterator[Button]:
     detail_url = reverse(guideline_viewset.get_url_name("inspect"), args=[standing.pk])
     yield Button("Suivi du référentiel", url=detail_url, icon_name="clipboard-list", priority=1)
     for rank, action in enumerate(guideline_viewset.transitions):
-        if action.offered(user, standing):
+        if action.is_available(user, standing):
             url = reverse(guideline_viewset.get_url_name(action.slug), args=[standing.pk])
             yield Button(action.label, url=url, icon_name=action.icon, priority=2 + rank)

@@ -55,7 +55,7 @@ class OtherNetworkViewSet(RecordViewSet):
     export = [("Réseau", "name"), ("Adresse", "url"), ("Lu le", "read_at"), ("Constat", "problem")]
     sections = [("Le réseau", ["url", "read_at"])]
 
-    def saved(self, record, user):
+    def after_save(self, record, user):
         """Schedule the site to be fetched on the worker's next run."""
         record.due_at = timezone.now()
         record.save(update_fields=["due_at"])

@@ -77,9 +77,9 @@ class SharedItemIndexView(RecordIndexView):
 class MarkSeenView(ActionView):
     permission_required = "change"
     label = "Tout marquer comme vu"
-    done_message = "Plus rien n’est signalé comme nouveau."
+    success_message = "Plus rien n’est signalé comme nouveau."
 
-    def consequences(self):
+    def get_consequences(self):
         new = SharedItem.objects.filter(seen=False).count()
         return [
             f"{format_count(new, 'nouveauté')} à voir : l’accueil n’en parlera plus.",
@@ -92,14 +92,14 @@ class MarkSeenView(ActionView):
 
 class ImportAsDraftView(TransitionView):
     slug, label, icon = "reprendre", "Reprendre dans un brouillon", "edit"
-    main = True
-    done_message = "le brouillon est prêt, relisez-le avant de le publier."
+    is_primary = True
+    success_message = "le brouillon est prêt, relisez-le avant de le publier."
 
     @classmethod
-    def possible(cls, item):
+    def is_possible(cls, item):
         return not item.page_id and not item.warning
 
-    def consequences(self):
+    def get_consequences(self):
         item = self.object
         page_type = "Un référentiel" if item.kind == SharedItem.Kind.GUIDELINE else "Une actualité"
         sentences = [f"{page_type} s’écrit en brouillon, avec son crédit et un lien vers « {item.network} »."]
@@ -141,7 +141,7 @@ class SharedItemViewSet(RecordViewSet):
     search_fields = ("title", "summary", "network__name")
     select_related = ("network", "page")
     transitions = (ImportAsDraftView,)
-    screens = (("tout-vu/", MarkSeenView, "seen"),)
+    extra_views = (("tout-vu/", MarkSeenView, "seen"),)
     list_display = [
         "title",
         Column("network", label="Réseau", sort_key="network__name"),

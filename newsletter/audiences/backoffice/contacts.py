@@ -41,7 +41,7 @@ class ContactInspectView(RecordInspectView):
         letters = TableSection(
             "Lettres", PREFERENCE_HEADINGS, rows, empty=message or "N’a rien demandé ni refusé."
         )
-        return [self.facts("Le contact", CONTACT_FIELDS), letters]
+        return [self.build_fields_section("Le contact", CONTACT_FIELDS), letters]
 
 
 class ContactViewSet(RecordViewSet):
@@ -86,11 +86,11 @@ class SuppressForm(forms.Form):
 class SuppressView(ActionView):
     label, icon = "Écarter une adresse", "cross"
     permission_required = "add"
-    serious = True
+    is_destructive = True
     form_class = SuppressForm
-    done_message = "plus aucune lettre n’y partira."
+    success_message = "plus aucune lettre n’y partira."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Aucune lettre ne part plus à cette adresse, même si un import la ramène.",
             "L’adresse n’est pas gardée : une empreinte suffit à la reconnaître.",

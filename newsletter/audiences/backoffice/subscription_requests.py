@@ -48,7 +48,7 @@ class SubscriptionRequestView(ActionView):
     permission_required = "add"
     label, icon = "Abonner ou désabonner", "mail"
     form_class = SubscriptionRequestForm
-    done_message = "la demande est notée."
+    success_message = "la demande est notée."
 
     @cached_property
     def subscriber(self) -> Person | Contact:
@@ -58,23 +58,23 @@ class SubscriptionRequestView(ActionView):
             raise Http404
         return subscriber
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Ce que la personne dira ensuite elle-même l’emportera."]
 
     def get_page_subtitle(self):
         return str(self.subscriber)
 
-    def back_url(self):
+    def get_back_url(self):
         return self.subscriber.get_backoffice_url()
 
     def get_detail_url(self, record):
-        return self.back_url()
+        return self.get_back_url()
 
     def get_breadcrumbs_items(self):
         return [
             *self.breadcrumbs_items,
-            {"url": self.back_url(), "label": str(self.subscriber)},
-            *self.trail(),
+            {"url": self.get_back_url(), "label": str(self.subscriber)},
+            *self.get_extra_breadcrumbs(),
         ]
 
     def perform(self, data):

@@ -32,7 +32,7 @@ class CampaignActionView(TransitionView):
     what = None
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return is_action_allowed(campaign.state, cls.what)
 
     def perform(self, data):
@@ -48,14 +48,14 @@ class ApproveView(CampaignActionView):
 
     slug, label, icon = "envoyer", "Envoyer maintenant", "mail"
     permission_required = "approve"
-    what, main, serious = CampaignAction.APPROVE, True, True
+    what, is_primary, is_destructive = CampaignAction.APPROVE, True, True
     form_class = FingerprintForm
-    done_message = "la lettre part."
+    success_message = "la lettre part."
 
     def get_initial(self):
         return {"seen": self.object.fingerprint}
 
-    def consequences(self):
+    def get_consequences(self):
         campaign = self.object
         counts = get_campaign_progress(campaign).counts
         number = counts.get(Delivery.State.QUEUED, 0)
@@ -100,9 +100,9 @@ class ScheduleForm(FingerprintForm):
 
 class ScheduleView(ApproveView):
     slug, label, icon = "programmer", "Programmer", "calendar-alt"
-    what, main, serious = CampaignAction.SCHEDULE, False, False
+    what, is_primary, is_destructive = CampaignAction.SCHEDULE, False, False
     form_class = ScheduleForm
-    done_message = "la lettre partira à l’heure dite."
+    success_message = "la lettre partira à l’heure dite."
 
     def get_initial(self):
         return super().get_initial() | {"leaves_at": self.object.leaves_at}
@@ -112,11 +112,11 @@ class SendToRemainingView(CampaignActionView):
     """View that skips the delay after the first batch, once staff have checked the e-mail."""
 
     slug, label, icon = "suite", "Envoyer aux autres maintenant", "mail"
-    main = True
-    done_message = "tout le monde la reçoit."
+    is_primary = True
+    success_message = "tout le monde la reçoit."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.is_in_first_batch
 
     def perform(self, data):
@@ -137,13 +137,13 @@ class SendCopyView(TransitionView):
 
     slug, label, icon = "exemplaire", "Recevoir un exemplaire", "view"
     form_class = CopyForm
-    done_message = "l’exemplaire est parti à votre adresse."
+    success_message = "l’exemplaire est parti à votre adresse."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.state in (Campaign.State.PREPARED, Campaign.State.SCHEDULED)
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"Le message qu’une personne recevra, octet pour octet, part à {self.request.user.email}.",
             "Ses liens de désinscription ne mènent nulle part : vous ne désabonnez personne.",
@@ -162,22 +162,22 @@ class SendCopyView(TransitionView):
 
 class PauseView(CampaignActionView):
     slug, label, icon = "pause", "Mettre en pause", "time"
-    what, main = CampaignAction.PAUSE, True
-    done_message = "plus rien ne part."
+    what, is_primary = CampaignAction.PAUSE, True
+    success_message = "plus rien ne part."
 
 
 class ResumeView(CampaignActionView):
     slug, label, icon = "reprendre", "Reprendre", "resubmit"
-    what, main = CampaignAction.RESUME, True
-    done_message = "l’envoi reprend où il en était."
+    what, is_primary = CampaignAction.RESUME, True
+    success_message = "l’envoi reprend où il en était."
 
 
 class CancelView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
-    what, serious = CampaignAction.CANCEL, True
-    done_message = "ce qui n’était pas parti ne partira pas."
+    what, is_destructive = CampaignAction.CANCEL, True
+    success_message = "ce qui n’était pas parti ne partira pas."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Ce qui n’est pas parti ne part plus.",
             "Le numéro peut être préparé de nouveau : qui l’a déjà reçu ne le recevra pas deux fois.",
@@ -196,15 +196,15 @@ class ResolveForm(forms.Form):
 
 class ResolveView(TransitionView):
     slug, label, icon = "regler", "Régler les messages incertains", "help"
-    main = True
+    is_primary = True
     form_class = ResolveForm
-    done_message = "c’est réglé."
+    success_message = "c’est réglé."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.state == Campaign.State.SETTLING
 
-    def consequences(self):
+    def get_consequences(self):
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)
         return [
             f"{format_count_with_noun(number, 'message a', 'messages ont')} "

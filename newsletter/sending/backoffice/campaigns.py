@@ -94,7 +94,7 @@ class CampaignInspectView(RecordInspectView):
         ]
         return [
             *([ProgressSection(campaign, current_progress)] if campaign.approved_at else []),
-            self.facts(
+            self.build_fields_section(
                 "L’envoi",
                 ["issue", ("À qui", "audience"), "subject", "preheader", "approved_by", "approved_at"],
             ),

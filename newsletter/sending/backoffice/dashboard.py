@@ -22,11 +22,11 @@ POLICY_BOUNCE_PERIOD = timedelta(days=7)
 
 
 def _build_panel(
-    title: str, campaigns: QuerySet[Campaign], *, pressing: bool = False
+    title: str, campaigns: QuerySet[Campaign], *, is_urgent: bool = False
 ) -> dashboard.DashboardPanel:
     rows = list(campaigns.select_related("issue").defer("html", "text").order_by("-pk"))
     lines = [(row.subject, row.get_backoffice_url()) for row in rows[:5]]
-    return dashboard.DashboardPanel(title, len(rows), reverse("campaign:index"), lines, pressing=pressing)
+    return dashboard.DashboardPanel(title, len(rows), reverse("campaign:index"), lines, is_urgent=is_urgent)
 
 
 @dashboard.register(permission="sending.approve_campaign")
@@ -38,7 +38,7 @@ def campaigns_to_approve(user: User) -> dashboard.DashboardPanel:
 def campaigns_needing_attention(user: User) -> dashboard.DashboardPanel:
     stopped = Q(state=State.PAUSED) & ~Q(held_because="")
     waiting = Campaign.objects.filter(Q(state=State.SETTLING) | stopped)
-    return _build_panel("Envois arrêtés, ou messages incertains", waiting, pressing=True)
+    return _build_panel("Envois arrêtés, ou messages incertains", waiting, is_urgent=True)
 
 
 @dashboard.register(permission="sending.approve_campaign")

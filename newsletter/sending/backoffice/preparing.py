@@ -46,14 +46,14 @@ class PrepareView(IssueSendingView):
     label, icon = "Préparer l’envoi", "mail"
     form_class = PrepareForm
     template_name = "backoffice/sending/prepare.html"
-    done_message = "prêt à être approuvé."
+    success_message = "prêt à être approuvé."
 
     @cached_property
     def findings(self):
         """The preflight problems of the latest draft, so that they can be fixed before publication."""
         return run_preflight_checks(self.issue.get_latest_revision_as_object())
 
-    def consequences(self):
+    def get_consequences(self):
         warnings = []
         if not self.issue.live:
             warnings.append("Ce numéro n’est pas publié : publiez-le d’abord, la lettre renvoie à sa page.")
@@ -128,8 +128,8 @@ class SendTestEmailForm(forms.Form):
 class SendTestEmailView(IssueSendingView):
     label, icon = "Envoyer un essai", "view"
     form_class = SendTestEmailForm
-    done_message = "l’essai part."
-    outcome = (
+    success_message = "l’essai part."
+    consequences = (
         "La lettre part dans son dernier brouillon. Son objet commence par « [Essai] », et "
         "personne ne peut s’y désabonner.",
     )

@@ -29,12 +29,12 @@ class StopAlertsView(ActionView):
 
     model = Crisis
     permission_required = "switch"
-    label, icon, serious = "Arrêter les e-mails", "cross", True
-    outcome = (
+    label, icon, is_destructive = "Arrêter les e-mails", "cross", True
+    consequences = (
         "Les e-mails qui ne sont pas encore partis ne partent plus.",
         "Ce qui est parti est parti : une mise à jour peut dire à tous ce qui est juste.",
     )
-    done_message = "plus aucun e-mail ne part."
+    success_message = "plus aucun e-mail ne part."
     index_url_name, inspect_url_name = "crisis:index", "crisis:inspect"
 
     @cached_property
@@ -44,7 +44,7 @@ class StopAlertsView(ActionView):
     def get_page_subtitle(self):
         return str(self.crisis)
 
-    def back_url(self):
+    def get_back_url(self):
         return self.get_detail_url(self.crisis)
 
     def perform(self, data):

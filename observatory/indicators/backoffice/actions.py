@@ -96,7 +96,7 @@ class AddDefinitionView(TransitionView):
             else {}
         )
 
-    def consequences(self):
+    def get_consequences(self):
         consequences = [
             "Les années d’avant gardent leur définition. Sauf si vous la dites comparable, la courbe est "
             "coupée à cette année, sans évolution."
@@ -148,7 +148,7 @@ class ValueForm(forms.Form):
 
 
 class RecordValueView(TransitionView):
-    slug, label, icon, main = "valeur", "Noter une valeur", "plus", True
+    slug, label, icon, is_primary = "valeur", "Noter une valeur", "plus", True
     form_class = ValueForm
     service, subject = staticmethod(services.record_value), "indicator"
 
@@ -159,7 +159,7 @@ class RecordValueView(TransitionView):
         definition = self.object.get_definition(get_reporting_year())
         return {"source": definition.source if definition and self.object.code not in SOURCES else ""}
 
-    def consequences(self):
+    def get_consequences(self):
         counted = (
             [
                 "Pour cette année-là, elle prend la place de ce que le site compte, mais pas dans les taux "
@@ -188,7 +188,7 @@ class SetTargetView(TransitionView):
     slug, label, icon = "cible", "Fixer une cible", "crosshairs"
     form_class = TargetForm
     service, subject = staticmethod(services.set_target), "indicator"
-    outcome = [
+    consequences = [
         "Elle remplace la cible de cette année-là, et paraît dans l’auto-évaluation. Une cible changée perd "
         "ses anciennes validations."
     ]
@@ -208,7 +208,7 @@ class SetTargetView(TransitionView):
 class InstallDefaultsView(ActionView):
     label = "Ajouter les indicateurs usuels"
     permission_required = "add"
-    outcome = [
+    consequences = [
         "Une cinquantaine d’indicateurs sont ajoutés, la plupart comptés par le site. Les vôtres ne changent "
         "pas."
     ]
@@ -234,10 +234,10 @@ class ImportGridView(ActionView):
     permission_required = "add"
     form_class = GridForm
     template_name = "backoffice/observatory/preview.html"
-    done_message = "la grille est enregistrée."
+    success_message = "la grille est enregistrée."
     salt, section = "observatory.grid", None
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("observatory_dashboard")
 
     def form_valid(self, form):

@@ -51,7 +51,7 @@ def format_target(figure: Figure) -> str:
     return ", ".join(filter(None, (figure.target_text, figure.outcome)))
 
 
-class IndicatorDashboardView(reports.Report):
+class IndicatorDashboardView(reports.ReportView):
     """The dashboard of the year in the `annee` query parameter. Its export is the INCa grid."""
 
     model = Indicator
@@ -64,7 +64,7 @@ class IndicatorDashboardView(reports.Report):
     def figures(self) -> Figures:
         return Figures(actions.get_requested_year(self.request))
 
-    def table(self):
+    def get_export_table(self):
         return (
             f"Grille des indicateurs {self.figures.year}",
             [*inca_grid.COLUMNS, *inca_grid.VALUE_COLUMNS],
@@ -260,7 +260,9 @@ class IndicatorDetailView(RecordInspectView):
                 if lines
                 else []
             ),
-            self.facts("Réglages", ["code", "unit", "topic", "domain", "asked_of", "public", "in_grid"]),
+            self.build_fields_section(
+                "Réglages", ["code", "unit", "topic", "domain", "asked_of", "public", "in_grid"]
+            ),
         ]
 
 
@@ -317,7 +319,7 @@ class IndicatorViewSet(RecordViewSet):
             ),
         ),
     ]
-    screens = (
+    extra_views = (
         ("usuels/", actions.InstallDefaultsView, "install"),
         ("grille/", actions.ImportGridView, "grid"),
     )

@@ -46,8 +46,8 @@ class FreezeEditionView(ActionView):
     permission_required = "add"
     form_class = FreezeForm
     template_name = "backoffice/observatory/freeze.html"
-    done_message = "l’édition est arrêtée. Relisez son PDF, puis publiez-la."
-    outcome = [
+    success_message = "l’édition est arrêtée. Relisez son PDF, puis publiez-la."
+    consequences = [
         "Textes et chiffres sont figés, avec un PDF et une empreinte. Une correction sera une nouvelle "
         "édition.",
         "Rien n’est encore publié ni envoyé.",
@@ -69,7 +69,7 @@ class FreezeEditionView(ActionView):
     def get_page_subtitle(self):
         return f"{Edition.Kind(self.content.kind).label} {self.content.year}"
 
-    def back_url(self):
+    def get_back_url(self):
         report = self.content.report
         return (
             report.get_backoffice_url()
@@ -108,10 +108,10 @@ class ResolutionChoiceField(forms.ModelChoiceField):
 class ApproveView(TransitionView):
     slug, label, icon = "approuver", "Lier le vote", "check"
     service, subject = staticmethod(services.approve_edition), "edition"
-    outcome = ["Le site dira quelle instance a approuvé cette édition, et quand."]
+    consequences = ["Le site dira quelle instance a approuvé cette édition, et quand."]
 
     @classmethod
-    def possible(cls, edition):
+    def is_possible(cls, edition):
         return edition.kind == Edition.Kind.REPORT
 
     def get_form(self):
@@ -128,14 +128,14 @@ class ApproveView(TransitionView):
 
 
 class PublishView(TransitionView):
-    slug, label, icon, main = "publier", "Publier", "globe", True
-    done_message = "l’édition est publiée."
+    slug, label, icon, is_primary = "publier", "Publier", "globe", True
+    success_message = "l’édition est publiée."
 
     @classmethod
-    def possible(cls, edition):
+    def is_possible(cls, edition):
         return edition.published_on is None and not edition.superseded
 
-    def consequences(self):
+    def get_consequences(self):
         edition, consequences = (
             self.object,
             [
@@ -157,14 +157,14 @@ class PublishView(TransitionView):
 
 
 class WithdrawView(PublishView):
-    slug, label, icon, main, serious = "retirer", "Retirer du site", "cross", False, True
-    done_message = "l’édition est retirée du site."
+    slug, label, icon, is_primary, is_destructive = "retirer", "Retirer du site", "cross", False, True
+    success_message = "l’édition est retirée du site."
 
     @classmethod
-    def possible(cls, edition):
+    def is_possible(cls, edition):
         return edition.published_on is not None
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Les liens déjà envoyés ne l’ouvrent plus. Pour une simple erreur, arrêtez plutôt une nouvelle "
             "édition."
@@ -186,13 +186,13 @@ class SendForm(forms.Form):
 
 
 class SendView(TransitionView):
-    slug, label, icon, main = "envoyer", "Envoyer", "mail", True
+    slug, label, icon, is_primary = "envoyer", "Envoyer", "mail", True
     form_class = SendForm
     service, subject = staticmethod(services.send_edition), "edition"
-    done_message = "les messages se préparent. Cette fiche dit où en est chacun."
+    success_message = "les messages se préparent. Cette fiche dit où en est chacun."
 
     @classmethod
-    def possible(cls, edition):
+    def is_possible(cls, edition):
         return edition.published_on is not None and not edition.superseded
 
     def get_initial(self):
@@ -202,7 +202,7 @@ class SendView(TransitionView):
         )
         return {"authorities": "\n".join(sending.address for sending in last_sendings)}
 
-    def consequences(self):
+    def get_consequences(self):
         recipients = list(services.get_pending_member_recipients(self.object).values())
         summary_note = (
             ", chacun avec sa page « Votre année dans le réseau »"
@@ -314,7 +314,7 @@ class EditionDetailView(RecordInspectView):
             ("Approuvée par", lambda item: item.approval),
             "sha256",
         ]
-        sections = [self.facts("Édition", facts)]
+        sections = [self.build_fields_section("Édition", facts)]
         if self.moves:
             freeze_link = link(
                 "Arrêter une édition corrigée", reverse("edition:freeze", args=[edition.kind, edition.year])
@@ -353,7 +353,7 @@ class EditionViewSet(RecordViewSet):
         AbsoluteDateColumn("frozen_on", label="Arrêtée le"),
         AbsoluteDateColumn("published_on", label="Publiée le"),
     ]
-    screens = (
+    extra_views = (
         ("arreter/<slug:kind>/<int:year>/", FreezeEditionView, "freeze"),
         ("fichier/<int:pk>/<slug:what>/", EditionFileView, "file"),
     )

@@ -124,7 +124,7 @@ class HighlightView(ActionView):
     permission_required = "change"
     form_class = HighlightForm
     template_name = "backoffice/observatory/star.html"
-    outcome = ["Cette ligne paraîtra dans le rapport d’activité, qui est public."]
+    consequences = ["Cette ligne paraîtra dans le rapport d’activité, qui est public."]
 
     def highlight(self) -> Highlight:
         """Return the highlight to edit, or a new unsaved one."""
@@ -137,14 +137,14 @@ class HighlightView(ActionView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"instance": self.highlight()}
 
-    def back_url(self):
+    def get_back_url(self):
         form = getattr(self, "form", None)
         report = Report.objects.filter(year=(form.instance if form else self.highlight()).on.year).first()
-        return report.get_backoffice_url() if report else super().back_url()
+        return report.get_backoffice_url() if report else super().get_back_url()
 
     def post(self, request, *args, **kwargs):
         if "retirer" in request.POST:
-            url = self.back_url()
+            url = self.get_back_url()
             Highlight.objects.filter(pk=self.highlight().pk).delete()
             messages.success(request, "C’est retiré du rapport.")
             return redirect(url)
@@ -152,7 +152,7 @@ class HighlightView(ActionView):
 
     def perform(self, data):
         services.save_highlight(highlight=self.form.instance)
-        self.done_message = f"c’est gardé pour le rapport de {data['on'].year}."
+        self.success_message = f"c’est gardé pour le rapport de {data['on'].year}."
 
 
 class StarView(HighlightView):
@@ -191,7 +191,7 @@ class StarView(HighlightView):
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": LABEL}]
 
-    def back_url(self):
+    def get_back_url(self):
         if self.is_page:
             return reverse("wagtailadmin_explore", args=[self.record.get_parent().pk])
         return reverse(detail_url_names[self.kind.model], args=[self.record.pk])

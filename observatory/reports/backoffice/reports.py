@@ -35,7 +35,7 @@ class CreateReportView(ActionView):
     label = "Commencer un rapport"
     permission_required = "add"
     form_class = YearForm
-    outcome = [
+    consequences = [
         "Ses chapitres arrivent avec leurs chiffres, et ce qui a été marqué « Pour le rapport » "
         "dans l’année. Rien n’est publié."
     ]
@@ -90,10 +90,10 @@ class ChapterView(ActionView):
         return str(self.chapter.report)
 
     def get_breadcrumbs_items(self):
-        report = [{"url": self.back_url(), "label": str(self.chapter.report)}] if self.keeps else []
+        report = [{"url": self.get_back_url(), "label": str(self.chapter.report)}] if self.keeps else []
         return [*self.breadcrumbs_items, *report, {"url": "", "label": str(self.chapter)}]
 
-    def back_url(self):
+    def get_back_url(self):
         return self.chapter.report.get_backoffice_url() if self.keeps else reverse("wagtailadmin_home")
 
     def get_detail_url(self, record):
@@ -167,15 +167,15 @@ class AttachAnnexView(TransitionView):
     slug, label, icon = "joindre", "Joindre une annexe", "doc-full"
     form_class = AnnexForm
     service, subject = staticmethod(services.attach_annex), "report"
-    outcome = ["Elle sera publique avec la prochaine édition du rapport."]
+    consequences = ["Elle sera publique avec la prochaine édition du rapport."]
 
 
 class DetachAnnexView(TransitionView):
     slug, label, icon = "detacher", "Retirer une annexe", "cross"
-    outcome = ["Les éditions déjà arrêtées la gardent."]
+    consequences = ["Les éditions déjà arrêtées la gardent."]
 
     @classmethod
-    def possible(cls, report):
+    def is_possible(cls, report):
         return any(not annex.withdrawn for annex in report.annexes.all())
 
     def get_form(self):
@@ -231,7 +231,7 @@ class ReportDetailView(RecordInspectView):
             ("Arrêter une édition", "lock", reverse("edition:freeze", args=[KIND, report.year])),
         ]
         actions = [
-            {"label": label, "icon": icon, "url": url, "serious": False, "main": icon == "lock"}
+            {"label": label, "icon": icon, "url": url, "is_destructive": False, "is_primary": icon == "lock"}
             for label, icon, url in links
         ]
         return [*actions[:2], *super().get_action_buttons(), actions[2]]
@@ -311,7 +311,7 @@ class ReportViewSet(RecordViewSet):
     ]
     list_display = ["__str__"]
     transitions = (AttachAnnexView, DetachAnnexView)
-    screens = (
+    extra_views = (
         ("chapitre/<int:pk>/", ChapterView, "chapter"),
         ("brouillon/<int:pk>/", DraftPdfView, "draft"),
         ("etoile/<slug:kind>/<int:pk>/", highlights.StarView, "star"),

@@ -35,9 +35,9 @@ if TYPE_CHECKING:
 class OpenCycleView(ActionView):
     label, icon = "Interroger les sentinelles", "mail"
     permission_required = "add"
-    done_message = "les demandes sont écrites."
+    success_message = "les demandes sont écrites."
 
-    def consequences(self):
+    def get_consequences(self):
         if reason := services.get_opening_error():
             return [reason]
         sentinel_lists = services.get_sentinels_by_organisation().values()
@@ -68,14 +68,14 @@ class SynthesisForm(forms.Form):
 
 
 class PublishSynthesisView(TransitionView):
-    slug, label, icon, main = "synthese", "Publier la synthèse", "globe", True
+    slug, label, icon, is_primary = "synthese", "Publier la synthèse", "globe", True
     form_class = SynthesisForm
     template_name = "backoffice/observatory/synthesis.html"
     service, subject = staticmethod(services.publish_synthesis), "cycle"
-    done_message = "la synthèse est publiée."
+    success_message = "la synthèse est publiée."
 
     @classmethod
-    def possible(cls, cycle):
+    def is_possible(cls, cycle):
         return cycle.answered >= rules.MIN_ANSWERS_TO_PUBLISH and cycle.published_on is None
 
     @cached_property
@@ -90,7 +90,7 @@ class PublishSynthesisView(TransitionView):
         form.data["seen"] = form.fields["seen"].prepare_value(self.figures)
         return super().form_invalid(form)
 
-    def consequences(self):
+    def get_consequences(self):
         page_url = ObservatoryPage.address()
         if self.object.figures:
             consequences = [
@@ -111,20 +111,20 @@ class PublishSynthesisView(TransitionView):
 
 
 class CorrectSynthesisView(PublishSynthesisView):
-    slug, label, icon, main = "corriger", "Corriger la synthèse", "edit", False
+    slug, label, icon, is_primary = "corriger", "Corriger la synthèse", "edit", False
 
     @classmethod
-    def possible(cls, cycle):
+    def is_possible(cls, cycle):
         return cycle.published_on is not None
 
 
 class WithdrawView(TransitionView):
-    slug, label, icon, serious = "retirer", "Retirer du site", "cross", True
+    slug, label, icon, is_destructive = "retirer", "Retirer du site", "cross", True
     service, subject = staticmethod(services.withdraw_synthesis), "cycle"
-    outcome = ["La synthèse n’est plus lisible. Elle pourra être corrigée et publiée à nouveau."]
+    consequences = ["La synthèse n’est plus lisible. Elle pourra être corrigée et publiée à nouveau."]
 
     @classmethod
-    def possible(cls, cycle):
+    def is_possible(cls, cycle):
         return cycle.published_on is not None
 
 
@@ -142,16 +142,16 @@ class PhoneAnswerView(ActionView):
     def dispatch(self, request, *args, **kwargs):
         if self.user_has_permission("change") and Cycle.objects.current() != self.answer.cycle:
             messages.warning(request, services.CYCLE_CLOSED_MESSAGE)
-            return redirect(self.back_url())
+            return redirect(self.get_back_url())
         return super().dispatch(request, *args, **kwargs)
 
     def get_page_subtitle(self):
         return str(self.answer)
 
-    def back_url(self):
+    def get_back_url(self):
         return self.answer.cycle.get_backoffice_url()
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Elle remplace la réponse déjà donnée."] if self.answer.answered_at else []
 
     def get_form(self):
@@ -163,7 +163,7 @@ class PhoneAnswerView(ActionView):
         if "injoignable" in request.POST:
             services.record_unanswered_call(answer=self.answer)
             messages.success(request, "L’appel est noté.")
-            return redirect(self.back_url())
+            return redirect(self.get_back_url())
         return super().post(request, pk)
 
     def perform(self, data):
@@ -273,7 +273,7 @@ class CycleDetailView(RecordInspectView):
             CollapsedTableSection(
                 f"Ont répondu ({len(answered)})", ["Structure", "Le", "Par", "Réponse"], answered
             ),
-            self.facts("Synthèse", ["text", "published_by"]),
+            self.build_fields_section("Synthèse", ["text", "published_by"]),
         ]
         if unanswered and self.is_current and today() >= self.object.opened_on + rules.CALLS:
             sections.insert(0, sections.pop(1))
@@ -311,7 +311,7 @@ class CycleViewSet(RecordViewSet):
         Column("answers", label="Réponses", accessor=lambda cycle: f"{cycle.answered} sur {cycle.asked}"),
         AbsoluteDateColumn("published_on", label="Synthèse publiée le"),
     ]
-    screens = (("reponse/<int:pk>/", PhoneAnswerView, "call"),)
+    extra_views = (("reponse/<int:pk>/", PhoneAnswerView, "call"),)
 
     def get_queryset(self, request):
         answered = Count("answers", filter=Q(answers__answered_at__isnull=False))

@@ -45,7 +45,7 @@ class AppointSentinelView(ActionView):
     label = "Nommer une sentinelle"
     permission_required = "add"
     form_class = AppointSentinelForm
-    outcome = [
+    consequences = [
         "Qui avait ce rôle dans cette structure le quitte, et son lien se ferme.",
         "La personne nommée en est prévenue par e-mail ; sans adresse, elle sera sur la liste des appels.",
     ]
@@ -62,12 +62,12 @@ class AppointSentinelView(ActionView):
 
 
 class ReplaceSentinelView(TransitionView):
-    slug, label, icon, main = "relais", "Remplacer", "user", True
+    slug, label, icon, is_primary = "relais", "Remplacer", "user", True
     permission_required = "add"
     form_class = AppointSentinelForm
 
     @classmethod
-    def possible(cls, sentinel):
+    def is_possible(cls, sentinel):
         return sentinel.end_on is None or bool(sentinel.successor_name)
 
     def get_initial(self):
@@ -75,10 +75,10 @@ class ReplaceSentinelView(TransitionView):
         successor = Person.objects.with_address(sentinel.successor_email).first()
         return {"organisation": sentinel.organisation, "role": sentinel.role, "person": successor}
 
-    def consequences(self):
+    def get_consequences(self):
         proposed = " ".join(filter(None, (self.object.successor_name, self.object.successor_email)))
         consequences = [f"Relais proposé : {proposed}. Choisissez sa fiche, ou créez-la."] if proposed else []
-        return [*consequences, *AppointSentinelView.outcome]
+        return [*consequences, *AppointSentinelView.consequences]
 
     def perform(self, data):
         sentinel = services.appoint_sentinel(user=self.request.user, **data)
@@ -89,20 +89,20 @@ class ReplaceSentinelView(TransitionView):
 class DeclineSuccessorView(TransitionView):
     slug, label, icon = "ecarter", "Écarter ce relais", "cross"
     service, subject = staticmethod(services.clear_successor), "sentinel"
-    outcome = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
+    consequences = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
 
     @classmethod
-    def possible(cls, sentinel):
+    def is_possible(cls, sentinel):
         return bool(sentinel.successor_name)
 
 
 class EndSentinelRoleView(TransitionView):
-    slug, label, icon, serious = "terminer", "Mettre fin à ce rôle", "cross", True
+    slug, label, icon, is_destructive = "terminer", "Mettre fin à ce rôle", "cross", True
     service, subject = staticmethod(services.end_sentinel_role), "sentinel"
-    outcome = ["Cette personne n’est plus interrogée, et son lien se ferme. Ses réponses restent."]
+    consequences = ["Cette personne n’est plus interrogée, et son lien se ferme. Ses réponses restent."]
 
     @classmethod
-    def possible(cls, sentinel):
+    def is_possible(cls, sentinel):
         return sentinel.end_on is None
 
 
@@ -175,7 +175,7 @@ class SentinelViewSet(RecordViewSet):
         return Sentinel.objects.select_related("person", "organisation").prefetch_related("person__emails")
 
 
-class CoverageReport(reports.Report):
+class CoverageReport(reports.ReportView):
     model = Sentinel
     page_title = "Structures sans sentinelle"
     header_icon = "warning"
@@ -187,7 +187,7 @@ class CoverageReport(reports.Report):
             get_organisations_without_sentinel().select_related("type").order_by("department", "search_text")
         )
 
-    def table(self):
+    def get_export_table(self):
         rows = [
             [
                 str(organisation),

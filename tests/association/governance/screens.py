@@ -15,7 +15,9 @@ def get_meeting_detail(client, meeting):
 
 def buttons(client, meeting):
     """Return the labels of the actions on the meeting's detail page."""
-    return [action["label"] for action in client.get(meeting_action_url(meeting, "inspect")).context["acts"]]
+    return [
+        action["label"] for action in client.get(meeting_action_url(meeting, "inspect")).context["actions"]
+    ]
 
 
 def build_post_data(fields, changes):

@@ -33,7 +33,7 @@ def sheet(client, record):
 
 def action_url(client, record, label):
     """Return the URL of an action offered on a detail page."""
-    actions = client.get(record.get_backoffice_url()).context["acts"]
+    actions = client.get(record.get_backoffice_url()).context["actions"]
     return next(action["url"] for action in actions if action["label"] == label)
 
 

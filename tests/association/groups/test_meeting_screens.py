@@ -28,7 +28,7 @@ def sheet(client, meeting):
 
 def labels(client, meeting):
     response = client.get(reverse("groupmeeting:inspect", args=[meeting.pk]))
-    return [item["label"] for item in response.context["acts"]]
+    return [item["label"] for item in response.context["actions"]]
 
 
 def form_data(day, **changes):
@@ -48,7 +48,7 @@ def test_meeting_is_drafted_from_group_page_without_notification(staffer):
     group = factories.working_group(name="Sein")
     factories.group_role(group, factories.person(email="durand@chu.invalid"))
     page = staffer.get(reverse("group:inspect", args=[group.pk]))
-    url = next(item["url"] for item in page.context["acts"] if item["label"] == "Préparer une réunion")
+    url = next(item["url"] for item in page.context["actions"] if item["label"] == "Préparer une réunion")
     assert "Personne n’est prévenu" in shown(staffer.get(url))
     day = timezone.localdate() + timedelta(days=20)
     response = staffer.post(url, form_data(day, group=group.pk), follow=True)

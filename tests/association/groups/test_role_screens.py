@@ -32,7 +32,7 @@ def sheet(client, record):
 def test_person_is_added_from_group_detail_page(staffer, thorax, hospital):
     person = known(hospital)
     page = staffer.get(thorax.get_backoffice_url())
-    action = next(action for action in page.context["acts"] if action["label"] == "Ajouter une personne")
+    action = next(action for action in page.context["actions"] if action["label"] == "Ajouter une personne")
     form = staffer.get(action["url"])
     assert form.context["form"].initial["group"] == str(thorax.pk)
     data = {"group": thorax.pk, "person": person.pk, "role": "lead", "start_on": "01/04/2024", "end_on": "",

@@ -38,7 +38,7 @@ def sheet(client, membership):
 
 
 def acts(client, membership):
-    return [action["label"] for action in client.get(address("inspect", membership)).context["acts"]]
+    return [action["label"] for action in client.get(address("inspect", membership)).context["actions"]]
 
 
 def image(kind="PNG"):

@@ -58,13 +58,13 @@ def test_yearly_workflow_from_previous_rates_to_calls(staffer):
 
 def test_due_added_after_preview_requires_new_preview(staffer):
     owing()
-    data = {"due_on": "2100-01-01", "previewed": staffer.get(year("call_all")).context["previewed"]}
+    data = {"due_on": "2100-01-01", "preview_hash": staffer.get(year("call_all")).context["preview_hash"]}
     owing()
     response = staffer.post(year("call_all"), data)
     assert "Cette liste a changé" in shown(response)
     assert not Due.objects.exclude(called_on=None).exists()
-    assert f'name="previewed" value="{response.context["previewed"]}"' in response.text
-    staffer.post(year("call_all"), data | {"previewed": response.context["previewed"]})
+    assert f'name="preview_hash" value="{response.context["preview_hash"]}"' in response.text
+    staffer.post(year("call_all"), data | {"preview_hash": response.context["preview_hash"]})
     assert Due.objects.exclude(called_on=None).count() == 2
 
 

@@ -91,11 +91,11 @@ def test_staff_create_preview_and_open_campaign(staffer, new_text):
 
 def test_message_changed_since_preview_must_be_previewed_again(staffer, campaign, members):
     url = reverse("signaturecampaign:ouvrir", args=[campaign.pk])
-    data = {"previewed": staffer.get(url).context["previewed"]}
+    data = {"preview_hash": staffer.get(url).context["preview_hash"]}
     SignatureCampaign.objects.update(message="Un autre mot.")
     response = staffer.post(url, data)
     assert "a changé" in shown(response) and not Message.objects.exists()
-    staffer.post(url, {"previewed": response.context["previewed"]})
+    staffer.post(url, {"preview_hash": response.context["preview_hash"]})
     assert Message.objects.exists()
 
 

@@ -167,7 +167,9 @@ def assert_posts_do_not_overlap(person):
     rows = list(Affiliation.objects.filter(person=person))
     assert sum(row.main and row.end_on is None for row in rows) <= 1
     for day in range(45):
-        held = [(row.organisation_id, row.function) for row in rows if row.holds(DAY + timedelta(days=day))]
+        held = [
+            (row.organisation_id, row.function) for row in rows if row.is_active(DAY + timedelta(days=day))
+        ]
         assert len(held) == len(set(held))
 
 

@@ -67,7 +67,7 @@ def test_affiliations_never_overlap_and_at_most_one_is_main(acts):
     assert sum(row.main and row.end_on is None for row in rows) <= 1
     for day in range(35):
         on = DAY + timedelta(days=day)
-        active = [(row.organisation_id, row.function) for row in rows if row.holds(on)]
+        active = [(row.organisation_id, row.function) for row in rows if row.is_active(on)]
         assert len(active) == len(set(active)), on
         assert person.affiliations.active(on).count() == len(active)
 

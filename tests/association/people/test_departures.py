@@ -29,7 +29,7 @@ from tests.association.governance import making
 from tests.training.conftest import site as site
 from tests.training.making import session
 from tests.training.registration.conftest import course as course
-from tests.training.registration.conftest import told_at_once as told_at_once
+from tests.training.registration.conftest import immediate_notifications as immediate_notifications
 from tests.training.registration.writing import professional, signed_up
 from training.registration.services.registering import register
 
@@ -37,7 +37,7 @@ DIED, LEFT = Person.Gone.DIED, Person.Gone.LEFT
 
 
 @pytest.fixture
-def surgeon(course, told_at_once):
+def surgeon(course, immediate_notifications):
     """Return a representative, board member, group lead, registered trainee and newsletter subscriber."""
     person = professional(first_name="Éva", last_name="Durand")
     clinic = factories.OrganisationFactory(display_name="Clinique des Tilleuls")

@@ -80,7 +80,7 @@ def test_undo_unpublishes_namesake_profile_and_notifies_owner(wrong_merge):
 
 def test_staff_account_cannot_be_detached(staff):
     person = factories.person(user=staff(Role.NETWORK_ADMINISTRATOR))
-    assert not DetachAccountView.possible(person)
+    assert not DetachAccountView.is_possible(person)
     with pytest.raises(BusinessRuleError, match="travaille dans l’équipe"):
         detach_account(person=person, user=None)
 

@@ -39,7 +39,10 @@ def test_stale_form_reports_conflict(staff_client):
     assert "Quelqu’un a modifié cette fiche" in page.text
     organisation.refresh_from_db()
     assert (organisation.city, organisation.phone) == ("Toulouse", "05 61 99 99 99")
-    resubmitted_data = data | {"seen": page.context["form"]["seen"].value(), "phone": "05 61 99 99 99"}
+    resubmitted_data = data | {
+        "stored_hash": page.context["form"]["stored_hash"].value(),
+        "phone": "05 61 99 99 99",
+    }
     assert client.post(url, resubmitted_data).status_code == 302
     organisation.refresh_from_db()
     assert (organisation.city, organisation.phone) == ("Albi", "05 61 99 99 99")
@@ -54,11 +57,11 @@ def test_form_save_preserves_concurrent_action(manager, locks, cancelled):
     url = reverse("coursesession:edit", args=[session.pk])
     data = edit_data(manager, url, city="Foix", taken_elsewhere=0, **half_days(session))
 
-    def act():
+    def cancel_in_thread():
         cancel_session(session=session, because="Salle indisponible")
         connections.close_all()
 
-    cancel_thread, save = Thread(target=act), LoggedEditAction.execute
+    cancel_thread, save = Thread(target=cancel_in_thread), LoggedEditAction.execute
 
     def saved_late(*args, **kwargs):
         cancel_thread.start()

@@ -22,7 +22,7 @@ BEFORE = ["", " ", "\u00a0", "\u202f", "\ufeff", "'", "   '"]
 texts = st.builds(
     "".join,
     st.lists(st.one_of(st.sampled_from([*LIVE_STARTS, *BEFORE, ";", '"']), st.text(max_size=5)), max_size=6),
-).filter(lambda text: all(not "\ud800" <= letter <= "\udfff" for letter in text))
+).filter(lambda text: all(not "\ud800" <= char <= "\udfff" for char in text))
 
 
 def read_csv(content):

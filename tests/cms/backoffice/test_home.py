@@ -68,7 +68,7 @@ def test_panel_counts_match_linked_lists(staff_client):
         candidate()
     member()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    panels = client.get("/admin/").context["cards"]
+    panels = client.get("/admin/").context["panels"]
     assert len(panels) == 4
     for panel in panels:
         assert client.get(panel.url).context["items_count"] == panel.count, panel
@@ -116,7 +116,7 @@ def test_governance_secretary_has_no_membership_quick_link(staff_client):
 
 def test_panel_shows_count_of_remaining_items():
     panel = dashboard.DashboardPanel("À faire", 7, "/", [("un", "/1"), ("deux", "/2")])
-    assert panel.others == 5
+    assert panel.unlisted_count == 5
 
 
 def test_dashboard_is_customized_and_shows_current_date(staff_client):
@@ -127,4 +127,4 @@ def test_dashboard_is_customized_and_shows_current_date(staff_client):
 
 
 def get_dashboard_panels(staff_client):
-    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["cards"]
+    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["panels"]

@@ -78,7 +78,7 @@ def role_in_a_group(rank):
     factories.group_role(person=person)
 
 
-def refusal(rank):
+def create_refused_sign_in(rank):
     security_log.record(SecurityEvent.Kind.REFUSED, user=factories.UserFactory())
 
 
@@ -132,7 +132,7 @@ LISTS = {
     "grouprole:index": (role_in_a_group, 24),
     "person:index": (role_in_a_group, 30),
     "declarations": (lambda rank: declared(), 20),
-    "securityevent:index": (refusal, 20),
+    "securityevent:index": (create_refused_sign_in, 20),
     "seat:index": (governance, 30),
     "mandate:index": (governance, 30),
     "meeting:index": (governance, 30),

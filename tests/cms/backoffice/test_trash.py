@@ -13,7 +13,7 @@ from wagtail.models import Page, PageLogEntry, ReferenceIndex, get_page_models
 
 from association.people.models import User
 from association.privacy.services.erasure import erase_person
-from cms.backoffice.models import DeletedRecord, KeptFile
+from cms.backoffice.models import DeletedFile, DeletedRecord
 from cms.backoffice.roles import Role
 from cms.backoffice.trash import services
 from cms.backoffice.trash.deletions import check_page_deletable
@@ -199,7 +199,7 @@ def test_image_and_document_are_restored_with_files(client, site, editor, django
         assert (restored.file.name, read_file_content(restored)) == (record.file.name, content)
     assert NewsPage.objects.get(pk=news.pk).image == image
     assert Resource.objects.get(pk=resource.pk).publisher == "Le réseau"
-    assert not KeptFile.objects.exists()
+    assert not DeletedFile.objects.exists()
 
     bulk_delete_url = reverse("wagtail_bulk_action", args=["wagtailimages", "image", "delete"])
     client.post(f"{bulk_delete_url}?id={image.pk}")
@@ -218,7 +218,7 @@ def test_trash_is_purged_after_thirty_days(client, site, editor, django_capture_
     picture("marche")
     image = Image.objects.get()
     client.post(reverse("wagtailimages:delete", args=[image.pk]))
-    copy = KeptFile.objects.get().file
+    copy = DeletedFile.objects.get().file
     with time_machine.travel(timezone.now() + timedelta(days=29)):
         assert services.purge_expired_trash() == 0
     with (

@@ -96,7 +96,7 @@ def test_api_keeps_superscript_in_every_format(site, client, text_format, expect
 
 
 @pytest.mark.parametrize(
-    ("html", "kept"),
+    ("html", "expected"),
     [
         (DOSE, DOSE),
         ("<p><s>1<b>0</b>0</s>50 <span style='display: none'>x</span>\uf06dg</p>", "<p>50 µg</p>"),
@@ -104,8 +104,8 @@ def test_api_keeps_superscript_in_every_format(site, client, text_format, expect
         ("<div>J1</div><div>5 mg</div>", "J1 5 mg"),
     ],
 )
-def test_text_of_another_network_keeps_its_doses(html, kept):
-    assert " ".join(sanitize_imported_html(html, "https://voisins.invalid/").split()) == kept
+def test_text_of_another_network_keeps_its_doses(html, expected):
+    assert " ".join(sanitize_imported_html(html, "https://voisins.invalid/").split()) == expected
 
 
 @pytest.mark.parametrize("summary", [f"<![CDATA[{DOSE}]]>", f"<div>{DOSE}</div>"], ids=["html", "xhtml"])

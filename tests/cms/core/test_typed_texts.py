@@ -15,7 +15,7 @@ from tests import factories
 
 
 @pytest.mark.parametrize(
-    ("pasted", "kept"),
+    ("pasted", "expected"),
     [
         ("\ufeffTe\u0301le\u0301radiologie\u200b ", "Téléradiologie"),
         ("Invi\u00adsible\u200d", "Invisible"),
@@ -23,8 +23,8 @@ from tests import factories
         ("Ligne 1\r\nligne 2", "Ligne 1\r\nligne 2"),
     ],
 )
-def test_text_field_keeps_only_visible_text(pasted, kept):
-    assert forms.CharField().clean(pasted) == kept
+def test_text_field_keeps_only_visible_text(pasted, expected):
+    assert forms.CharField().clean(pasted) == expected
 
 
 def test_field_with_only_invisible_characters_is_empty():
@@ -42,11 +42,11 @@ def test_normalization_is_idempotent_and_returns_nfc(text):
     assert normalize_text(normalized) == normalized == unicodedata.normalize("NFC", normalized)
 
 
-@pytest.mark.parametrize(("typed", "kept"), [("356 000 000", "356000000"), ("123 456 7", None), ("", "")])
-def test_network_siren_field_accepts_spaces(typed, kept):
+@pytest.mark.parametrize(("typed", "expected"), [("356 000 000", "356000000"), ("123 456 7", None), ("", "")])
+def test_network_siren_field_accepts_spaces(typed, expected):
     form = modelform_factory(NetworkSettings, fields=["siren"])({"siren": typed})
-    assert form.is_valid() == (kept is not None)
-    assert kept in (None, form.instance.siren)
+    assert form.is_valid() == (expected is not None)
+    assert expected in (None, form.instance.siren)
 
 
 @pytest.mark.parametrize("asked", ["Helene", "Hélène", "He\u0301le\u0300ne", "Hé\u00adlène"])

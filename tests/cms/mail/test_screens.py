@@ -168,7 +168,7 @@ class TestUncertain:
         messages = [self.uncertain(letter, to=f"p{number}@chu.invalid") for number in range(3)]
         selected_ids = [message.pk for message in messages[:2]]
         response = administrator.post(
-            "/admin/message/incertains/", {"chosen": selected_ids, "act": "marquer-remis"}, follow=True
+            "/admin/message/incertains/", {"chosen": selected_ids, "action": "marquer-remis"}, follow=True
         )
         assert "2 messages sont notés comme remis." in response.text
         states = [Message.objects.get(pk=message.pk).state for message in messages]
@@ -177,7 +177,7 @@ class TestUncertain:
     def test_failed_items_are_reported_and_others_processed(self, administrator, letter):
         resendable = self.uncertain(letter)
         purged = in_state(letter(kind="tests.secret", subject="Lien"), State.UNCERTAIN, text="", html="")
-        form_data = {"chosen": [resendable.pk, purged.pk], "act": "renvoyer"}
+        form_data = {"chosen": [resendable.pk, purged.pk], "action": "renvoyer"}
         page = administrator.post("/admin/message/incertains/", form_data, follow=True).text
         assert "1 message repart." in page
         assert "Demandez un nouveau lien." in page
@@ -185,7 +185,7 @@ class TestUncertain:
 
     def test_empty_selection_shows_message(self, administrator, letter):
         self.uncertain(letter)
-        page = administrator.post("/admin/message/incertains/", {"act": "renvoyer"}).text
+        page = administrator.post("/admin/message/incertains/", {"action": "renvoyer"}).text
         assert "Cochez au moins un message." in page
 
     def test_dashboard_links_to_uncertain_messages(self, administrator, letter):

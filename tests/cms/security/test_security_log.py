@@ -79,7 +79,7 @@ def test_export_event_records_user_list_and_count(staff_client, kind):
     download(client, f"/admin/person/?q=dominique&export={kind}")
     event = exports().get()
     assert event.user.groups.get().name == Role.MEMBERSHIP_ADMINISTRATOR.label
-    assert (event.rows, event.people) == (4, 4), "who has no address counts by their name"
+    assert (event.row_count, event.person_count) == (4, 4), "who has no address counts by their name"
     assert event.details["filters"] == {"q": ["…"], "export": [kind]}, "no name that was searched"
 
 
@@ -87,7 +87,7 @@ def test_import_file_download_logs_people_count(staff_client):
     batch = upload("people", [["Nom", "E-mail"], ["Durand", "a@chu.invalid"], ["Petit", "b@chu.invalid"]])
     download(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), reverse("imports:original", args=[batch.pk]))
     event = exports().get()
-    assert (event.rows, event.people) == (2, 2)
+    assert (event.row_count, event.person_count) == (2, 2)
 
 
 def test_export_with_nul_in_query_is_logged_before_body_is_read(staff_client):
@@ -110,7 +110,7 @@ def test_wagtail_exports_are_counted(client):
     client.force_login(factories.UserFactory(is_superuser=True))
     audit.record(factories.CollegeFactory(), "wagtail.create")
     response, content = download(client, "/admin/reports/site-history/?export=csv")
-    assert exports().get().rows == len(content.splitlines()) - 1 > 0
+    assert exports().get().row_count == len(content.splitlines()) - 1 > 0
 
 
 def test_page_view_is_not_logged_as_export(staff_client):

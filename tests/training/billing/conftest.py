@@ -6,7 +6,7 @@ import pytest
 
 from tests.training import making
 from tests.training.billing.selling import configure_invoicing
-from tests.training.registration.conftest import told_at_once as told_at_once
+from tests.training.registration.conftest import immediate_notifications as immediate_notifications
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from training.catalogue.models import Course, CourseSession
 from training.quality.session_folder import render_session_document
 from training.registration.services import cancelling, changes
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def get_last_email(number=1):

@@ -31,7 +31,7 @@ from training.billing.services.sending import send_again
 from training.catalogue.models import CourseSession
 from training.registration.services.registering import register
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def make(session, kind):

@@ -23,7 +23,7 @@ from training.registration.services import colleagues
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 def sign_up(client, session, person, **answers):

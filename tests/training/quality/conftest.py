@@ -4,7 +4,7 @@ import pytest
 
 from cms.backoffice.roles import Role
 from tests.training.registration.conftest import course as course
-from tests.training.registration.conftest import told_at_once as told_at_once
+from tests.training.registration.conftest import immediate_notifications as immediate_notifications
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from training.quality import services
 from training.quality.models import Complaint, Improvement, WelcomePaper
 from training.quality.services import get_unanswered_needs
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once", "site")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications", "site")]
 
 
 @pytest.fixture

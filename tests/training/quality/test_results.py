@@ -39,7 +39,9 @@ def test_average_needs_enough_responses_and_lies_within_their_range(before, afte
 
 
 @pytest.mark.django_db
-def test_participant_self_assesses_and_course_page_shows_progress(client, site, course, told_at_once):
+def test_participant_self_assesses_and_course_page_shows_progress(
+    client, site, course, immediate_notifications
+):
     session = making.session(course, days=3)
     signed_up(session, *map(professional, range(1, 6)))
     assert [feedback.send_pre_session_questionnaires(), feedback.send_pre_session_questionnaires()] == [5, 0]
@@ -59,7 +61,7 @@ def test_participant_self_assesses_and_course_page_shows_progress(client, site, 
 
 @pytest.mark.django_db
 def test_trainer_is_surveyed_next_day_and_employer_after_three_months(
-    client, manager, site, course, told_at_once
+    client, manager, site, course, immediate_notifications
 ):
     employer = factories.OrganisationFactory(email="direction@exemple.invalid")
     session = making.session(course)

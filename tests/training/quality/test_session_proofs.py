@@ -58,7 +58,7 @@ def pdf(name="signe.pdf"):
 
 
 @pytest.mark.django_db
-@pytest.mark.usefixtures("told_at_once")
+@pytest.mark.usefixtures("immediate_notifications")
 def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
     url_args, slots = [forgotten.pk], list(forgotten.slots.all())
@@ -136,7 +136,7 @@ def test_forgotten_session_is_documented_from_board(staff_client, forgotten):
 
 
 @pytest.mark.django_db
-@pytest.mark.usefixtures("told_at_once")
+@pytest.mark.usefixtures("immediate_notifications")
 def test_removing_attachment_deletes_its_file(staff_client, forgotten):
     manager = staff_client(Role.TRAINING_MANAGER)
     url = reverse("registration:keep_paper", args=[forgotten.pk])

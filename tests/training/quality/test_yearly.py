@@ -40,7 +40,7 @@ def test_report_rows_account_for_every_hour(rows):
 
 
 @pytest.fixture
-def held(site, course, told_at_once):
+def held(site, course, immediate_notifications):
     """A past session with two attendees: one invoiced to a public hospital, one with an unknown status."""
     Course.objects.update(price=180, dpc_action="99 12 345")
     configure_invoicing()

@@ -14,12 +14,12 @@ def course(db):
 
 
 @pytest.fixture
-def told_at_once(monkeypatch):
+def immediate_notifications(monkeypatch):
     """Send notifications immediately, because the test transaction never commits."""
     without_a_worker(monkeypatch)
 
-    def at_once(act, using=None, robust=False):
+    def at_once(callback, using=None, robust=False):
         with suppress(Exception) if robust else nullcontext():
-            act()
+            callback()
 
     monkeypatch.setattr("django.db.transaction.on_commit", at_once)

@@ -33,7 +33,7 @@ from training.registration.services.attendance_sheet_link import (
 )
 from training.registration.services.session_documents import add_session_document
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture

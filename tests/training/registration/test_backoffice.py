@@ -11,7 +11,7 @@ from tests.training import making
 from tests.training.registration.writing import professional, signed_up
 from training.registration.models import SignUpTerms
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture

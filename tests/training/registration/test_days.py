@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
-def session(site, course, told_at_once):
+def session(site, course, immediate_notifications):
     CourseTrainer.objects.create(course=course, trainer=making.trainer(email="autre@exemple.invalid"))
     return making.two_days(course)
 

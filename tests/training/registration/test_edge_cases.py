@@ -19,7 +19,7 @@ from training.registration.services import attendance, cancelling, colleagues, r
 from training.registration.services.registering import register
 from training.registration.services.replacing import replace_by_colleague
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture

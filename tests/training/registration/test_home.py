@@ -19,7 +19,7 @@ from training.registration.services import attendance
 from training.registration.services.changes import notify_session_changes
 from training.registration.services.notifications import send_missed_notifications
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once", "site")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications", "site")]
 HOME = "/admin/"
 
 
@@ -31,7 +31,7 @@ def manager(staff_client):
 def get_panel(manager, title):
     """Return the dashboard panel with this title, or None, checking that its count matches its list."""
     panel = next(
-        (candidate for candidate in manager.get(HOME).context["cards"] if candidate.title == title), None
+        (candidate for candidate in manager.get(HOME).context["panels"] if candidate.title == title), None
     )
     if panel:
         assert manager.get(panel.url).context["items_count"] == panel.count

@@ -23,7 +23,7 @@ from training.registration.models import Registration
 from training.registration.services import cancelling
 from training.registration.services.registering import register
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 staged, imported = partial(files.staged, "registrations"), partial(files.imported, "registrations")
 
 

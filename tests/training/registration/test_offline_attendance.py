@@ -14,7 +14,7 @@ from training.registration.models import AttendanceMark
 from training.registration.services import attendance
 from training.registration.services.attendance_sheet_link import AttendanceSheetLink, get_session_trainers
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture

@@ -19,7 +19,7 @@ from training.charter.models import FundingCharter
 from training.charter.services import approval
 from training.registration.services import cancelling, changes
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture

@@ -19,7 +19,7 @@ from training.catalogue.models import CataloguePage, CourseSession
 from training.registration.models import Question, Registration, SignUpTerms
 from training.registration.services import cancelling, notifications
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("told_at_once")]
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("immediate_notifications")]
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from tests.training.registration.test_attendance import session as session
 from training.registration.backoffice.untrained_members import get_untrained_members
 
 
-def test_member_is_listed_unless_its_staff_was_certified_in_last_two_years(told_at_once, session):
+def test_member_is_listed_unless_its_staff_was_certified_in_last_two_years(immediate_notifications, session):
     trained, absent = (factories.member().organisation for _ in range(2))
     attended, missed = session.registrations.order_by("person")
     for row, organisation in (

@@ -42,17 +42,17 @@ class PayView(BillingDocumentTransition):
     slug, label, icon = "payer", "Enregistrer un paiement", "plus"
     service = staticmethod(payments.record_payment)
     form_class = PaymentForm
-    main = True
-    done_message = "le paiement est enregistré."
+    is_primary = True
+    success_message = "le paiement est enregistré."
 
     @classmethod
-    def possible(cls, paper):
+    def is_possible(cls, paper):
         return paper.kind == BillingDocumentKind.INVOICE and paper.balance.outstanding > 0
 
     def get_initial(self):
         return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.balance.outstanding)
 
-    def consequences(self):
+    def get_consequences(self):
         return [f"Il reste {euros(self.object.balance.outstanding)} à recevoir ; davantage est refusé."]
 
 
@@ -74,14 +74,14 @@ class RecordAcceptanceView(BillingDocumentTransition):
     slug, label, icon = "accord", "Noter l’accord reçu", "check"
     service = staticmethod(issuing.record_acceptance_by_staff)
     form_class = RecordAcceptanceForm
-    main = True
-    done_message = "l’accord est noté."
-    outcome = [
+    is_primary = True
+    success_message = "l’accord est noté."
+    consequences = [
         "Le document dit que le réseau a noté cet accord. Le payeur en est prévenu, s’il a une adresse."
     ]
 
     @classmethod
-    def possible(cls, paper):
+    def is_possible(cls, paper):
         return (
             paper.kind in (BillingDocumentKind.QUOTE, BillingDocumentKind.AGREEMENT)
             and paper.agreed_on is None
@@ -96,12 +96,12 @@ class AttachSignedCopyView(BillingDocumentTransition):
     slug, label, icon = "joindre", "Joindre le document signé", "upload"
     service = staticmethod(issuing.attach_signed_copy)
     form_class = AttachSignedCopyForm
-    main = True
-    done_message = "le document signé est joint."
-    outcome = ["Il reste avec ce document, et ne se remplace pas : vérifiez que c’est le bon."]
+    is_primary = True
+    success_message = "le document signé est joint."
+    consequences = ["Il reste avec ce document, et ne se remplace pas : vérifiez que c’est le bon."]
 
     @classmethod
-    def possible(cls, paper):
+    def is_possible(cls, paper):
         return paper.lacks_signed_copy
 
 
@@ -113,9 +113,9 @@ class SignedCopyDownloadView(FileView):
 class ResendDocumentView(BillingDocumentTransition):
     slug, label, icon = "envoyer", "Envoyer de nouveau", "mail"
     service = staticmethod(sending.send_again)
-    done_message = "le message est écrit."
+    success_message = "le message est écrit."
 
-    def consequences(self):
+    def get_consequences(self):
         recipient = sending.recipient_for(self.object)
         if recipient is None:
             return ["Le réseau ne connaît aucune adresse où l’écrire : imprimez-le et postez-le."]
@@ -139,15 +139,15 @@ class CreditView(BillingDocumentTransition):
     slug, label, icon = "avoir", "Faire un avoir", "rotate"
     service = staticmethod(issuing.issue_credit_note)
     form_class = CreditForm
-    serious = True
-    done_message = "l’avoir est établi."
-    outcome = [
+    is_destructive = True
+    success_message = "l’avoir est établi."
+    consequences = [
         "Un avoir numéroté est établi et envoyé ; la facture reste telle quelle.",
         "Ces personnes peuvent ensuite être facturées de nouveau, à un autre prix ou à un autre payeur.",
     ]
 
     @classmethod
-    def possible(cls, paper):
+    def is_possible(cls, paper):
         return paper.kind == BillingDocumentKind.INVOICE and paper.credited_sum < paper.total
 
     def get_form_kwargs(self):
@@ -163,14 +163,14 @@ class CancelPaymentView(ActionView):
     label, icon = "Annuler un paiement", "cross"
     permission_required = "manage"
     form_class = DuesReasonForm
-    serious = True
-    done_message = "le paiement est annulé."
+    is_destructive = True
+    success_message = "le paiement est annulé."
 
     @cached_property
     def payment(self) -> PaperPayment:
         return get_object_or_404(PaperPayment.objects.select_related("invoice"), pk=self.kwargs["pk"])
 
-    def consequences(self):
+    def get_consequences(self):
         description = f"{euros(self.payment.amount)} reçus le {french_date(self.payment.received_on)}"
         return [
             f"{description} ne comptent plus : la facture est de nouveau à payer. La ligne reste visible."
@@ -179,7 +179,7 @@ class CancelPaymentView(ActionView):
     def get_page_subtitle(self):
         return str(self.payment.invoice)
 
-    def back_url(self):
+    def get_back_url(self):
         return self.get_detail_url(self.payment.invoice)
 
     def perform(self, data):
@@ -232,7 +232,7 @@ class BillingDocumentInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts(
+            self.build_fields_section(
                 "Le document",
                 [
                     ("Document", pdf_link),
@@ -326,7 +326,7 @@ class BillingDocumentViewSet(RecordViewSet):
     search_fields = ("payer", "session__course__search_text")
     ordering = ("-issued_on", "-pk")
     transitions = TRANSITIONS
-    screens = (
+    extra_views = (
         ("pdf/<int:pk>/", PdfView, "pdf"),
         ("signe/<int:pk>/", SignedCopyDownloadView, "signed"),
         ("paiements/<int:pk>/annuler/", CancelPaymentView, "cancel_payment"),

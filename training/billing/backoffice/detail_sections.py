@@ -51,7 +51,7 @@ class SalesPart(DetailPart):
             for line in self.outdated_lines
         ]
 
-    def acts(self):
+    def get_action_buttons(self):
         if not self.payers:
             return []
         url = reverse("paper:session", args=[self.record.pk])

@@ -22,7 +22,7 @@ class FeeView(ActionView):
     button_label = "Enregistrer"
     permission_required = "manage"
     form_class = FeeForm
-    outcome = [
+    consequences = [
         "Les devis et conventions déjà établis restent tels quels : s’ils ne disent plus la même chose, "
         "faites-en d’autres."
     ]
@@ -38,11 +38,11 @@ class FeeView(ActionView):
     def get_page_subtitle(self):
         return str(self.fee)
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("paper:session", args=[self.fee.registration.session_id])
 
     def get_detail_url(self, record):
-        return self.back_url()
+        return self.get_back_url()
 
     def perform(self, data):
         payer_details = self.form.fee() or {}

@@ -22,7 +22,7 @@ def get_signed_amount(paper: Paper) -> Amount:
     return Amount(sign * paper.net, sign * paper.vat)
 
 
-class SalesReport(reports.Report):
+class SalesReport(reports.ReportView):
     """The sales of the year given by ?annee=2026. Adding ?export=csv or ?export=xlsx downloads the table."""
 
     model = Paper
@@ -47,7 +47,7 @@ class SalesReport(reports.Report):
         rows = Paper.objects.sales().filter(book__year=self.year).with_balance()
         return rows.select_related("session__course", "corrects").order_by("issued_on", "pk")
 
-    def table(self):
+    def get_export_table(self):
         rows = [
             [
                 paper.issued_on,

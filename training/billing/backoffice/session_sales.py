@@ -161,16 +161,16 @@ class SessionSalesView(ActionView):
         return str(self.session)
 
     def perform(self, data):
-        self.done_message = issue_all(
+        self.success_message = issue_all(
             session=self.session, payers=data["payers"], kind=data["kind"], user=self.request.user
         )
         return self.session
 
-    def back_url(self):
+    def get_back_url(self):
         return self.session.get_backoffice_url()
 
     def get_detail_url(self, record):
         return reverse("paper:session", args=[self.session.pk])
 
-    def trail(self):
-        return [{"url": self.back_url(), "label": "Session"}, {"url": "", "label": self.label}]
+    def get_extra_breadcrumbs(self):
+        return [{"url": self.get_back_url(), "label": "Session"}, {"url": "", "label": self.label}]

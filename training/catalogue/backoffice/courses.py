@@ -100,8 +100,10 @@ class BaseCourseInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.sessions(),
-            self.facts("La formation", ["summary", "themes", ("Objectifs", "objectives"), "evaluation"]),
-            self.facts(
+            self.build_fields_section(
+                "La formation", ["summary", "themes", ("Objectifs", "objectives"), "evaluation"]
+            ),
+            self.build_fields_section(
                 "Programme",
                 [
                     ("Programme", render_programme),
@@ -109,8 +111,8 @@ class BaseCourseInspectView(RecordInspectView):
                     ("Référentiels utilisés", get_course_guidelines),
                 ],
             ),
-            self.facts("Pour qui", ["professions", "prerequisites"]),
-            self.facts(
+            self.build_fields_section("Pour qui", ["professions", "prerequisites"]),
+            self.build_fields_section(
                 "En pratique",
                 [
                     "hours",
@@ -216,7 +218,7 @@ class CourseViewSet(RecordViewSet):
     def get_queryset(self, request):
         return super().get_queryset(request).with_next_session()
 
-    def saved(self, course, user):
+    def after_save(self, course, user):
         """Unassign former trainers, and open a charter amendment if the signed programme has changed."""
         unassign_former_trainers(course)
         update_charter(course=course, user=user)

@@ -23,8 +23,8 @@ class DetailPart:
     def notices(self) -> list[Notice]:
         return []
 
-    def acts(self) -> list[dict]:
-        """Return the action buttons, as dicts with url, label and icon, and optionally main and serious."""
+    def get_action_buttons(self) -> list[dict]:
+        """Return the buttons as dicts of url, label, icon and, optionally, is_primary and is_destructive."""
         return []
 
     def to_do(self) -> list[tuple[str, str]]:
@@ -36,7 +36,7 @@ class DetailPart:
 
 
 #: The default options of an action button.
-BUTTON_DEFAULTS = {"serious": False, "main": False}
+BUTTON_DEFAULTS = {"is_destructive": False, "is_primary": False}
 
 
 class DetailPartsMixin:
@@ -53,7 +53,7 @@ class DetailPartsMixin:
 
     def get_action_buttons(self):
         return [
-            BUTTON_DEFAULTS | action for part in self.parts for action in part.acts()
+            BUTTON_DEFAULTS | action for part in self.parts for action in part.get_action_buttons()
         ] + super().get_action_buttons()
 
     def get_sections(self):

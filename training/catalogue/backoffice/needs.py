@@ -45,10 +45,10 @@ class SettleNeedForm(forms.Form):
 
 class SettleNeedView(TransitionView):
     slug, label, icon = "suite", "Donner suite", "check"
-    main = True
+    is_primary = True
     form_class = SettleNeedForm
     service, subject = staticmethod(services.settle_need), "need"
-    done_message = "la suite est notée."
+    success_message = "la suite est notée."
 
     def get_initial(self):
         need = self.object
@@ -62,9 +62,9 @@ class NeedInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("Besoin", ["subject", "details", "theme", "people", "received_on"]),
-            self.facts("Pour qui", ["profession", "department", "organisation", "person"]),
-            self.facts("Suite", ["state", "course", "answer"]),
+            self.build_fields_section("Besoin", ["subject", "details", "theme", "people", "received_on"]),
+            self.build_fields_section("Pour qui", ["profession", "department", "organisation", "person"]),
+            self.build_fields_section("Suite", ["state", "course", "answer"]),
         ]
 
 

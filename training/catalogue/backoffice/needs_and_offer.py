@@ -31,7 +31,7 @@ class NeedsAndOfferFilterForm(forms.Form):
         self.fields["departement"].queryset = departments
 
 
-class NeedsAndOfferReport(reports.Report):
+class NeedsAndOfferReport(reports.ReportView):
     model = TrainingNeed
     page_title = "Besoins et offre de formation"
     header_icon = "comment"
@@ -52,7 +52,7 @@ class NeedsAndOfferReport(reports.Report):
             profession=profession and profession.code,
         )
 
-    def table(self):
+    def get_export_table(self):
         rows = [
             [balance.theme, balance.needs, balance.people, balance.courses, balance.sessions]
             for balance in self.rows

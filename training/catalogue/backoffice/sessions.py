@@ -40,14 +40,14 @@ class RepeatView(TransitionView):
     slug, label, icon = "reprendre", "Programmer la même un autre jour", "copy"
     permission_required = "add"
     form_class = RepeatForm
-    done_message = "la session est programmée."
-    outcome = [
+    success_message = "la session est programmée."
+    consequences = [
         "Les demi-journées, le lieu et le nombre de places sont repris ; vous pourrez les changer.",
         "Les inscriptions ouvrent aussitôt, si la formation est en ligne.",
     ]
 
     @classmethod
-    def possible(cls, session):
+    def is_possible(cls, session):
         return session.starts_at is not None
 
     def perform(self, data):
@@ -79,12 +79,12 @@ class CancelForm(forms.Form):
 
 class CancelView(TransitionView):
     slug, label, icon = "annuler", "Annuler la session", "cross"
-    serious = True
+    is_destructive = True
     form_class = CancelForm
     service, subject = staticmethod(services.cancel_session), "session"
-    done_message = "la session est annulée."
+    success_message = "la session est annulée."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Elle reste visible, avec la mention « Annulée » et la raison.",
             describe_notified_registrants(self.object.registrations),
@@ -92,7 +92,7 @@ class CancelView(TransitionView):
         ]
 
     @classmethod
-    def possible(cls, session):
+    def is_possible(cls, session):
         return session.cancelled_on is None and not (session.status() == "past" and session.taken)
 
 
@@ -143,10 +143,10 @@ class BaseSessionInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("La session", ["course", ("Dates", "when"), "code"]),
+            self.build_fields_section("La session", ["course", ("Dates", "when"), "code"]),
             self.half_days(),
-            self.facts("Où", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
-            self.facts(
+            self.build_fields_section("Où", [*VENUE_DISPLAY_FIELDS, *self.get_restricted_fields()]),
+            self.build_fields_section(
                 "Inscriptions",
                 ["capacity", ("Places prises", "taken"), "opens_at", "closes_at", "registration_url"],
             ),
@@ -286,7 +286,7 @@ class SessionViewSet(RecordViewSet):
         sessions = super().get_queryset(request).prefetch_related("slots__trainers__person")
         return sessions.annotate(rank=rank)
 
-    def saved(self, session, user):
+    def after_save(self, session, user):
         """Recompute the session's start and end from its half-days."""
         return update_session_dates(session)
 

@@ -115,13 +115,13 @@ class TrainerChooserViewSet(RecordChooserViewSet):
     edit_item_text = "Modifier cet intervenant"
     creation_form_class = NewTrainerForm
     creation_tab_label = "Nouvel intervenant"
-    beside = (("Titres et qualités", "qualifications"), ("Adresse e-mail", "person.preferred_email"))
+    extra_columns = (("Titres et qualités", "qualifications"), ("Adresse e-mail", "person.preferred_email"))
 
     def get_object_list(self):
         return Trainer.objects.select_related("person").prefetch_related("person__emails")
 
-    def may_create(self, user):
-        return super().may_create(user) and user.has_perm("people.add_person")
+    def user_can_create(self, user):
+        return super().user_can_create(user) and user.has_perm("people.add_person")
 
 
 class ProviderViewSet(RecordViewSet):

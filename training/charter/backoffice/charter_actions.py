@@ -33,7 +33,7 @@ class CharterActionView(TransitionView):
     subject = "charter"
 
     @classmethod
-    def possible(cls, charter):
+    def is_possible(cls, charter):
         return charter.state in cls.states
 
 
@@ -44,7 +44,7 @@ class CharterTransitionView(TransitionView):
     subject = "charter"
 
     @classmethod
-    def possible(cls, charter):
+    def is_possible(cls, charter):
         return next_state(charter.state, cls.act) is not None
 
 
@@ -52,8 +52,8 @@ class BudgetView(CharterActionView):
     slug, label, icon = "budget", "Budget et engagements", "edit"
     form_class = forms.BudgetForm
     service = staticmethod(funding.declare_budget)
-    done_message = "le budget et les engagements sont enregistrés."
-    outcome = [
+    success_message = "le budget et les engagements sont enregistrés."
+    consequences = [
         "Chaque engagement coché garde votre nom et la date d’aujourd’hui.",
         "Une correction du budget est lue par le relecteur, signée, puis publique avec sa raison.",
     ]
@@ -78,9 +78,9 @@ class AddLineView(CharterActionView):
     slug, label, icon = "financement", "Ajouter un financement", "plus"
     states = State.opened() | {State.PUBLISHED}
     form_class = forms.LineForm
-    done_message = "le financement est ajouté."
+    success_message = "le financement est ajouté."
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.object.sealed:
             return ["Le financement est public dès que la charte est signée et la formation en ligne."]
         return [
@@ -95,8 +95,8 @@ class AddLineView(CharterActionView):
 
 class RequestInterestsView(CharterActionView):
     slug, label, icon = "demander", "Demander les liens d’intérêts", "mail"
-    done_message = "les déclarations sont demandées."
-    outcome = [
+    success_message = "les déclarations sont demandées."
+    consequences = [
         "Chaque personne dont la déclaration manque ou date de plus d’un an reçoit un lien à elle.",
         "Elle y dit ses liens avec des entreprises de santé, ou qu’elle n’en a aucun, en deux minutes et "
         "sans compte.",
@@ -120,11 +120,11 @@ class RequestInterestsView(CharterActionView):
 class DeclareFundingView(CharterTransitionView):
     slug, label, icon = "declarer", "Déclarer le financement complet", "check"
     act = CharterAction.DECLARE_FUNDING
-    main = True
+    is_primary = True
     service = staticmethod(funding.declare_funding)
-    done_message = "le financement est déclaré."
+    success_message = "le financement est déclaré."
 
-    def consequences(self):
+    def get_consequences(self):
         missing = filter_for_step(FUNDING, get_unmet_requirements(self.object))
         return _describe_missing(missing) or [
             "Toute modification d’un financement ramène la charte à cette étape."
@@ -134,11 +134,11 @@ class DeclareFundingView(CharterTransitionView):
 class CompleteInterestsView(CharterTransitionView):
     slug, label, icon = "liens", "Clore les liens d’intérêts", "check"
     act = CharterAction.COMPLETE_INTERESTS
-    main = True
+    is_primary = True
     service = staticmethod(interests.complete)
-    done_message = "elle peut être relue par quelqu’un d’autre que vous."
+    success_message = "elle peut être relue par quelqu’un d’autre que vous."
 
-    def consequences(self):
+    def get_consequences(self):
         missing = filter_for_step(INTERESTS, get_unmet_requirements(self.object))
         return _describe_missing(missing) or ["Quelqu’un qui n’a pas préparé cette charte la relit ensuite."]
 
@@ -170,15 +170,15 @@ class ReviewView(CharterApprovalView):
     slug, label, icon = "relire", "Relire", "glasses"
     act = CharterAction.REVIEW
     permission_required = "review"
-    main = True
+    is_primary = True
     form_class = forms.ReviewForm
-    done_message = "la relecture est enregistrée."
+    success_message = "la relecture est enregistrée."
 
     @classmethod
-    def offered(cls, user, charter):
-        return super().offered(user, charter) and charter.opened_by_id != user.pk
+    def is_available(cls, user, charter):
+        return super().is_available(user, charter) and charter.opened_by_id != user.pk
 
-    def consequences(self):
+    def get_consequences(self):
         if reason := approval.get_review_objection(self.object, self.request.user):
             return [reason]
         return [
@@ -197,13 +197,13 @@ class SignView(CharterApprovalView):
     slug, label, icon = "signer", "Signer", "check"
     act = CharterAction.SIGN
     permission_required = "sign"
-    main = True
+    is_primary = True
     form_class = forms.SignForm
-    done_message = "la charte est signée. La formation peut être mise en ligne."
+    success_message = "la charte est signée. La formation peut être mise en ligne."
 
     @classmethod
-    def offered(cls, user, charter):
-        return super().offered(user, charter) and user.pk not in (
+    def is_available(cls, user, charter):
+        return super().is_available(user, charter) and user.pk not in (
             charter.opened_by_id,
             charter.reviewed_by_id,
         )
@@ -215,7 +215,7 @@ class SignView(CharterApprovalView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"signatories": self.signatories}
 
-    def consequences(self):
+    def get_consequences(self):
         if reason := approval.get_signing_objection(self.object, self.request.user):
             return [reason]
         if not self.signatories:
@@ -237,15 +237,15 @@ class SignView(CharterApprovalView):
 class PublishView(CharterTransitionView):
     slug, label, icon = "publier", "Mettre en ligne", "view"
     act = CharterAction.PUBLISH
-    main = True
+    is_primary = True
     service = staticmethod(approval.publish)
-    done_message = "la formation est en ligne."
+    success_message = "la formation est en ligne."
 
     @classmethod
-    def possible(cls, charter):
-        return super().possible(charter) and charter.year <= today().year
+    def is_possible(cls, charter):
+        return super().is_possible(charter) and charter.year <= today().year
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             "La formation paraît dans le catalogue, avec ses financements et les liens de ses intervenants.",
             "Ses financements entrent au registre public, à une adresse qui ne change plus.",
@@ -262,8 +262,8 @@ class AmendView(CharterActionView):
 
     slug, label, icon = "avenant", "Préparer la version suivante", "copy"
     states = (State.PUBLISHED, State.CLOSED)
-    done_message = "la version suivante est ouverte."
-    outcome = [
+    success_message = "la version suivante est ouverte."
+    consequences = [
         "Il reprend ce qui est signé : vous n’y changez que ce qui change.",
         "Ce que le site montre ne change pas tant qu’elle n’est pas signée et en ligne.",
     ]
@@ -276,8 +276,8 @@ class RenewView(CharterActionView):
     slug, label, icon = "renouveler", "Préparer une autre année", "date"
     states = (State.PUBLISHED, State.CLOSED)
     form_class = forms.RenewForm
-    done_message = "la charte de l’année est ouverte."
-    outcome = ["Le budget, les engagements et les financements sont à déclarer de nouveau."]
+    success_message = "la charte de l’année est ouverte."
+    consequences = ["Le budget, les engagements et les financements sont à déclarer de nouveau."]
 
     def get_initial(self):
         return {"year": self.object.year + 1}
@@ -294,22 +294,22 @@ class RenewView(CharterActionView):
 class CloseView(CharterActionView):
     slug, label, icon = "clore", "Retirer du site", "cross"
     states = (State.PUBLISHED,)
-    serious = True
+    is_destructive = True
     form_class = forms.CloseForm
     service = staticmethod(approval.close)
-    done_message = "la formation n’est plus en ligne."
-    outcome = [
+    success_message = "la formation n’est plus en ligne."
+    consequences = [
         "La formation quitte le catalogue. Ses financements restent au registre public, avec ce qui a été "
         "reçu.",
         "Pour la remettre en ligne, il faudra une nouvelle version de sa charte.",
     ]
 
-    def consequences(self):
+    def get_consequences(self):
         if self.object.state != State.PUBLISHED:
-            return super().consequences()
+            return super().get_consequences()
         registrations = Registration.objects.filter(session__course=self.object.course_id)
         return [
-            *self.outcome,
+            *self.consequences,
             describe_notified_registrants(registrations.filter(session__starts_at__gt=timezone.now())),
         ]
 
@@ -317,19 +317,19 @@ class CloseView(CharterActionView):
 class DiscardSignedVersionView(CloseView):
     slug, label = "renoncer", "Renoncer à cette version"
     states = (State.SIGNED,)
-    done_message = "cette version ne sera pas mise en ligne."
-    outcome = ["Ce que le site montre ne change pas. Une nouvelle version devra être relue et signée."]
+    success_message = "cette version ne sera pas mise en ligne."
+    consequences = ["Ce que le site montre ne change pas. Une nouvelle version devra être relue et signée."]
 
 
 class AbandonView(CharterActionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
-    serious = True
-    done_message = "la version en préparation est abandonnée."
-    outcome = ["Rien de ce qui est signé ne change. Ce qui était préparé est perdu."]
+    is_destructive = True
+    success_message = "la version en préparation est abandonnée."
+    consequences = ["Rien de ce qui est signé ne change. Ce qui était préparé est perdu."]
 
     @classmethod
-    def possible(cls, charter):
-        return super().possible(charter) and charter.version > 1
+    def is_possible(cls, charter):
+        return super().is_possible(charter) and charter.version > 1
 
     def perform(self, data):
         return versions.abandon(charter=self.object, user=self.request.user)

@@ -91,7 +91,7 @@ class CharterInspectView(RecordInspectView):
             self.about(funding),
             self.lines(funding),
             self.people(),
-            self.facts(
+            self.build_fields_section(
                 "Son parcours",
                 [
                     "opened_by", "opened_at", "reviewed_by", "reviewed_at", "signed_by", "signed_at",
@@ -241,7 +241,7 @@ class CharterViewSet(RecordViewSet):
     select_related = ("course__provider", "text")
     ordering = ("-year", "course__search_text", "-version")
     transitions = TRANSITIONS
-    screens = (
+    extra_views = (
         ("financement/<int:pk>/modifier/", row_actions.ChangeLineView, "line"),
         ("financement/<int:pk>/retirer/", row_actions.RemoveLineView, "drop"),
         ("liens/<int:pk>/ecrire/", row_actions.RequestDeclarationView, "ask"),
@@ -374,7 +374,7 @@ def expiring_charters_panel(user: User) -> dashboard.DashboardPanel:
     panel = _build_panel(
         "Chartes de formation à renouveler", expiring.order_by("valid_until"), state=State.PUBLISHED
     )
-    panel.pressing = expiring.filter(valid_until__lte=day + EXPIRY_URGENT_PERIOD).exists()
+    panel.is_urgent = expiring.filter(valid_until__lte=day + EXPIRY_URGENT_PERIOD).exists()
     return panel
 
 

@@ -48,11 +48,11 @@ class CharterPart(DetailPart):
             return f"sa charte n’est pas signée. Il manque {missing}, dits ci-dessous."
         return f"sa charte n’est pas signée. Elle est « {charter.get_state_display().lower()} »."
 
-    def acts(self):
+    def get_action_buttons(self):
         if self.latest is None or not self.user.has_perm("charter.view_fundingcharter"):
             return []
         url = reverse("fundingcharter:inspect", args=[self.latest.pk])
-        return [{"url": url, "label": "Voir sa charte", "icon": "clipboard-list", "main": True}]
+        return [{"url": url, "label": "Voir sa charte", "icon": "clipboard-list", "is_primary": True}]
 
     def sections(self) -> list[TableSection]:
         if (

@@ -41,8 +41,8 @@ class RequestKindChangeView(TransitionView):
     slug, label, icon = "nature", "Changer sa nature", "edit"
     form_class = RequestKindChangeForm
     service, subject = staticmethod(funders.request_kind_change), "funder"
-    done_message = "un collègue doit confirmer cette nature."
-    outcome = [
+    success_message = "un collègue doit confirmer cette nature."
+    consequences = [
         "Une autre personne que vous confirme la nouvelle nature, d’après le n° SIREN.",
         "Les financements déjà signés gardent le nom et la nature sous lesquels ils l’ont été.",
     ]
@@ -62,23 +62,23 @@ class ReviewKindChangeForm(ContentApprovalForm):
 class ReviewKindChangeView(ContentApprovalView):
     slug, label, icon = "confirmer-nature", "Confirmer sa nature", "check"
     permission_required = "review"
-    main = True
+    is_primary = True
     form_class = ReviewKindChangeForm
-    done_message = "la réponse est enregistrée."
+    success_message = "la réponse est enregistrée."
 
     @classmethod
-    def possible(cls, funder):
+    def is_possible(cls, funder):
         return bool(funder.asked_kind)
 
     @classmethod
-    def offered(cls, user, funder):
-        return super().offered(user, funder) and funder.asked_by_id != user.pk
+    def is_available(cls, user, funder):
+        return super().is_available(user, funder) and funder.asked_by_id != user.pk
 
     @property
     def content(self):
         return funders.get_kind_change_request(self.object)
 
-    def consequences(self):
+    def get_consequences(self):
         funder = self.object
         return [
             f"{funder} passe de « {funder.get_kind_display()} » à "

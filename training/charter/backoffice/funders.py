@@ -34,15 +34,15 @@ class SignTextForm(forms.Form):
 
 class SignTextView(TransitionView):
     slug, label, icon = "signature", "Enregistrer sa signature de la charte", "check"
-    main = True
+    is_primary = True
     form_class = SignTextForm
-    done_message = "la signature est enregistrée."
+    success_message = "la signature est enregistrée."
 
     @classmethod
-    def possible(cls, funder):
+    def is_possible(cls, funder):
         return not getattr(funder, "signed", False)
 
-    def consequences(self):
+    def get_consequences(self):
         text = CharterText.objects.in_force()
         if text is None:
             return ["Aucun texte de la charte n’est adopté : il n’y a rien à signer."]
@@ -124,7 +124,7 @@ class FunderViewSet(RecordViewSet):
     search_fields = ("search_text",)
     ordering = ("search_text", "pk")
     transitions = (SignTextView, ReviewKindChangeView, RequestKindChangeView)
-    screens = (("exemplaire/<int:pk>/", SignatureScanView, "scan"),)
+    extra_views = (("exemplaire/<int:pk>/", SignatureScanView, "scan"),)
     edit_handler = ObjectList(
         [
             FieldPanel("name"),
@@ -158,7 +158,7 @@ class FunderChooserViewSet(RecordChooserViewSet):
     choose_one_text = "Choisir un financeur"
     choose_another_text = "Choisir un autre financeur"
     edit_item_text = "Modifier ce financeur"
-    beside = (("Nature", "get_kind_display"), ("N° SIREN", "siren"))
+    extra_columns = (("Nature", "get_kind_display"), ("N° SIREN", "siren"))
 
 
 funders = FunderViewSet()

@@ -9,7 +9,7 @@ HEADINGS = [
 ]  # fmt: skip
 
 
-class IndependenceReport(reports.Report):
+class IndependenceReport(reports.ReportView):
     """The « Indépendance » report. ?annee=2026 selects the year; ?export=csv or xlsx exports the table."""
 
     model = FundingCharter
@@ -29,7 +29,7 @@ class IndependenceReport(reports.Report):
         self.of_year = [dossier for dossier in self.dossiers if dossier.year == self.year]
         return super().dispatch(request, *args, **kwargs)
 
-    def table(self):
+    def get_export_table(self):
         rows = [self._row(dossier) for dossier in self.of_year]
         return f"Indépendance des formations {self.year or ''}", HEADINGS, rows
 

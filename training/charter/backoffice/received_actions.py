@@ -15,10 +15,10 @@ from training.charter.services import received
 class RecordReceivedView(TransitionView):
     slug, label, icon = "recu", "Noter ce qui a été reçu", "edit"
     form_class = forms.ReceivedForm
-    done_message = "les montants attendent qu’une autre personne les relise."
+    success_message = "les montants attendent qu’une autre personne les relise."
 
     @classmethod
-    def possible(cls, charter):
+    def is_possible(cls, charter):
         return charter.state in (State.PUBLISHED, State.CLOSED) and charter.published_at is not None
 
     @cached_property
@@ -31,7 +31,7 @@ class RecordReceivedView(TransitionView):
     def get_initial(self):
         return self.object.received | self.object.received_noted | {"source": self.object.received_source}
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.lines:
             return ["Aucun financement n’est déclaré dans cette charte."]
         return [
@@ -49,23 +49,23 @@ class RecordReceivedView(TransitionView):
 class ReviewReceivedView(ContentApprovalView):
     slug, label, icon = "relire-recu", "Relire les montants reçus", "glasses"
     permission_required = "review"
-    main = True
+    is_primary = True
     form_class = forms.ReviewReceivedForm
-    done_message = "la relecture des montants est enregistrée."
+    success_message = "la relecture des montants est enregistrée."
 
     @classmethod
-    def possible(cls, charter):
+    def is_possible(cls, charter):
         return bool(charter.received_noted)
 
     @classmethod
-    def offered(cls, user, charter):
-        return super().offered(user, charter) and charter.received_noted_by_id != user.pk
+    def is_available(cls, user, charter):
+        return super().is_available(user, charter) and charter.received_noted_by_id != user.pk
 
     @property
     def content(self):
         return self.object.received_noted
 
-    def consequences(self):
+    def get_consequences(self):
         charter = self.object
         lines = {line.reference: line for line in received.get_year_register_lines(charter)}
         sentences = [

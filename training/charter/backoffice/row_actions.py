@@ -33,12 +33,12 @@ class CharterRowActionView(ActionView):
     def get_page_subtitle(self):
         return f"{getattr(self.row, self.about)}, {self.row.charter.course}"
 
-    def back_url(self):
+    def get_back_url(self):
         return self.get_detail_url(self.row.charter)
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         label = str(getattr(self.row, self.about))
-        return [{"url": self.back_url(), "label": "Charte"}, {"url": "", "label": label}]
+        return [{"url": self.get_back_url(), "label": "Charte"}, {"url": "", "label": label}]
 
 
 class FundingLineActionView(CharterRowActionView):
@@ -48,7 +48,7 @@ class FundingLineActionView(CharterRowActionView):
     def get_page_subtitle(self):
         return f"{self.row}, {self.row.charter.course}"
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.row.charter.sealed:
             return []
         return [
@@ -60,7 +60,7 @@ class FundingLineActionView(CharterRowActionView):
 class ChangeLineView(FundingLineActionView):
     label, icon = "Modifier ce financement", "edit"
     form_class = forms.LineForm
-    done_message = "le financement est modifié."
+    success_message = "le financement est modifié."
 
     def get_form_kwargs(self):
         # The form gets its own copy of the row, because the service compares the input with the unmodified
@@ -73,8 +73,8 @@ class ChangeLineView(FundingLineActionView):
 
 class RemoveLineView(FundingLineActionView):
     label, icon = "Retirer ce financement", "bin"
-    serious = True
-    done_message = "le financement est retiré."
+    is_destructive = True
+    success_message = "le financement est retiré."
 
     def perform(self, data):
         return funding.remove_line(line=self.row, user=self.request.user)
@@ -87,8 +87,8 @@ class InterestActionView(CharterRowActionView):
 
 class RequestDeclarationView(InterestActionView):
     label, icon = "Écrire à cette personne", "mail"
-    done_message = "sa déclaration lui est demandée."
-    outcome = [
+    success_message = "sa déclaration lui est demandée."
+    consequences = [
         "Elle reçoit un lien à elle, où dire ses liens avec des entreprises de santé, ou leur absence."
     ]
 
@@ -102,8 +102,8 @@ READ_DECLARATIONS_PERMISSION = "people.read_interestdeclaration"
 
 class UsePaperDeclarationView(InterestActionView):
     label, icon = "Reprendre sa déclaration sur papier", "doc-full-inverse"
-    done_message = "sa déclaration est rattachée à cette formation."
-    outcome = [
+    success_message = "sa déclaration est rattachée à cette formation."
+    consequences = [
         "Sa dernière déclaration, saisie sur sa fiche depuis un formulaire signé, vaut pour cette formation.",
         "La personne a accepté que ces liens paraissent avec le programme.",
     ]
@@ -120,13 +120,13 @@ class UsePaperDeclarationView(InterestActionView):
 class ExamineView(InterestActionView):
     label, icon = "Examiner ses liens", "glasses"
     form_class = forms.ExamineForm
-    done_message = "les liens sont examinés."
+    success_message = "les liens sont examinés."
 
     def get_initial(self):
         initial = {name: getattr(self.row, name) for name in ("bearing", "mitigation", "note")}
         return initial | {"seen": self.row.declaration_id}
 
-    def consequences(self):
+    def get_consequences(self):
         declaration = self.row.declaration
         if declaration is None:
             return ["Cette personne n’a encore rien déclaré."]

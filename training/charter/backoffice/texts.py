@@ -23,8 +23,8 @@ class PrepareView(ActionView):
     model = CharterText
     label = "Préparer une version"
     permission_required = "add"
-    done_message = "la version est prête à être modifiée."
-    outcome = [
+    success_message = "la version est prête à être modifiée."
+    consequences = [
         "Elle commence par le texte de la dernière.",
         "Rien ne change pour les formations ni les financeurs tant qu’elle n’est pas adoptée.",
     ]
@@ -44,18 +44,18 @@ class AdoptForm(forms.Form):
 class AdoptView(TransitionView):
     slug, label, icon = "adopter", "Noter son adoption", "check"
     permission_required = "adopt"
-    main = True
+    is_primary = True
     form_class = AdoptForm
     service, subject = staticmethod(texts.adopt), "text"
-    done_message = "la version est en vigueur."
-    outcome = [
+    success_message = "la version est en vigueur."
+    consequences = [
         "Son texte ne change plus, et le site le montre.",
         "Les financeurs ont à signer cette version avant tout nouveau financement.",
         "Les formations en ligne le restent jusqu’au terme de leur charte.",
     ]
 
     @classmethod
-    def possible(cls, text):
+    def is_possible(cls, text):
         return text.adopted_on is None
 
     def get_initial(self):
@@ -94,7 +94,7 @@ class TextInspectView(RecordInspectView):
             for row in self.object.signatures.select_related("funder")
         ]
         return [
-            self.facts("Texte", [("Texte", lambda text: RichText(text.body)), "decision"]),
+            self.build_fields_section("Texte", [("Texte", lambda text: RichText(text.body)), "decision"]),
             TableSection("Engagements pris pour chaque formation", ["Engagement"],
                     [[row.sentence] for row in self.object.commitments.all()], "Aucun."),
             TableSection("Signée par", ["Financeur", "Le"], signature_rows, "Personne pour l’instant."),

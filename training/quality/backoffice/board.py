@@ -12,7 +12,7 @@ from training.quality.session_proofs import get_past_year_proofs
 HEADINGS = ["N°", "Indicateur", "Texte du référentiel", "État", "Où est la preuve", "Ce qui manque"]
 
 
-class BoardView(reports.Report):
+class BoardView(reports.ReportView):
     """The Qualiopi overview. `?voir=manque` shows only open indicators; `?export=csv|xlsx` exports all."""
 
     model = AddedProof
@@ -21,7 +21,7 @@ class BoardView(reports.Report):
     url_name = "training_quality"
     template_name = "backoffice/quality/board.html"
 
-    def table(self):
+    def get_export_table(self):
         rows = [
             [
                 line.indicator.number,

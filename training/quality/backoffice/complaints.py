@@ -32,16 +32,16 @@ class AnswerForm(forms.Form):
 
 class AnswerView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "mail"
-    main = True
+    is_primary = True
     form_class = AnswerForm
     service, subject = staticmethod(services.answer_complaint), "complaint"
-    done_message = "la réponse est enregistrée."
+    success_message = "la réponse est enregistrée."
 
     @classmethod
-    def possible(cls, complaint):
+    def is_possible(cls, complaint):
         return complaint.answered_on is None
 
-    def consequences(self):
+    def get_consequences(self):
         person = self.object.person
         if person is None:
             return ["Aucune personne n’est notée : envoyez votre réponse vous-même."]

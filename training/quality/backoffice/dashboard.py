@@ -31,7 +31,7 @@ def needs_to_answer(user: User) -> dashboard.DashboardPanel:
             )
             for registration in registrations[:5]
         ],
-        pressing=True,
+        is_urgent=True,
     )
 
 
@@ -44,7 +44,7 @@ def complaints_to_answer(user: User) -> dashboard.DashboardPanel:
         waiting.count(),
         f"{reverse('complaint:index')}?waiting=yes",
         [(str(complaint), complaint.get_backoffice_url()) for complaint in oldest],
-        pressing=any(complaint.is_late for complaint in oldest),
+        is_urgent=any(complaint.is_late for complaint in oldest),
     )
 
 
@@ -56,7 +56,7 @@ def improvements_due(user: User) -> dashboard.DashboardPanel:
         len(due),
         f"{reverse('improvement:index')}?open=yes",
         [(str(improvement), improvement.get_backoffice_url()) for improvement in due[:5]],
-        pressing=any(improvement.is_overdue for improvement in due),
+        is_urgent=any(improvement.is_overdue for improvement in due),
     )
 
 

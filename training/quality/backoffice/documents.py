@@ -31,7 +31,7 @@ class WelcomeDocumentViewSet(RecordViewSet):
     search_fields = ("title",)
     ordering = ("-in_use", "title")
     edit_handler = ObjectList(["kind", "title", "file", "in_use"], base_form_class=FileForm)
-    screens = (("fichier/<int:pk>/", FileView, "file"),)
+    extra_views = (("fichier/<int:pk>/", FileView, "file"),)
     list_display = [
         "title",
         Column("get_kind_display", label="Nature", sort_key="kind"),
@@ -80,7 +80,7 @@ class ProofViewSet(RecordViewSet):
         ],
         base_form_class=ProofForm,
     )
-    screens = (("fichier/<int:pk>/", FileView, "file"),)
+    extra_views = (("fichier/<int:pk>/", FileView, "file"),)
     list_display = [
         "title",
         Column("about", label="Indicateur", sort_key="indicator"),

@@ -66,7 +66,7 @@ class DpcView(CourseSessionActionView):
     template_name = "backoffice/quality/dpc.html"
     form_class = NumberForm
     index_url_name = "coursesession:index"
-    done_message = "le numéro est enregistré."
+    success_message = "le numéro est enregistré."
 
     def get(self, request, *args, **kwargs):
         kind = request.GET.get("export")

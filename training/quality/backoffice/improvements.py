@@ -61,24 +61,24 @@ class FinishForm(forms.Form):
 
 class FinishView(TransitionView):
     slug, label, icon = "faite", "C’est fait", "check"
-    main = True
+    is_primary = True
     form_class = FinishForm
     service, subject = staticmethod(services.finish_improvement), "improvement"
-    done_message = "l’action est faite."
+    success_message = "l’action est faite."
 
     @classmethod
-    def possible(cls, improvement):
+    def is_possible(cls, improvement):
         return improvement.done_on is None
 
 
 class ReopenView(TransitionView):
     slug, label, icon = "rouvrir", "Reprendre", "resubmit"
     service, subject = staticmethod(services.reopen_improvement), "improvement"
-    done_message = "l’action est de nouveau à faire."
-    outcome = ["Ce qu’elle avait changé s’efface de la fiche, et reste dans son historique."]
+    success_message = "l’action est de nouveau à faire."
+    consequences = ["Ce qu’elle avait changé s’efface de la fiche, et reste dans son historique."]
 
     @classmethod
-    def possible(cls, improvement):
+    def is_possible(cls, improvement):
         return improvement.done_on is not None
 
 

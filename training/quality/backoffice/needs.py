@@ -41,14 +41,14 @@ def last_answer(registration: Registration) -> NeedsAnswer | None:
     return next(reversed(registration.needs_answers.all()), None)
 
 
-class NeedsReport(reports.Report):
+class NeedsReport(reports.ReportView):
     model = Registration
     page_title = "Aménagements demandés"
     header_icon = "user"
     url_name = "training_needs"
     template_name = "backoffice/quality/needs.html"
 
-    def table(self):
+    def get_export_table(self):
         rows = []
         for registration in get_needs_requests():
             latest = last_answer(registration)
@@ -82,7 +82,7 @@ class AnswerView(ActionView):
     label, icon = LABEL, "mail"
     form_class = AnswerForm
     index_url_name, inspect_url_name = "training_needs", "registration:inspect"
-    done_message = "la réponse est enregistrée."
+    success_message = "la réponse est enregistrée."
 
     @cached_property
     def registration(self):
@@ -92,7 +92,7 @@ class AnswerView(ActionView):
     def get_page_subtitle(self):
         return str(self.registration)
 
-    def consequences(self):
+    def get_consequences(self):
         person, needs = self.registration.person, self.registration.needs
         if not services.can_answer_needs(self.registration):
             return [services.TOO_LATE_TO_ANSWER_MESSAGE]

@@ -20,14 +20,14 @@ RESULTS_HEADINGS = [
 OPINIONS_HEADINGS = ["De la part de", "Session", "Donné le", "Note sur 5", "Ce qu’il faudrait changer"]
 
 
-class TableReport(reports.Report):
+class TableReport(reports.ReportView):
     """A report made of one table, introduced by `about`, a sentence on the source of its figures."""
 
     template_name = "backoffice/quality/table.html"
     about = ""
 
     def get_context_data(self, **kwargs):
-        _, headings, rows = self.table()
+        _, headings, rows = self.get_export_table()
         return super().get_context_data(**kwargs) | {"headings": headings, "rows": rows, "about": self.about}
 
 
@@ -43,7 +43,7 @@ class ResultsReport(TableReport):
         "À partir de cinq réponses, elles paraissent sur la page de la formation."
     )
 
-    def table(self):
+    def get_export_table(self):
         results = results_by_course()
         rows = [self.row(course, results[course.pk]) for course in Course.objects.filter(pk__in=results)]
         return self.page_title, RESULTS_HEADINGS, rows
@@ -66,7 +66,7 @@ class PartnersReport(TableReport):
     url_name = "training_partner_opinions"
     about = "Les intervenants sont interrogés le lendemain d’une session, les employeurs trois mois après."
 
-    def table(self):
+    def get_export_table(self):
         answered = PartnerOpinion.objects.exclude(answered_on=None)
         rows = [
             [

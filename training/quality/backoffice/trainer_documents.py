@@ -54,7 +54,7 @@ class TrainerDocumentViewSet(RecordViewSet):
         ],
         base_form_class=FileForm,
     )
-    screens = (("fichier/<int:pk>/", FileView, "file"),)
+    extra_views = (("fichier/<int:pk>/", FileView, "file"),)
     list_display = [
         "title",
         Column("trainer", label="Intervenant", sort_key="trainer__person__search_text"),
@@ -76,7 +76,7 @@ trainer_document_viewset = TrainerDocumentViewSet()
 class TrainerDocumentsPart(DetailPart):
     """The section of a trainer's detail page that lists their documents, with a button to add one."""
 
-    def acts(self):
+    def get_action_buttons(self):
         if not self.user.has_perm("quality.add_trainerpaper"):
             return []
         url = reverse("trainerpaper:add", query={"intervenant": self.record.pk})

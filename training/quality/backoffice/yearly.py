@@ -87,7 +87,7 @@ def describe_uncounted(session: CourseSession) -> str:
     return ", ".join(f"{format_count(number, noun)} {problem}" for number, noun, problem in counts if number)
 
 
-class YearlyReport(reports.Report):
+class YearlyReport(reports.ReportView):
     """The report for the year in `?annee=`. `?export=csv|xlsx` exports its lines as one table."""
 
     model = Registration
@@ -120,7 +120,7 @@ class YearlyReport(reports.Report):
         products.update(self.given[0])  # Adding two counters would drop the negative lines.
         return build_form_parts(self.rows, get_trainer_rows(self.year), products)
 
-    def table(self):
+    def get_export_table(self):
         rows = [(part, *line) for part, part_lines in self.parts for line in part_lines]
         rows += [
             ("Bilan incomplet", f"{session} : {describe_uncounted(session)}", None, None, None)
@@ -174,8 +174,8 @@ class StatusesView(ActionView):
     label = "Préciser les statuts"
     form_class = StatusForm
     index_url_name = "training_yearly"
-    done_message = "les statuts sont enregistrés."
-    outcome = [
+    success_message = "les statuts sont enregistrés."
+    consequences = [
         "Le bilan se recompte aussitôt.",
         "Le secteur d’un employeur se note sur sa fiche : tous ses salariés suivent.",
     ]
@@ -191,7 +191,7 @@ class StatusesView(ActionView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"rows": self.rows}
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("training_yearly", query={"annee": self.kwargs["year"]})
 
     def perform(self, data):

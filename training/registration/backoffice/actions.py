@@ -26,15 +26,15 @@ class RegistrationTransitionView(TransitionView):
     act = None
     subject = "registration"
 
-    def consequences(self):
+    def get_consequences(self):
         person = self.object.person
         return [
-            *self.outcome,
+            *self.consequences,
             NOTIFIED_MESSAGE if person is not None and person.preferred_email else NO_EMAIL_MESSAGE,
         ]
 
     @classmethod
-    def possible(cls, registration):
+    def is_possible(cls, registration):
         return is_transition_allowed(registration.state, cls.act)
 
 
@@ -42,21 +42,21 @@ class ApproveView(RegistrationTransitionView):
     slug, label, icon = "valider", "Valider", "check"
     act = RegistrationTransition.APPROVE
     service = staticmethod(registering.approve)
-    main = True
-    done_message = "la demande est validée."
+    is_primary = True
+    success_message = "la demande est validée."
 
-    def consequences(self):
+    def get_consequences(self):
         is_full = self.object.session.places_left == 0
         waiting_list_message = "La session est complète : la personne passe en liste d’attente."
-        return [waiting_list_message if is_full else "La personne a sa place.", *super().consequences()]
+        return [waiting_list_message if is_full else "La personne a sa place.", *super().get_consequences()]
 
 
 class MarkNotifiedView(TransitionView):
     slug, label, icon = "prevenue", "Noter que la personne est prévenue", "check"
     service, subject = staticmethod(changes.mark_as_notified), "registration"
-    done_message = "la personne est prévenue."
+    success_message = "la personne est prévenue."
 
-    def consequences(self):
+    def get_consequences(self):
         state_message = f"Où elle en est : {self.object.get_state_display().lower()}."
         return [
             state_message,
@@ -65,7 +65,7 @@ class MarkNotifiedView(TransitionView):
         ]
 
     @classmethod
-    def possible(cls, registration):
+    def is_possible(cls, registration):
         return registration.untold
 
 
@@ -80,32 +80,32 @@ class GiveSeatView(RegistrationTransitionView):
     form_class = GiveSeatForm
     act = RegistrationTransition.PLACE
     service = staticmethod(registering.place)
-    done_message = "la place est donnée."
-    outcome = ["La personne passe avant les autres de la liste d’attente."]
+    success_message = "la place est donnée."
+    consequences = ["La personne passe avant les autres de la liste d’attente."]
 
 
 class RefuseView(RegistrationTransitionView):
     slug, label, icon = "refuser", "Refuser", "cross"
     act = RegistrationTransition.REFUSE
     service = staticmethod(registering.refuse)
-    serious = True
-    done_message = "la demande est refusée."
-    outcome = ["Sa demande n’est pas retenue. Elle peut écrire au contact de la formation."]
+    is_destructive = True
+    success_message = "la demande est refusée."
+    consequences = ["Sa demande n’est pas retenue. Elle peut écrire au contact de la formation."]
 
 
 class CancelView(RegistrationTransitionView):
     slug, label, icon = "annuler", "Annuler l’inscription", "bin"
     act = RegistrationTransition.CANCEL
-    serious = True
-    done_message = "l’inscription est annulée."
+    is_destructive = True
+    success_message = "l’inscription est annulée."
 
-    def consequences(self):
+    def get_consequences(self):
         freed = (
             [FREED_SEAT_MESSAGES[waiting_list.get_offer_mode(self.object.session)]]
             if self.object.holds
             else []
         )
-        return [*freed, *super().consequences()]
+        return [*freed, *super().get_consequences()]
 
     def perform(self, data):
         return cancelling.cancel(
@@ -121,15 +121,15 @@ class ReissueCertificateView(TransitionView):
 
     slug, label = "refaire-le-certificat", "Délivrer de nouveau le certificat"
     service, subject = staticmethod(certificates.reissue_certificate), "registration"
-    done_message = "le certificat est délivré de nouveau."
-    outcome = [
+    success_message = "le certificat est délivré de nouveau."
+    consequences = [
         "Le nouveau porte le nom, le titre et l’organisation que le réseau connaît aujourd’hui.",
         "L’ancien ne vaut plus : son code le dit à qui le vérifie.",
         NOTIFIED_MESSAGE,
     ]
 
     @classmethod
-    def possible(cls, registration):
+    def is_possible(cls, registration):
         certificate = certificates.get_valid_certificate(registration)
         return certificate is not None and certificates.is_outdated(certificate)
 

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 class SendAttendanceSheetView(CourseSessionActionView):
     label, icon = "Envoyer la feuille de présence", "mail"
 
-    def consequences(self):
+    def get_consequences(self):
         unreachable = [
             person for person in get_session_trainers(self.session) if person.preferred_email is None
         ]
@@ -49,7 +49,7 @@ class SendAttendanceSheetView(CourseSessionActionView):
         ]
 
     def perform(self, data):
-        self.done_message = (
+        self.success_message = (
             f"{describe_email_count(send_attendance_sheet_links(session=self.session)).lower()}."
         )
         return self.session
@@ -57,7 +57,7 @@ class SendAttendanceSheetView(CourseSessionActionView):
 
 class CloseAttendanceView(CourseSessionActionView):
     label, icon = "Clore les présences", "check"
-    outcome = [
+    consequences = [
         "Qui est venu reçoit son certificat, et un questionnaire anonyme d’une minute.",
         "Qui n’est pas venu n’a pas de certificat.",
         "Une présence se corrige encore ensuite, avec sa raison : le certificat suit.",
@@ -65,7 +65,9 @@ class CloseAttendanceView(CourseSessionActionView):
 
     def perform(self, data):
         count = attendance.close(session=self.session, user=self.request.user)
-        self.done_message = f"{count} certificat{'s' if count > 1 else ''} délivré{'s' if count > 1 else ''}."
+        self.success_message = (
+            f"{count} certificat{'s' if count > 1 else ''} délivré{'s' if count > 1 else ''}."
+        )
         return self.session
 
 

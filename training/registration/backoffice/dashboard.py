@@ -43,7 +43,7 @@ def people_to_call_panel(user: User) -> dashboard.DashboardPanel:
             (_format_call_entry(registration), reverse("registration:prevenue", args=[registration.pk]))
             for registration in registrations[:5]
         ],
-        pressing=True,
+        is_urgent=True,
     )
 
 

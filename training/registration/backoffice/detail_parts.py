@@ -71,14 +71,14 @@ class RegistrationsPart(DetailPart):
             )
         return notices
 
-    def acts(self):
+    def get_action_buttons(self):
         if not self.writes:
             return []
         url_args = [self.record.pk]
         actions = self.get_add_person_actions()
         if self.states:
             url = reverse("registration:session", args=url_args)
-            actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "main": True})
+            actions.insert(0, {"url": url, "label": "Voir les inscrits", "icon": "group", "is_primary": True})
         if self.states and self.begun:
             url = reverse("registration:roll", args=url_args)
             actions.append({"url": url, "label": "Noter les présences", "icon": "check"})
@@ -174,7 +174,7 @@ def link_to(url_name: str, record: Model, label: str) -> str:
 class TermsPart(DetailPart):
     """The link from a course's detail page to its registration settings."""
 
-    def acts(self):
+    def get_action_buttons(self):
         if not self.user.has_perm("registration.change_signupterms") or not self.record.provider.is_network:
             return []
         terms = SignUpTerms.objects.filter(course=self.record).first()

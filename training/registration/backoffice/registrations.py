@@ -52,7 +52,7 @@ class RegistrationInspectView(RecordInspectView):
         answers = self.object.answers
         replies = self.object.needs_answers.select_related("answered_by")
         return [
-            self.facts(
+            self.build_fields_section(
                 "L’inscription",
                 [
                     "session",
@@ -68,7 +68,7 @@ class RegistrationInspectView(RecordInspectView):
                     ("Remplacé par", replaced_by),
                 ],
             ),
-            self.facts("Pour l’accueillir", ["needs", "diet"]),
+            self.build_fields_section("Pour l’accueillir", ["needs", "diet"]),
             FieldsSection(
                 "Réponses à sa demande",
                 [(reply.given, reply.answer or PURGED_TEXT_PLACEHOLDER) for reply in replies],
@@ -149,7 +149,7 @@ class RegistrationViewSet(RecordViewSet):
     select_related = ("session__course", "person", "organisation", "profession")
     ordering = ("-asked_at", "-pk")
     transitions = TRANSITIONS
-    screens = (
+    extra_views = (
         ("certificat/<int:pk>/", attendance_views.CertificateView, "certificate"),
         ("refaire-le-certificat/<int:pk>/", ReissueCertificateView, "certify_again"),
         ("session/<int:pk>/", SessionRegistrationsView, "session"),

@@ -228,5 +228,5 @@ class RollCallView(CourseSessionActionView):
             "signature enregistrée": signatory,
             "feuille jointe": sheet,
         }
-        self.done_message = f"{', '.join(filter(done.get, done)) or 'rien n’a changé'}."
+        self.success_message = f"{', '.join(filter(done.get, done)) or 'rien n’a changé'}."
         return self.session

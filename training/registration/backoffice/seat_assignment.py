@@ -19,14 +19,14 @@ class ReplaceForm(forms.Form):
 class ReplaceView(TransitionView):
     slug, label, icon = "remplacer", "Remplacer par un collègue", "rotate"
     form_class = ReplaceForm
-    done_message = "la place est à cette personne."
-    outcome = [
+    success_message = "la place est à cette personne."
+    consequences = [
         "La place va à cette personne, et à personne de la liste d’attente.",
         "Les deux sont prévenues par e-mail.",
     ]
 
     @classmethod
-    def possible(cls, registration):
+    def is_possible(cls, registration):
         return replacing.can_be_replaced(registration)
 
     def perform(self, data):
@@ -83,7 +83,7 @@ class WalkInView(CourseSessionActionView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"begun": walk_ins.get_started_slots(self.session)}
 
-    def consequences(self):
+    def get_consequences(self):
         if not walk_ins.get_started_slots(self.session):
             return ["Cette session n’a pas commencé : inscrivez la personne."]
         sentences = ["La personne est notée présente aux demi-journées cochées, et absente aux autres."]
@@ -110,8 +110,8 @@ class WalkInView(CourseSessionActionView):
             )
             for person in people
         ]
-        self.done_message = "sa présence est notée."
+        self.success_message = "sa présence est notée."
         if len(registrations) > 1:
-            self.done_message = f"{len(registrations)} présences sont notées."
+            self.success_message = f"{len(registrations)} présences sont notées."
             return self.session
         return registrations[0]

@@ -49,7 +49,7 @@ def _build_entry(session):
         [*get_pending_session_tasks(session), *_get_preparation_tasks(session)] if provider.is_network else []
     )
     summary = format_count(session.taken, "inscrit") if provider.is_network else str(provider)
-    return dashboard.Entry(
+    return dashboard.PanelEntry(
         str(session.course),
         session.get_backoffice_url(),
         " · ".join([*session.timetable.lines, summary]),

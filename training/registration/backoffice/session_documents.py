@@ -34,8 +34,8 @@ class UploadSessionDocumentView(CourseSessionActionView):
 
     label, icon = "Joindre un document signé", "upload"
     form_class = SessionDocumentForm
-    done_message = "le document est joint."
-    outcome = [
+    success_message = "le document est joint."
+    consequences = [
         "Il est gardé avec la session, et dans son dossier. L’équipe des formations seule peut le lire."
     ]
 
@@ -49,9 +49,9 @@ class UploadSessionDocumentView(CourseSessionActionView):
 
 class RemoveSessionDocumentView(CourseSessionActionView):
     label, icon = "Retirer ce document", "bin"
-    serious = True
-    done_message = "le document est retiré."
-    outcome = ["Le fichier est effacé, et ne se retrouve plus. La session reste telle quelle."]
+    is_destructive = True
+    success_message = "le document est retiré."
+    consequences = ["Le fichier est effacé, et ne se retrouve plus. La session reste telle quelle."]
 
     @cached_property
     def paper(self):

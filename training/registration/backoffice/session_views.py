@@ -36,14 +36,14 @@ class CourseSessionActionView(CourseSessionMixin, ActionView):
     def get_page_subtitle(self):
         return str(self.session)
 
-    def back_url(self):
+    def get_back_url(self):
         return self.session.get_backoffice_url()
 
     def get_detail_url(self, record):
-        return self.back_url()
+        return self.get_back_url()
 
-    def trail(self):
-        return [{"url": self.back_url(), "label": "Session"}, {"url": "", "label": self.label}]
+    def get_extra_breadcrumbs(self):
+        return [{"url": self.get_back_url(), "label": "Session"}, {"url": "", "label": self.label}]
 
 
 class RegistrationBulkActionForm(forms.Form):
@@ -83,7 +83,7 @@ class SessionRegistrationsView(CourseSessionActionView):
     button_label = "Appliquer aux personnes cochées"
     template_name = "backoffice/registration/session.html"
     form_class = RegistrationBulkActionForm
-    done_message = "c’est fait."
+    success_message = "c’est fait."
 
     @property
     def rows(self):
@@ -108,7 +108,7 @@ class SessionRegistrationsView(CourseSessionActionView):
             text=data["text"],
             user=self.request.user,
         )
-        self.done_message = str(result)
+        self.success_message = str(result)
         return self.session
 
     def get_detail_url(self, record):
@@ -128,7 +128,7 @@ class StaffRegistrationView(CourseSessionActionView):
     label, icon = "Inscrire quelqu’un", "plus"
     form_class = StaffRegistrationForm
 
-    def consequences(self):
+    def get_consequences(self):
         left = self.session.places_left
         if left == 0:
             return ["La session est complète : la personne ira en liste d’attente, et sera prévenue."]
@@ -144,9 +144,9 @@ class StaffRegistrationView(CourseSessionActionView):
         )
         if not created:
             raise BusinessRuleError(f"{person} est déjà inscrit à cette session.")
-        self.done_message = f"{registration.get_state_display().lower()}."
+        self.success_message = f"{registration.get_state_display().lower()}."
         if needs_phone_call(person):
-            self.done_message += " Sans adresse e-mail, la personne est à prévenir par téléphone."
+            self.success_message += " Sans adresse e-mail, la personne est à prévenir par téléphone."
         return registration
 
 
@@ -155,13 +155,13 @@ class NotifyChangesView(CourseSessionActionView):
 
     label, icon = "Prévenir maintenant", "mail"
 
-    def consequences(self):
+    def get_consequences(self):
         changed = changes.get_unnotified_changes(self.session)
         news = dict.fromkeys(sentence for _, sentences in changed for sentence in sentences)
         return [f"{describe_email_count(len(changed))}, avec le nouveau rendez-vous pour l’agenda.", *news]
 
     def perform(self, data):
-        self.done_message = (
+        self.success_message = (
             f"{describe_email_count(changes.notify_session_changes(session=self.session)).lower()}."
         )
         return self.session

@@ -42,14 +42,14 @@ def get_untrained_members() -> list[tuple[Organisation, date | None]]:
     return [(member, day) for member, day in members if day is None or day < since]
 
 
-class UntrainedReport(reports.Report):
+class UntrainedReport(reports.ReportView):
     model = Registration
     page_title = "Membres sans personne formée"
     header_icon = "group"
     url_name = "training_untrained"
     template_name = "backoffice/catalogue/untrained.html"
 
-    def table(self):
+    def get_export_table(self):
         return (
             self.page_title,
             HEADINGS,

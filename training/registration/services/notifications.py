@@ -259,7 +259,7 @@ def send_session_reminders(now: datetime | None = None) -> int:
             {days: timedelta(days=-days) for days in days_before},
             session.starts_at,
             now,
-            last_written=max(filter(None, (registration.moved_at, registration.reminded_at))),
+            last_sent=max(filter(None, (registration.moved_at, registration.reminded_at))),
             max_delay=timedelta(days=1),
         )
         if due is not None:

@@ -87,8 +87,8 @@ class CreateDefaultBodiesView(ActionView):
     label = "Créer les instances proposées"
     permission_required = "add"
     form_class = DefaultBodiesForm
-    done_message = "elle est créée, avec le conseil d’administration et le bureau."
-    outcome = [
+    success_message = "elle est créée, avec le conseil d’administration et le bureau."
+    consequences = [
         "L’assemblée générale, le conseil d’administration et le bureau sont créés, chacun avec son "
         "ordre du jour habituel.",
         "Chacun reçoit des règles de quorum, de délai et de pouvoirs, à vérifier dans vos statuts.",
@@ -107,9 +107,9 @@ class CreateSeatsView(TransitionView):
 
     slug, label, icon = "creer-sieges", "Créer des sièges", "circle-plus"
     form_class = CreateSeatsForm
-    done_message = "les sièges sont créés."
+    success_message = "les sièges sont créés."
     template_name = "backoffice/governance/create_seats.html"
-    outcome = [
+    consequences = [
         "Dites combien de sièges chaque collège reçoit en plus : ils sont numérotés à la suite, et "
         "vacants jusqu’à ce que vous y nommiez quelqu’un.",
         "Un collège à voix consultative reçoit des sièges à voix consultative.",
@@ -117,7 +117,7 @@ class CreateSeatsView(TransitionView):
     ]
 
     @classmethod
-    def possible(cls, body):
+    def is_possible(cls, body):
         return not body.of_members and body.in_use
 
     def get_form_kwargs(self):
@@ -217,7 +217,7 @@ class BodyInspectView(RecordInspectView):
         elif self.places:
             sections.append(SeatChart(self.places, acting=user.has_perm("governance.change_seat")))
         sections.append(
-            self.facts(
+            self.build_fields_section(
                 "L’instance",
                 [
                     "mission",
@@ -254,7 +254,7 @@ class BodyInspectView(RecordInspectView):
 
 
 def build_action_link(label: str, url: str, icon: str) -> dict[str, str | bool]:
-    return {"url": url, "label": label, "icon": icon, "serious": False, "main": False}
+    return {"url": url, "label": label, "icon": icon, "is_destructive": False, "is_primary": False}
 
 
 def format_term_length(body: Body) -> str:

@@ -18,9 +18,9 @@ class ReplaceView(term_actions.UnfinishedTermActionView):
     """The action that replaces a holder or deputy, possibly from a day after this mandate ends."""
 
     slug, label, icon = "remplacer", "Remplacer", "resubmit"
-    main = True
+    is_primary = True
     form_class = forms.AppointmentForm
-    done_message = "le remplacement est enregistré."
+    success_message = "le remplacement est enregistré."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"seat": self.object.seat, "kind": self.object.kind}
@@ -40,7 +40,7 @@ class ReplaceView(term_actions.UnfinishedTermActionView):
             "origin": Mandate.Origin.CO_OPTION if is_co_opted else row.origin,
         }
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"{self.object.person} cesse de siéger le jour choisi ; la suite commence ce jour-là.",
             "Sauf autre date, elle finit le mandat en cours.",
@@ -64,7 +64,7 @@ class EndView(term_actions.EndView):
     terms = mandates
     form_class = forms.EndForm
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             f"{self.object.person} siège jusqu’à la veille. La ligne reste dans l’histoire du siège."
         ]
@@ -81,8 +81,8 @@ class CorrectView(term_actions.CorrectView):
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"seat": self.object.seat}
 
-    def consequences(self):
-        return [*super().consequences(), HOLDERS_NOTIFIED_NOTE]
+    def get_consequences(self):
+        return [*super().get_consequences(), HOLDERS_NOTIFIED_NOTE]
 
 
 TRANSITIONS = (ReplaceView, EndView, CorrectView)

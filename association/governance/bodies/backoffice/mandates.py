@@ -41,7 +41,7 @@ class MandateInspectView(RecordInspectView):
         row = self.object
         if row.start_on > today():
             return [Notice(f"Ce mandat commence le {french_date(row.start_on)}.", tone="info")]
-        if not row.holds():
+        if not row.is_active():
             return [Notice(f"Ce mandat est terminé depuis le {french_date(row.end_on)}.", tone="info")]
         if not row.belongs:
             return [Notice(f"{row.person} n’a plus de lien avec {row.organisation}.")]
@@ -53,8 +53,8 @@ class MandateInspectView(RecordInspectView):
         fields = ["seat", ("Collège", lambda row: row.seat.college), "kind", "organisation", "start_on"]
         fields += [("Dernier jour", seat_status.get_last_day), "end_reason", "origin", "decision"]
         return [
-            self.facts("Mandat", fields),
-            self.facts("Personne", ["person", ("Adresse e-mail", format_email_link)]),
+            self.build_fields_section("Mandat", fields),
+            self.build_fields_section("Personne", ["person", ("Adresse e-mail", format_email_link)]),
         ]
 
 
@@ -118,7 +118,7 @@ def build_person_section(person: Person, user: User) -> TableSection | None:
     if not user.has_perm(VIEW_PERMISSION):
         return None
     rows = person.mandates.select_related("seat__body", "organisation")
-    rows = sorted(rows, key=lambda row: (not row.holds(), -row.start_on.toordinal()))
+    rows = sorted(rows, key=lambda row: (not row.is_active(), -row.start_on.toordinal()))
     cells = [
         [
             link_to_record(row, f"{row.get_kind_display()}, {row.seat}"),

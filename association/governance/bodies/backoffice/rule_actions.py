@@ -21,8 +21,8 @@ class CreateDraftView(ActionView):
     label = "Préparer une version"
     permission_required = "add"
     form_class = forms.CreateDraftForm
-    done_message = "la version est prête à être modifiée."
-    outcome = [
+    success_message = "la version est prête à être modifiée."
+    consequences = [
         "Elle commence par les règles en vigueur : vous n’y changez que ce qui change.",
         "Rien ne s’applique tant qu’elle n’est pas adoptée.",
     ]
@@ -39,12 +39,12 @@ class CreateNextDraftView(TransitionView):
 
     slug, label, icon = "preparer", "Préparer la version suivante", "plus"
     permission_required = "add"
-    main = True
-    done_message = CreateDraftView.done_message
-    outcome = CreateDraftView.outcome
+    is_primary = True
+    success_message = CreateDraftView.success_message
+    consequences = CreateDraftView.consequences
 
     @classmethod
-    def possible(cls, rule_set):
+    def is_possible(cls, rule_set):
         return rule_set.standing in (VersionStatus.IN_FORCE, VersionStatus.COMING) and not rule_set.has_draft
 
     def perform(self, data):
@@ -53,7 +53,7 @@ class CreateNextDraftView(TransitionView):
     def get_detail_url(self, record):
         return reverse("ruleset:modifier", args=[record.pk])
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("ruleset:inspect", args=[self.object.pk])
 
 
@@ -61,7 +61,7 @@ class DraftActionView(TransitionView):
     """The base view for an action on a rule set that is not adopted yet."""
 
     @classmethod
-    def possible(cls, rule_set):
+    def is_possible(cls, rule_set):
         return not rule_set.adopted
 
     def get_initial(self):
@@ -80,11 +80,11 @@ class EditDraftView(DraftActionView):
     """The page that edits all the rules of a draft. « Relire » previews the text without saving it."""
 
     slug, label, icon = "modifier", "Modifier les règles", "edit"
-    main = True
+    is_primary = True
     form_class = forms.DraftForm
     template_name = "backoffice/governance/write.html"
-    done_message = "les règles sont enregistrées. Elles ne s’appliquent qu’une fois adoptées."
-    outcome = [
+    success_message = "les règles sont enregistrées. Elles ne s’appliquent qu’une fois adoptées."
+    consequences = [
         "Rien ne s’applique tant que cette version n’est pas adoptée.",
         "L’article écrit à côté d’une règle est cité tel quel partout où elle est rappelée.",
     ]
@@ -134,8 +134,8 @@ class AdoptView(DraftActionView):
     permission_required = "adopt"
     form_class = forms.AdoptForm
     template_name = "backoffice/governance/adopt.html"
-    done_message = "la version est adoptée. Elle ne change plus."
-    outcome = [
+    success_message = "la version est adoptée. Elle ne change plus."
+    consequences = [
         "Ces règles remplacent les précédentes à partir du jour choisi, et ne changent plus ensuite.",
         "Les séances en préparation à partir de ce jour les suivent ; celles qui sont déjà "
         "convoquées gardent les leurs.",
@@ -158,10 +158,10 @@ class AdoptView(DraftActionView):
 
 class DiscardView(DraftActionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
-    serious = True
+    is_destructive = True
     service, subject = staticmethod(services.discard_rules), "rule_set"
-    done_message = "la version en préparation est abandonnée."
-    outcome = [
+    success_message = "la version en préparation est abandonnée."
+    consequences = [
         "Ce qui a été préparé est effacé. Les règles en vigueur ne bougent pas.",
         "Le journal garde qui l’a abandonnée, et quand.",
     ]
@@ -170,7 +170,7 @@ class DiscardView(DraftActionView):
         """Return the URL of the listing, because the draft has been deleted."""
         return reverse("ruleset:index")
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("ruleset:inspect", args=[self.object.pk])
 
 

@@ -92,7 +92,9 @@ class RuleSetInspectView(RecordInspectView):
         if self.user_has_permission("change"):
             url = reverse("ruleset:agenda", args=[self.object.body_id])
             label = "Ordre du jour habituel"
-            actions.append({"url": url, "label": label, "icon": "list-ol", "serious": False, "main": False})
+            actions.append(
+                {"url": url, "label": label, "icon": "list-ol", "is_destructive": False, "is_primary": False}
+            )
         return actions
 
     def get_sections(self):
@@ -104,7 +106,9 @@ class RuleSetInspectView(RecordInspectView):
             changed = [RuleChangesSection(heading, self.get_changes_since(before))]
         if not self.object.adopted:
             return [build_past_meetings_section(self.object.body, self.statutes), *changed, articles]
-        about = self.facts("Cette version", ["body", "adopted_by", ("Appliquée", format_effective_period)])
+        about = self.build_fields_section(
+            "Cette version", ["body", "adopted_by", ("Appliquée", format_effective_period)]
+        )
         return [articles, about, *changed, self.build_versions_section()]
 
     def get_changes_since(self, before: RuleSet) -> list:

@@ -202,7 +202,7 @@ class AppointView(TransitionView):
     form_class = AppointmentForm
 
     @classmethod
-    def possible(cls, seat):
+    def is_possible(cls, seat):
         """Return whether the seat is free or soon will be. The seat must be loaded with `with_history()`."""
         if seat.end_on and seat.end_on <= today():
             return False
@@ -224,7 +224,7 @@ class AppointView(TransitionView):
         origin = Mandate.Origin.ELECTION if self.object.college_id else Mandate.Origin.EX_OFFICIO
         return super().get_initial() | {"start_on": begins, "origin": origin}
 
-    def consequences(self):
+    def get_consequences(self):
         seat, last = self.object, self.last
         sentences = []
         if last and last.end_on > today():
@@ -257,29 +257,29 @@ class AppointView(TransitionView):
 class HolderView(AppointView):
     slug, label, icon = "titulaire", "Nommer un titulaire", "user"
     kind = Kind.HOLDER
-    main = True
-    done_message = "le titulaire est enregistré."
+    is_primary = True
+    success_message = "le titulaire est enregistré."
 
 
 class DeputyView(AppointView):
     slug, label, icon = "suppleant", "Nommer un suppléant", "plus"
     kind = Kind.DEPUTY
-    done_message = "le suppléant est enregistré."
+    success_message = "le suppléant est enregistré."
 
 
 class CloseView(TransitionView):
     slug, label, icon = "supprimer", "Supprimer le siège", "circle-xmark"
-    serious = True
+    is_destructive = True
     form_class = CloseSeatForm
-    done_message = "le siège est supprimé."
-    outcome = [
+    success_message = "le siège est supprimé."
+    consequences = [
         "Le siège existe jusqu’à la veille. Qui l’occupe ce jour-là cesse d’y siéger.",
         "Son histoire reste : la composition des jours passés ne change pas.",
         HOLDERS_NOTIFIED_NOTE,
     ]
 
     @classmethod
-    def possible(cls, seat):
+    def is_possible(cls, seat):
         return seat.end_on is None or seat.end_on > today()
 
     def perform(self, data):

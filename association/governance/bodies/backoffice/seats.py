@@ -247,7 +247,7 @@ class SeatInspectView(RecordInspectView):
         seat = self.object
         if seat.start_on > today():
             return [Notice(f"Ce siège existe à partir du {french_date(seat.start_on)}.", tone="info")]
-        if not seat.holds():
+        if not seat.is_active():
             return [Notice(f"Ce siège est supprimé depuis le {french_date(seat.end_on)}.", tone="info")]
         state = seat_status.get_seat_state(seat)
         return [Notice(f"{state.standing.label} : {state.why}.")] if state.watched else []
@@ -271,7 +271,9 @@ class SeatInspectView(RecordInspectView):
             )
         return [
             *sections,
-            self.facts("Le siège", ["body", "college", "office", "votes", "start_on", "end_on"]),
+            self.build_fields_section(
+                "Le siège", ["body", "college", "office", "votes", "start_on", "end_on"]
+            ),
         ]
 
 
@@ -291,7 +293,7 @@ def make_mandate_accessor(kind: str, name: str) -> Callable[[Seat], Model | str]
     """Return a column accessor for an attribute of the holder's or deputy's mandate on `seat.day`."""
 
     def read(seat):
-        mandate = next((row for row in seat.history if row.kind == kind and row.holds(seat.day)), None)
+        mandate = next((row for row in seat.history if row.kind == kind and row.is_active(seat.day)), None)
         return (getattr(mandate, name) if mandate else None) or ""
 
     return read

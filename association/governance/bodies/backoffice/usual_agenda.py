@@ -66,7 +66,7 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
     permission_required = "change"
     form_class = AgendaForm
     template_name = "backoffice/governance/usual_agenda.html"
-    done_message = "l’ordre du jour habituel est enregistré."
+    success_message = "l’ordre du jour habituel est enregistré."
 
     @cached_property
     def rules(self) -> RuleSet | None:
@@ -99,7 +99,7 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
     def perform(self, data):
         return save_usual_agenda(body=self.object, items=self.form.items(), user=self.request.user)
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             "Chaque nouvelle séance commence par ces points, que l’on change ensuite pour elle seule."
         ]
@@ -108,9 +108,9 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
         return sentences
 
     def get_detail_url(self, record):
-        return self.back_url()
+        return self.get_back_url()
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("ruleset:inspect", args=[self.rules.pk]) if self.rules else reverse("ruleset:index")
 
     def get_page_subtitle(self):
@@ -120,7 +120,7 @@ class UsualAgendaView(BaseObjectMixin, ActionView):
         return [
             *self.breadcrumbs_items,
             {"url": reverse("ruleset:index"), "label": "Règles des instances"},
-            {"url": self.back_url(), "label": str(self.object)},
+            {"url": self.get_back_url(), "label": str(self.object)},
             {"url": "", "label": self.label},
         ]
 

@@ -38,7 +38,7 @@ class MeetingActionView(TransitionView):
     subject = "meeting"
 
     @classmethod
-    def possible(cls, meeting: Meeting) -> bool:
+    def is_possible(cls, meeting: Meeting) -> bool:
         return is_action_allowed(meeting, cls.act)
 
 
@@ -72,8 +72,8 @@ class PlanView(ActionView):
     label = "Préparer une séance"
     permission_required = "add"
     form_class = forms.PlanForm
-    done_message = "la séance est préparée. Relisez son ordre du jour, puis convoquez."
-    outcome = [
+    success_message = "la séance est préparée. Relisez son ordre du jour, puis convoquez."
+    consequences = [
         "La séance commence avec l’ordre du jour habituel de l’instance : à vous de le changer.",
         "Personne n’est prévenu : la convocation se fait d’un clic, quand tout est prêt.",
     ]
@@ -99,8 +99,8 @@ class ChangeView(MeetingActionView):
     slug, label, icon = "modifier", "Modifier la séance", "edit"
     act = MeetingAction.PREPARE
     form_class = forms.MeetingForm
-    done_message = "la séance est modifiée."
-    outcome = ["Personne n’est prévenu : la séance n’est pas encore convoquée."]
+    success_message = "la séance est modifiée."
+    consequences = ["Personne n’est prévenu : la séance n’est pas encore convoquée."]
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)
@@ -115,13 +115,13 @@ class InviteView(NotifyParticipantsView):
     slug, label, icon = "inviter", "Ajouter un invité", "user"
     form_class = forms.GuestForm
     service = staticmethod(convocation.invite_guest)
-    done_message = "l’invité est ajouté."
+    success_message = "l’invité est ajouté."
 
     @classmethod
-    def possible(cls, meeting):
+    def is_possible(cls, meeting):
         return meeting.state in (State.DRAFT, State.CONVENED)
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = ["Un invité assiste à la séance sans voix, et ne compte pas dans le quorum."]
         if self.object.state == State.DRAFT:
             return [
@@ -135,4 +135,4 @@ class CancelView(BaseCancelView, NotifyParticipantsView):
     label = "Annuler la séance"
     act = MeetingAction.CANCEL
     service = staticmethod(convocation.cancel)
-    done_message = "la séance est annulée."
+    success_message = "la séance est annulée."

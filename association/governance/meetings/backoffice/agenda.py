@@ -122,7 +122,7 @@ class AgendaView(MeetingActionView):
     template_name = "backoffice/governance/meetings/agenda.html"
 
     @classmethod
-    def possible(cls, meeting: Meeting) -> bool:
+    def is_possible(cls, meeting: Meeting) -> bool:
         """Keep the page available after the convocation, because documents can still be attached."""
         return meeting.state in (Meeting.State.DRAFT, Meeting.State.CONVENED, Meeting.State.OPEN)
 

@@ -65,8 +65,8 @@ class AnswerView(MeetingActionView):
     slug, label, icon = "reponse", "Noter une réponse", "edit"
     act = MeetingAction.ANSWER
     form_class = RecordAnswerForm
-    done_message = "la réponse est notée."
-    outcome = [
+    success_message = "la réponse est notée."
+    consequences = [
         "La réponse est gardée avec l’heure, et notée par le secrétariat. La dernière compte.",
         "Le suppléant ou le porteur d’un pouvoir est prévenu par e-mail.",
     ]

@@ -44,8 +44,8 @@ class ConveneView(ParticipantListView):
     slug, label, icon = "convoquer", "Convoquer", "mail"
     act = MeetingAction.CONVENE
     service = staticmethod(convocation.convene)
-    main = True
-    done_message = "la séance est convoquée."
+    is_primary = True
+    success_message = "la séance est convoquée."
     form_class = forms.ConvocationForm
     copies = True
 
@@ -73,7 +73,7 @@ class ConveneView(ParticipantListView):
     def recipients(self):
         return convocation.get_convocation_recipients(self.object, self.roll)
 
-    def consequences(self):
+    def get_consequences(self):
         meeting = self.object
         last = get_convocation_deadline(meeting.day, meeting.rule_set.notice_days)
         is_or_was = "était" if last < timezone.localdate() else "est"
@@ -90,7 +90,7 @@ class UpdateParticipantsView(ParticipantListView):
     slug, label, icon = "nouveaux", "Mettre la liste à jour", "user"
     act = MeetingAction.ANSWER
     service = staticmethod(convocation.convene_newcomers)
-    done_message = "la liste des convoqués est à jour."
+    success_message = "la liste des convoqués est à jour."
 
     @cached_property
     def drift(self):
@@ -104,7 +104,7 @@ class UpdateParticipantsView(ParticipantListView):
     def recipients(self):
         return get_meeting_recipients(self.object, self.drift.to_convene)
 
-    def consequences(self):
+    def get_consequences(self):
         if not self.drift:
             return ["La liste des convoqués est celle du registre : il n’y a rien à faire."]
         sentences = [f"{self.email_count_display}, aux nouveaux seulement."] if self.drift.to_convene else []
@@ -120,7 +120,7 @@ class UpdateParticipantsView(ParticipantListView):
 class RemindView(BaseRemindView, ParticipantListView):
     act = MeetingAction.REMIND
     service = staticmethod(convocation.send_meeting_reminders)
-    main = True
+    is_primary = True
 
     @cached_property
     def recipients(self):
@@ -132,12 +132,12 @@ class RescheduleView(NotifyParticipantsView):
     act = MeetingAction.MOVE
     service = staticmethod(rescheduling.move_meeting)
     form_class = ScheduleForm
-    done_message = "la séance est modifiée."
+    success_message = "la séance est modifiée."
 
     def get_initial(self):
         return self.form_class.get_initial_for(self.object)
 
-    def consequences(self):
+    def get_consequences(self):
         earliest = timezone.localdate() + timedelta(days=self.object.rule_set.notice_days)
         return [
             f"{self.email_count_display} pour annoncer le changement ; le rendez-vous "

@@ -133,7 +133,7 @@ class MeetingInspectView(RecordInspectView):
         emails = EmailProgressSection.of(self.object)
         return [
             *([emails] if emails else []),
-            self.facts(
+            self.build_fields_section(
                 "La séance",
                 [
                     "body",
@@ -147,7 +147,7 @@ class MeetingInspectView(RecordInspectView):
                 ],
             ),
             FieldsSection("Réponses", roll.totals()),
-            self.facts(
+            self.build_fields_section(
                 "Son déroulement",
                 [
                     "convened_at",

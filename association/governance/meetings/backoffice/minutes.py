@@ -75,15 +75,15 @@ class NotesForm(forms.Form):
 
 class NotesView(MeetingActionView):
     slug, label, icon = "notes", "Ce qui a été dit", "edit"
-    main = True
+    is_primary = True
     form_class = NotesForm
     template_name = "backoffice/governance/meetings/notes.html"
-    done_message = "les notes sont enregistrées."
+    success_message = "les notes sont enregistrées."
     #: The items whose notes somebody else changed while the form was open.
     written = ()
 
     @classmethod
-    def possible(cls, meeting):
+    def is_possible(cls, meeting):
         return meeting.state in (State.OPEN, State.CLOSED, State.DRAFTED) and not meeting.without_quorum
 
     def get_form_kwargs(self):
@@ -96,7 +96,7 @@ class NotesView(MeetingActionView):
         chair, secretary = self.object.get_signers()
         return {"chair": chair, "secretary": secretary}
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = ["Sans aucune donnée de patient. Ces textes font le procès-verbal."]
         if self.object.state == State.DRAFTED:
             sentences.append("Le procès-verbal est déjà établi : il est refait avec ce que vous enregistrez.")
@@ -141,34 +141,34 @@ class BaseGenerateMinutesView(MeetingActionView):
     act = MeetingAction.DRAFT_MINUTES
     service = staticmethod(minutes.draft_minutes)
     icon = "doc-full"
-    main = True
+    is_primary = True
     without_quorum = False
 
     @classmethod
-    def possible(cls, meeting):
-        return super().possible(meeting) and meeting.without_quorum == cls.without_quorum
+    def is_possible(cls, meeting):
+        return super().is_possible(meeting) and meeting.without_quorum == cls.without_quorum
 
-    def consequences(self):
+    def get_consequences(self):
         return [
-            *super().consequences(),
+            *super().get_consequences(),
             *([DRAFT_VISIBLE_WARNING] if self.object.state == State.CLOSED else []),
         ]
 
 
 class GenerateMinutesView(BaseGenerateMinutesView):
     slug, label = "proces-verbal", "Établir le procès-verbal"
-    done_message = "le procès-verbal est établi. Téléchargez-le pour le faire signer."
-    outcome = [
+    success_message = "le procès-verbal est établi. Téléchargez-le pour le faire signer."
+    consequences = [
         "Un PDF est fait de ce qui a été noté : présents et pouvoirs par collège, quorum, "
         "délibérations, et deux cadres pour signer.",
         "Il se refait tant qu’il n’est pas approuvé, et se télécharge aussi en Word, pour le corriger.",
     ]
 
-    def consequences(self):
+    def get_consequences(self):
         items_with_resolutions = Resolution.objects.exclude(state=Resolution.State.WITHDRAWN).values("item")
         empty = self.object.items.filter(said="").exclude(audience=AgendaItem.Audience.CONFIDENTIAL)
         empty = empty.exclude(pk__in=items_with_resolutions).count()
-        sentences = super().consequences()
+        sentences = super().get_consequences()
         if not self.object.get_signers()[0]:
             sentences.append("Personne n’est noté comme ayant présidé : dites-le dans « Ce qui a été dit ».")
         if empty:
@@ -179,9 +179,9 @@ class GenerateMinutesView(BaseGenerateMinutesView):
 
 class RecordNonQuorumView(BaseGenerateMinutesView):
     slug, label = "carence", "Établir le procès-verbal de carence"
-    done_message = "le procès-verbal de carence est établi."
+    success_message = "le procès-verbal de carence est établi."
     without_quorum = True
-    outcome = [
+    consequences = [
         "Un PDF constate que le quorum n’était pas atteint : qui était là, les pouvoirs, le compte "
         "par collège, et deux cadres pour signer.",
     ]
@@ -190,15 +190,15 @@ class RecordNonQuorumView(BaseGenerateMinutesView):
 class ApproveView(MeetingActionView):
     slug, label, icon = "approuver", "Approuver le procès-verbal", "check"
     act = MeetingAction.APPROVE_MINUTES
-    main = True
+    is_primary = True
     form_class = ApproveForm
     service = staticmethod(minutes.approve_minutes)
-    done_message = "le procès-verbal est approuvé."
+    success_message = "le procès-verbal est approuvé."
 
     def get_initial(self):
         return super().get_initial() | {"read_as": minutes.get_minutes_hash(self.object)}
 
-    def consequences(self):
+    def get_consequences(self):
         meeting = self.object
         sentences = ["La séance ne change plus : ni ses notes, ni ses présences, ni son procès-verbal."]
         if meeting.day == timezone.localdate():
@@ -224,13 +224,13 @@ class ApproveView(MeetingActionView):
 class SecondCallView(MeetingActionView):
     slug, label, icon = "seconde", "Convoquer une seconde fois", "redirect"
     act = MeetingAction.CALL_AGAIN
-    main = True
+    is_primary = True
     form_class = SecondCallForm
-    done_message = "la seconde séance est préparée. Vérifiez-la, puis convoquez."
+    success_message = "la seconde séance est préparée. Vérifiez-la, puis convoquez."
 
     @classmethod
-    def possible(cls, meeting):
-        return super().possible(meeting) and meeting.lacked_quorum and not meeting.called_again
+    def is_possible(cls, meeting):
+        return super().is_possible(meeting) and meeting.lacked_quorum and not meeting.called_again
 
     @cached_property
     def earliest(self) -> date:
@@ -241,7 +241,7 @@ class SecondCallView(MeetingActionView):
     def get_initial(self):
         return {"on": self.earliest, "begins": timezone.localtime(self.object.starts_at).time()}
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"Elle peut se tenir au plus tôt le {format_long_date(self.earliest)}, selon les statuts.",
             "Même ordre du jour, mêmes documents, même lieu, et le quorum d’une seconde convocation."

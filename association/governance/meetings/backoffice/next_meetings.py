@@ -47,7 +47,7 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
         "Prochaines séances",
         len(to_hold) + len(upcoming),
         reverse("meeting:index", query={"when": "ahead"}),
-        pressing=bool(to_hold or late),
+        is_urgent=bool(to_hold or late),
         entries=[
             _make_entry(listed_meeting, _get_console_links(listed_meeting)) for listed_meeting in to_hold
         ]
@@ -58,9 +58,9 @@ def get_next_meetings_panel(user: User) -> dashboard.DashboardPanel:
     )
 
 
-def _make_entry(meeting: Meeting, links: list[tuple[str, str]]) -> dashboard.Entry:
+def _make_entry(meeting: Meeting, links: list[tuple[str, str]]) -> dashboard.PanelEntry:
     title = f"{meeting.body.short_name} : {meeting.title}"
-    return dashboard.Entry(title, meeting.get_backoffice_url(), format_meeting_time(meeting), links)
+    return dashboard.PanelEntry(title, meeting.get_backoffice_url(), format_meeting_time(meeting), links)
 
 
 def _get_console_links(meeting: Meeting) -> list[tuple[str, str]]:

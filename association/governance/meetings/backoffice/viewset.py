@@ -43,8 +43,8 @@ class ReplaceLinkView(MeetingActionView):
     act = MeetingAction.GIVE_PROXY
     form_class = ParticipantForm
     service = staticmethod(replace_links)
-    done_message = "le lien est remplacé."
-    outcome = [
+    success_message = "le lien est remplacé."
+    consequences = [
         "Les liens déjà envoyés à ses représentants pour cette séance ne servent plus, même transférés.",
         "La personne convoquée, et le suppléant s’il est attendu, en reçoivent un nouveau à l’adresse de "
         "leur fiche : si quelqu’un d’autre la lit, faites-la d’abord corriger.",

@@ -11,7 +11,7 @@ from association.governance.bodies.models.statutes import DecisionRule, RuleSet
 from association.governance.meetings.rules.meetings import ItemKind, State
 from association.governance.querysets import AgendaItemQuerySet, MeetingQuerySet
 from association.meetings.models import BaseMeeting
-from cms.backoffice.soft_deletion import NotRemovedManager, Removable
+from cms.backoffice.soft_deletion import NotRemovedManager, SoftDeletable
 from cms.core.account_field import account_field
 from cms.storage.private_storage import private_storage
 
@@ -179,7 +179,7 @@ class UsualItem(AgendaLine):
         ordering = ["body", *AGENDA_ORDERING]
 
 
-class AgendaItem(AgendaLine, Removable):
+class AgendaItem(AgendaLine, SoftDeletable):
     """An item on the agenda of a meeting, with the summary of its discussion."""
 
     class Audience(models.TextChoices):
@@ -206,7 +206,7 @@ class AgendaItem(AgendaLine, Removable):
         return self.audience == self.Audience.CONFIDENTIAL
 
 
-class AgendaDocument(Removable):
+class AgendaDocument(SoftDeletable):
     """A document attached to an agenda item, available through the convocation link and in Mon espace."""
 
     item = models.ForeignKey(AgendaItem, models.CASCADE, related_name="documents", verbose_name="point")

@@ -22,7 +22,7 @@ class ResolutionActionView(TransitionView):
 
 class ElectionActionView(ResolutionActionView):
     @classmethod
-    def possible(cls, resolution):
+    def is_possible(cls, resolution):
         meeting = resolution.item.meeting
         return (
             resolution.elects
@@ -33,11 +33,11 @@ class ElectionActionView(ResolutionActionView):
 
 class AddCandidateView(ElectionActionView):
     slug, label, icon = "candidat", "Ajouter un candidat", "user"
-    main = True
+    is_primary = True
     form_class = forms.CandidateForm
     service = staticmethod(resolutions.add_candidate)
-    done_message = "la candidature est enregistrée."
-    outcome = ["Son nom est proposé au prochain tour. Aucun message n’est envoyé."]
+    success_message = "la candidature est enregistrée."
+    consequences = ["Son nom est proposé au prochain tour. Aucun message n’est envoyé."]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"resolution": self.object}
@@ -46,13 +46,13 @@ class AddCandidateView(ElectionActionView):
 class WithdrawCandidateView(ElectionActionView):
     slug, label, icon = "desistement", "Retirer un candidat", "cross"
     form_class = forms.WithdrawCandidateForm
-    done_message = "la candidature est retirée."
+    success_message = "la candidature est retirée."
 
     @classmethod
-    def possible(cls, resolution):
+    def is_possible(cls, resolution):
         """Require a candidate who has not withdrawn. Listings prefetch the candidates."""
         remaining = (candidate for candidate in resolution.candidates.all() if not candidate.withdrawn)
-        return super().possible(resolution) and any(remaining)
+        return super().is_possible(resolution) and any(remaining)
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"resolution": self.object}
@@ -63,7 +63,7 @@ class WithdrawCandidateView(ElectionActionView):
 
 class BeforeVoteActionView(ResolutionActionView):
     @classmethod
-    def possible(cls, resolution):
+    def is_possible(cls, resolution):
         """Allow the action until the resolution is put to the vote. Listings prefetch the ballots."""
         voted = any(ballot.state != Ballot.State.VOID for ballot in resolution.ballots.all())
         prepared = resolution.state == State.PREPARED and not voted
@@ -73,7 +73,7 @@ class BeforeVoteActionView(ResolutionActionView):
 class EditResolutionTextView(BeforeVoteActionView):
     slug, label, icon = "modifier", "Modifier le texte", "edit"
     form_class = forms.ResolutionTextForm
-    done_message = "le texte est modifié."
+    success_message = "le texte est modifié."
 
     def get_initial(self):
         return {"text": self.object.text}
@@ -85,21 +85,21 @@ class EditResolutionTextView(BeforeVoteActionView):
 class WithdrawResolutionView(BeforeVoteActionView):
     slug, label, icon = "retirer", "Retirer du vote", "circle-xmark"
     service = staticmethod(resolutions.withdraw)
-    serious = True
-    done_message = "ce texte ne sera pas voté."
-    outcome = ["Le texte n’est pas mis aux voix. Sa fiche reste, avec ce qui s’est passé."]
+    is_destructive = True
+    success_message = "ce texte ne sera pas voté."
+    consequences = ["Le texte n’est pas mis aux voix. Sa fiche reste, avec ce qui s’est passé."]
 
 
 class AssignFollowUpView(ResolutionActionView):
     slug, label, icon = "suivi", "Confier l’exécution", "user"
-    main = True
+    is_primary = True
     form_class = forms.DecisionFollowUpForm
     service = staticmethod(resolutions.assign_follow_up)
-    done_message = "le suivi est enregistré."
-    outcome = ["La décision paraît parmi celles à exécuter jusqu’à ce qu’on la note faite."]
+    success_message = "le suivi est enregistré."
+    consequences = ["La décision paraît parmi celles à exécuter jusqu’à ce qu’on la note faite."]
 
     @classmethod
-    def possible(cls, resolution):
+    def is_possible(cls, resolution):
         return resolution.state in PASSED_STATES and resolution.done_on is None
 
     def get_initial(self):
@@ -109,20 +109,20 @@ class AssignFollowUpView(ResolutionActionView):
 class MarkCarriedOutView(ResolutionActionView):
     slug, label, icon = "faite", "Noter qu’elle est faite", "check"
     service = staticmethod(resolutions.mark_implemented)
-    done_message = "c’est fait, et daté d’aujourd’hui."
+    success_message = "c’est fait, et daté d’aujourd’hui."
 
     @classmethod
-    def possible(cls, resolution):
+    def is_possible(cls, resolution):
         return resolution.state in PASSED_STATES and resolution.done_on is None
 
 
 class MarkNotCarriedOutView(ResolutionActionView):
     slug, label, icon = "a-faire", "Noter qu’elle reste à faire", "rotate"
     service = staticmethod(partial(resolutions.mark_implemented, done=False))
-    done_message = "elle est de nouveau à exécuter."
+    success_message = "elle est de nouveau à exécuter."
 
     @classmethod
-    def possible(cls, resolution):
+    def is_possible(cls, resolution):
         return resolution.done_on is not None
 
 
@@ -135,7 +135,7 @@ class PrepareVoteView(TransitionView):
     item_kind = None
 
     @classmethod
-    def possible(cls, meeting):
+    def is_possible(cls, meeting):
         return is_action_allowed(meeting, MeetingAction.PREPARE_VOTE)
 
     def get_form_kwargs(self):
@@ -147,8 +147,8 @@ class PrepareVoteView(TransitionView):
             "agenda_url": reverse("meeting:ordre-du-jour", args=[self.object.pk]),
         }
 
-    def consequences(self):
-        return [] if self.lacking else super().consequences()
+    def get_consequences(self):
+        return [] if self.lacking else super().get_consequences()
 
     @cached_property
     def lacking(self) -> str:
@@ -168,8 +168,8 @@ class PrepareTextView(PrepareVoteView):
     slug, label, icon = "resolution", "Préparer une résolution", "form"
     item_kind = ItemKind.DECISION
     form_class = forms.PrepareResolutionForm
-    done_message = "le texte est prêt à être mis aux voix, quand son point sera abordé."
-    outcome = ["Le texte se change jusqu’au vote. La convocation annonce le point, pas encore ces mots."]
+    success_message = "le texte est prêt à être mis aux voix, quand son point sera abordé."
+    consequences = ["Le texte se change jusqu’au vote. La convocation annonce le point, pas encore ces mots."]
 
     def perform(self, data):
         return resolutions.prepare_resolution(item=data["item"], text=data["text"], user=self.request.user)
@@ -179,8 +179,8 @@ class PrepareElectionView(PrepareVoteView):
     slug, label, icon = "election", "Préparer une élection", "group"
     item_kind = ItemKind.ELECTION
     form_class = forms.ElectionForm
-    done_message = "l’élection est préparée. Ajoutez maintenant les candidats."
-    outcome = ["Les sièges cochés sont pourvus par un même scrutin."]
+    success_message = "l’élection est préparée. Ajoutez maintenant les candidats."
+    consequences = ["Les sièges cochés sont pourvus par un même scrutin."]
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"everything": "tous" in self.request.GET}

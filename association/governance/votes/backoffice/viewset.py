@@ -111,7 +111,7 @@ class ResolutionInspectView(RecordInspectView):
         resolution = self.object
         ballots = list(resolution.ballots.order_by("pk"))
         return [
-            self.facts(
+            self.build_fields_section(
                 "Ce qui est mis aux voix",
                 [("Texte", self.whole_text), ("Sièges", self.seats), ("Qui vote", self.voters)],
             ),
@@ -121,7 +121,7 @@ class ResolutionInspectView(RecordInspectView):
                 "D’où elle vient",
                 [("Séance", link_to_record(resolution.item.meeting)), ("Point", resolution.item.title)],
             ),
-            self.facts("Ce qu’elle devient", ["owner", "due_on", "done_on"]),
+            self.build_fields_section("Ce qu’elle devient", ["owner", "due_on", "done_on"]),
         ]
 
     @staticmethod

@@ -78,7 +78,7 @@ class OpenView(RecipientPreviewMixin, ActionView):
     def get_organisations_to_email(self):
         return services.get_member_organisations()
 
-    def consequences(self):
+    def get_consequences(self):
         rows, number = self.preview
         return [
             f"{format_count(len(rows), 'adhérent')} à interroger ; "
@@ -90,7 +90,7 @@ class OpenView(RecipientPreviewMixin, ActionView):
     def perform(self, data):
         campaign = services.open_campaign(user=self.request.user, **data)
         sent = campaign.confirmations.exclude(asked_on=None).count()
-        self.done_message = f"la confirmation est ouverte, {format_count(sent, 'adhérent interrogé')}."
+        self.success_message = f"la confirmation est ouverte, {format_count(sent, 'adhérent interrogé')}."
         return campaign
 
 
@@ -99,11 +99,11 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
     service = staticmethod(services.send_confirmation_reminders)
     subject = "campaign"
     permission_required = "manage"
-    done_message = "les rappels sont faits."
-    main = True
+    success_message = "les rappels sont faits."
+    is_primary = True
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.accepts_answers()
 
     def get_organisations_to_email(self):
@@ -111,7 +111,7 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
             confirmation.organisation for confirmation in services.get_confirmations_to_remind(self.object)
         ]
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"{format_count(self.preview[1], 'rappel')} par e-mail, chacun avec son lien.",
             f"Jamais deux fois en {services.REMINDER_DAYS} jours à la même organisation.",
@@ -123,14 +123,14 @@ class CloseView(TransitionView):
     service = staticmethod(services.close_campaign)
     subject = "campaign"
     permission_required = "manage"
-    serious = True
-    done_message = "la confirmation est close."
+    is_destructive = True
+    success_message = "la confirmation est close."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.closed_at is None
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Les liens ne répondent plus, tout de suite et pour toujours.",
             "Les réponses restent, et leurs corrections s’examinent encore.",
@@ -155,7 +155,9 @@ class CampaignInspectView(RecordInspectView):
     def get_sections(self):
         return [
             self.progress_section(),
-            self.facts("Campagne", ["year", "deadline", "opened_at", "opened_by", "closed_at", "closed_by"]),
+            self.build_fields_section(
+                "Campagne", ["year", "deadline", "opened_at", "opened_by", "closed_at", "closed_by"]
+            ),
         ]
 
     def progress_section(self) -> TableSection:
@@ -240,14 +242,14 @@ class SettleView(TransitionView):
     subject = "confirmation"
     permission_required = "settle"
     form_class = SettleForm
-    main = True
-    done_message = "c’est noté."
+    is_primary = True
+    success_message = "c’est noté."
 
     @classmethod
-    def possible(cls, confirmation):
+    def is_possible(cls, confirmation):
         return bool(confirmation.remarks) and confirmation.settled_at is None
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"L’adhérent écrit : « {self.object.remarks} »",
             "Faites d’abord le changement (désigner, remplacer, mettre fin), puis notez ce qui est fait.",
@@ -264,8 +266,10 @@ class ConfirmationInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("Demande", ["organisation", "campaign", "asked", "asked_on", "reminded_on"]),
-            self.facts(
+            self.build_fields_section(
+                "Demande", ["organisation", "campaign", "asked", "asked_on", "reminded_on"]
+            ),
+            self.build_fields_section(
                 "Réponse",
                 [
                     ("Répondue le", "answered_at"),

@@ -85,13 +85,13 @@ class AnswerView(TransitionView):
 
     permission_required = "decide"
     template_name = "backoffice/members/decide.html"
-    done_message = "la réponse est enregistrée."
+    success_message = "la réponse est enregistrée."
 
     @classmethod
-    def possible(cls, proposal):
+    def is_possible(cls, proposal):
         return proposal.is_waiting
 
-    def too_late(self):
+    def get_unavailable_message(self):
         return services.get_not_pending_message(self.object)
 
     @property
@@ -133,7 +133,7 @@ class AnswerView(TransitionView):
 class AcceptView(AnswerView):
     slug, label, icon = "accepter", "Accepter", "check"
     form_class = AcceptForm
-    main = True
+    is_primary = True
 
     def get_form_kwargs(self):
         choices = [(name, get_proposal_field_label(name)) for name in sort_field_names(self.object.values)]
@@ -144,7 +144,7 @@ class AcceptView(AnswerView):
         lines = services.get_proposed_changes(self.object)
         return super().get_initial() | {"accepted": [line.field for line in lines if not line.is_conflict]}
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             "Ce qui est coché est écrit sur la fiche, et montré au public là où la fiche l’est.",
             "Le représentant reçoit un e-mail : ce qui est accepté, ce qui ne l’est pas, et pourquoi.",
@@ -159,9 +159,9 @@ class AcceptView(AnswerView):
 class DeclineView(AnswerView):
     slug, label, icon = "refuser", "Refuser", "cross"
     form_class = AnswerForm
-    serious = True
+    is_destructive = True
 
-    def consequences(self):
+    def get_consequences(self):
         return ["La fiche ne change pas. Le représentant reçoit votre réponse par e-mail."]
 
 
@@ -175,8 +175,10 @@ class ProposalInspectView(RecordInspectView):
     def get_sections(self):
         waiting = self.object.is_waiting
         return [
-            self.facts("Proposition", ["organisation", "proposed_by", "proposed_at", "comment"]),
-            self.facts("Réponse", ["state", "answer", "decided_by", "decided_at"]),
+            self.build_fields_section(
+                "Proposition", ["organisation", "proposed_by", "proposed_at", "comment"]
+            ),
+            self.build_fields_section("Réponse", ["state", "answer", "decided_by", "decided_at"]),
             ProposalChangesSection(
                 "Ce qui changerait" if waiting else "Ce qui était proposé",
                 waiting,

@@ -36,7 +36,7 @@ class DueInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts(
+            self.build_fields_section(
                 "Cotisation",
                 [
                     ("Adhérent", lambda due: link_to_record(due.membership)),
@@ -48,7 +48,7 @@ class DueInspectView(RecordInspectView):
                     ("État", format_state),
                 ],
             ),
-            self.facts(
+            self.build_fields_section(
                 "Appel",
                 [
                     "called_on",

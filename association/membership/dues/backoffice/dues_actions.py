@@ -105,18 +105,18 @@ class DueTransitionView(TransitionView):
 class RecordDuePaymentView(DueTransitionView):
     slug, label, icon = "payer", "Enregistrer un paiement", "plus"
     service = staticmethod(payments.record_payment)
-    main = True
+    is_primary = True
     form_class = PaymentForm
-    done_message = "le paiement est enregistré, son reçu est prêt."
+    success_message = "le paiement est enregistré, son reçu est prêt."
 
     @classmethod
-    def possible(cls, due):
+    def is_possible(cls, due):
         return due.state in PAYABLE_STATES
 
     def get_initial(self):
         return super().get_initial() | dict.fromkeys(("amount", "owed"), self.object.outstanding)
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"Il reste {euros(self.object.outstanding)} à recevoir ; davantage est refusé.",
             "Un reçu numéroté est établi. Un paiement ne se corrige pas : une erreur s’annule.",
@@ -127,26 +127,26 @@ class CallDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "appeler", "Appeler", "mail"
     service = staticmethod(dues.call_due)
     form_class = CallForm
-    done_message = "la cotisation est appelée."
+    success_message = "la cotisation est appelée."
 
     @classmethod
-    def possible(cls, due):
+    def is_possible(cls, due):
         return due.called_on is None and due.state in (DueState.TO_CALL, DueState.PARTLY)
 
-    def consequences(self):
+    def get_consequences(self):
         return [f"{euros(self.object.outstanding)} sont demandés.", self.describe_delivery()]
 
 
 class RemindDueView(PaymentInstructionsMixin, DueTransitionView):
     slug, label, icon = "relancer", "Relancer", "mail"
     service = staticmethod(dues.send_dues_reminder)
-    done_message = "le rappel est fait."
+    success_message = "le rappel est fait."
 
     @classmethod
-    def possible(cls, due):
+    def is_possible(cls, due):
         return due.state == DueState.LATE
 
-    def consequences(self):
+    def get_consequences(self):
         return [f"Il reste {euros(self.object.outstanding)} à payer.", self.describe_delivery()]
 
 
@@ -154,13 +154,13 @@ class ExemptView(DueTransitionView):
     slug, label, icon = "exonerer", "Exonérer", "minus"
     service = staticmethod(dues.exempt_due)
     form_class = DuesReasonForm
-    done_message = "l’exonération est enregistrée."
+    success_message = "l’exonération est enregistrée."
 
     @classmethod
-    def possible(cls, due):
+    def is_possible(cls, due):
         return due.state in PAYABLE_STATES and not due.paid
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"Les {euros(self.object.amount)} ne sont plus dus. Le motif reste interne.",
             "Aucun message n’est envoyé : prévenez l’adhérent.",
@@ -170,13 +170,13 @@ class ExemptView(DueTransitionView):
 class LiftExemptionView(DueTransitionView):
     slug, label, icon = "lever", "Lever l’exonération", "rotate"
     service = staticmethod(dues.lift_exemption)
-    done_message = "la cotisation est de nouveau due."
+    success_message = "la cotisation est de nouveau due."
 
     @classmethod
-    def possible(cls, due):
+    def is_possible(cls, due):
         return due.state == DueState.EXEMPT
 
-    def consequences(self):
+    def get_consequences(self):
         return [f"Les {euros(self.object.amount)} sont de nouveau dus, aux mêmes dates."]
 
 
@@ -188,15 +188,15 @@ class CancelPaymentView(ActionView):
     icon = "cross"
     permission_required = "manage"
     form_class = DuesReasonForm
-    serious = True
-    done_message = "le paiement est annulé."
+    is_destructive = True
+    success_message = "le paiement est annulé."
 
     @cached_property
     def payment(self) -> Payment:
         queryset = Payment.objects.select_related("due__membership__organisation", "receipt")
         return get_object_or_404(queryset, pk=self.kwargs["pk"], cancels=None)
 
-    def consequences(self):
+    def get_consequences(self):
         payment = self.payment
         sentences = [
             f"Les {euros(payment.amount)} reçus le {payment.received_on:%d/%m/%Y} ne comptent plus ; "
@@ -210,7 +210,7 @@ class CancelPaymentView(ActionView):
     def get_page_subtitle(self):
         return str(self.payment.due)
 
-    def back_url(self):
+    def get_back_url(self):
         return self.get_detail_url(self.payment.due)
 
     def perform(self, data):

@@ -108,7 +108,7 @@ class DuesYearMixin:
     def year(self) -> int:
         return self.kwargs["year"]
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         board = {"url": reverse("due:year", args=[self.year]), "label": f"Année {self.year}"}
         return [board, {"url": "", "label": self.label}]
 
@@ -200,7 +200,7 @@ class DuesYearActionView(DuesYearMixin, ActionView):
     def get_page_subtitle(self):
         return f"Année {self.year}"
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("due:year", args=[self.year])
 
     def form_valid(self, form):
@@ -210,7 +210,7 @@ class DuesYearActionView(DuesYearMixin, ActionView):
             form.add_error(None, str(error))
             return self.form_invalid(form)
         messages.success(self.request, message)
-        return redirect(self.back_url())
+        return redirect(self.get_back_url())
 
     def rows(self) -> list[list[str]]:
         """Return the rows of the preview table."""
@@ -238,7 +238,7 @@ class CopyRatesView(DuesYearActionView):
             for college in College.objects.filter(in_use=True)
         ]
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Les collèges sans montant cette année prennent celui de l’an dernier, sous cette décision."]
 
     def perform(self, data):
@@ -272,7 +272,7 @@ class PrepareView(DuesYearActionView):
         ]
         return [*new, *changed]
 
-    def consequences(self):
+    def get_consequences(self):
         plan = self.plan
         sentences = [
             f"{item.college} : {len(item.members)} à {euros(item.amount)}, soit {euros(item.total)}."
@@ -333,7 +333,7 @@ class CallAllView(DuesMailingView):
             [str(due.membership), euros(due.outstanding), self.get_email_label(due)] for due in self.owing
         ]
 
-    def consequences(self):
+    def get_consequences(self):
         total = sum((due.outstanding for due in self.owing), ZERO)
         return [
             f"{format_count(len(self.owing), 'cotisation appelée')}, {euros(total)} en tout.",
@@ -371,7 +371,7 @@ class RemindAllView(DuesMailingView):
             for due in self.owing
         ]
 
-    def consequences(self):
+    def get_consequences(self):
         number = sum(due.membership.organisation_id in self.recipients_by_id for due in self.owing)
         return [
             f"{format_count(number, 'rappel')} par e-mail, avec l’appel en PDF.",

@@ -119,20 +119,20 @@ class ApplicationTransition(TransitionView):
     transition = None
 
     @classmethod
-    def possible(cls, application):
+    def is_possible(cls, application):
         return is_action_allowed(application.state, cls.transition)
 
-    def too_late(self):
+    def get_unavailable_message(self):
         return services.get_wrong_state_message(self.object)
 
 
 class AcceptView(ApplicationTransition):
     slug, label, icon = "transmettre", "Transmettre pour décision", "check"
     transition = ApplicationAction.ACCEPT
-    main = True
+    is_primary = True
     form_class = AcceptForm
     template_name = "backoffice/members/accept.html"
-    done_message = "l’organisation est candidate, et ses représentants sont désignés."
+    success_message = "l’organisation est candidate, et ses représentants sont désignés."
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"application": self.object}
@@ -161,7 +161,7 @@ class AcceptView(ApplicationTransition):
             "rows": get_comparison_rows(self.object, self.organisation),
         }
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "L’organisation devient candidate : son adhésion attend la décision d’admission.",
             "Le titulaire, et le suppléant s’il y en a un, sont désignés à partir d’aujourd’hui, avec leur "

@@ -47,9 +47,9 @@ class AskCorrectionView(ApplicationTransition):
     service = staticmethod(services.ask_correction)
     transition = ApplicationAction.ASK_CORRECTION
     form_class = AnswerForm
-    done_message = "votre demande est enregistrée."
+    success_message = "votre demande est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"{self.object.contact_name} reçoit un e-mail à {self.object.contact_email}, avec un lien pour "
             "corriger.",
@@ -61,11 +61,11 @@ class RefuseApplicationView(ApplicationTransition):
     slug, label, icon = "refuser", "Refuser", "cross"
     service = staticmethod(services.refuse)
     transition = ApplicationAction.REFUSE
-    serious = True
+    is_destructive = True
     form_class = AnswerForm
-    done_message = "le refus est enregistré."
+    success_message = "le refus est enregistré."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "La candidature est close, sans être soumise à une décision d’admission.",
             f"{self.object.contact_name} reçoit votre motif par e-mail, à {self.object.contact_email}.",
@@ -86,7 +86,7 @@ class ApplicationInspectView(RecordInspectView):
     def get_sections(self):
         similar = find_similar_organisations(self.object)
         people = [
-            self.facts(
+            self.build_fields_section(
                 heading,
                 [
                     ("Nom", lambda application, role=role: getattr(application, f"{role}_name")),
@@ -101,7 +101,7 @@ class ApplicationInspectView(RecordInspectView):
             if getattr(self.object, f"{role}_name")
         ]
         return [
-            self.facts(
+            self.build_fields_section(
                 "Ce qui a été tapé",
                 [
                     "name", "type", "finess", "siret", "street", "address_extra", "postcode", "city",
@@ -114,7 +114,7 @@ class ApplicationInspectView(RecordInspectView):
             *people,
             self.similar_organisations_section(similar),
             self.people_section(),
-            self.facts(
+            self.build_fields_section(
                 "Suivi",
                 [
                     "state", "confirmed_at", "contact_phone", "answer", "decided_by", "decided_at",

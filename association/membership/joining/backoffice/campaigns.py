@@ -44,10 +44,10 @@ class SignatureCampaignTransitionView(TransitionView):
     required_state = State.OPEN
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.state == cls.required_state
 
-    def too_late(self):
+    def get_unavailable_message(self):
         return f"Cette campagne est maintenant « {self.object.get_state_display().lower()} »."
 
 
@@ -58,12 +58,12 @@ def format_sent_count(count: int) -> str:
 class CampaignMailingView(SignatureCampaignTransitionView):
     """The base view for an action that sends e-mails and reports how many."""
 
-    main = True
+    is_primary = True
     success_prefix = ""
 
     def perform(self, data):
         sent = self.service(campaign=self.object, user=self.request.user)
-        self.done_message = f"{self.success_prefix}{format_sent_count(sent)}."
+        self.success_message = f"{self.success_prefix}{format_sent_count(sent)}."
         return self.object
 
 
@@ -86,7 +86,7 @@ class OpenView(CampaignMailingView):
         addresses = [line.recipient.address for line in self.unsigned if line.recipient]
         return super().get_context_data(**kwargs) | {"rows": [hash_editable_state(self.object), *addresses]}
 
-    def consequences(self):
+    def get_consequences(self):
         rows = self.unsigned
         sent = sum(line.recipient is not None for line in rows)
         sentences = [
@@ -104,7 +104,7 @@ class RemindView(CampaignMailingView):
     slug, label, icon = "relancer", "Relancer", "resubmit"
     service = staticmethod(services.remind)
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Un rappel part à ceux qui n’ont pas signé, et une première lettre aux membres arrivés depuis.",
             "Personne n’est relancé deux fois en trois jours.",
@@ -114,10 +114,10 @@ class RemindView(CampaignMailingView):
 class CloseView(SignatureCampaignTransitionView):
     slug, label, icon = "clore", "Clore", "cross"
     service = staticmethod(services.close_campaign)
-    serious = True
-    done_message = "la campagne est close."
+    is_destructive = True
+    success_message = "la campagne est close."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Les liens de signature de cette campagne ne marchent plus. Ce qui est signé le reste.",
             "Une signature sur papier s’enregistre toujours depuis l’adhésion.",
@@ -158,7 +158,7 @@ class CampaignInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts(
+            self.build_fields_section(
                 "Campagne", ["text", "deadline", "message", "state", "created_at", "opened_at", "closed_at"]
             ),
             self.progress_section(),

@@ -131,7 +131,7 @@ def unrecorded_hearings_panel(user):
     past = ExclusionProcedure.objects.filter(**summoned, hearing_at__lte=timezone.now())
     past = past.select_related("membership__organisation").order_by("hearing_at", "pk")
     title = "Auditions passées, à enregistrer"
-    return build_list_panel(title, past, "exclusionprocedure:index", **summoned, pressing=True)
+    return build_list_panel(title, past, "exclusionprocedure:index", **summoned, is_urgent=True)
 
 
 @dashboard.register(permission="membership.change_signaturecampaign")

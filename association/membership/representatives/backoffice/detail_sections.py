@@ -25,7 +25,7 @@ def get_sorted_representatives(organisation: Organisation) -> list[Representativ
     """Return the terms of an organisation's representatives: current ones first, then holders first."""
     return sorted(
         organisation.representatives.select_related("person"),
-        key=lambda row: (not row.holds(), row.kind != Representative.Kind.HOLDER, row.start_on),
+        key=lambda row: (not row.is_active(), row.kind != Representative.Kind.HOLDER, row.start_on),
     )
 
 
@@ -45,7 +45,7 @@ def build_representations_section(person: Person, user: User) -> TableSection | 
         return None
     rows = sorted(
         person.representations.select_related("organisation"),
-        key=lambda row: (not row.holds(), row.organisation.search_text),
+        key=lambda row: (not row.is_active(), row.organisation.search_text),
     )
     cells = [
         [
@@ -72,8 +72,8 @@ def get_representative_buttons(
     if user.has_perm("membership.add_representative"):
         url = reverse("representative:add", query={"organisation": organisation.pk})
         buttons.append({"url": url, "label": "Désigner un représentant", "icon": "user"})
-    holder = next((row for row in rows if row.kind == Representative.Kind.HOLDER and row.holds()), None)
+    holder = next((row for row in rows if row.kind == Representative.Kind.HOLDER and row.is_active()), None)
     if holder and user.has_perm("membership.change_representative"):
         url = reverse("representative:remplacer", args=[holder.pk])
         buttons.append({"url": url, "label": "Remplacer le titulaire", "icon": "resubmit"})
-    return [button | {"serious": False, "main": False} for button in buttons]
+    return [button | {"is_destructive": False, "is_primary": False} for button in buttons]

@@ -59,9 +59,9 @@ class DesignateView(term_actions.DesignateView):
     model, terms = Representative, representatives
     label = "Désigner un représentant"
     form_class = DesignateForm
-    done_message = "la désignation est enregistrée."
+    success_message = "la désignation est enregistrée."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"À partir de ce jour, la personne {ESPACE_ACCESS_MESSAGE}",
             "Une organisation a un titulaire à la fois, et autant de suppléants qu’il en faut.",
@@ -74,9 +74,9 @@ class ReplaceView(term_actions.ReplaceView):
     terms = representatives
     label = "Remplacer le titulaire"
     form_class = ReplaceForm
-    done_message = "le nouveau titulaire est enregistré."
+    success_message = "le nouveau titulaire est enregistré."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"{self.object.person} cesse d’être titulaire le jour choisi, et le nouveau l’est ce jour-là.",
             "Un suppléant qui devient titulaire cesse d’être suppléant.",
@@ -89,7 +89,7 @@ class EndView(term_actions.EndView):
     terms = representatives
     form_class = EndForm
 
-    def consequences(self):
+    def get_consequences(self):
         sentences = [
             f"{self.object.person} représente l’organisation jusqu’à la veille, et ne la voit plus ensuite "
             "dans son espace.",
@@ -105,9 +105,9 @@ class CorrectView(term_actions.CorrectView):
     form_class = CorrectForm
     instead = "remplacez le titulaire ou terminez la ligne."
 
-    def consequences(self):
+    def get_consequences(self):
         changes = "Si cela change qui représente l’organisation, son titulaire en est prévenu par e-mail."
-        return [*super().consequences(), changes]
+        return [*super().get_consequences(), changes]
 
 
 TRANSITIONS = (ReplaceView, EndView, CorrectView)

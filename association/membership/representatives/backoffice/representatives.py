@@ -34,14 +34,14 @@ class InviteAllView(ActionView):
     permission_required = "add"
     template_name = "backoffice/members/dues_act.html"
     reject_stale_preview = True
-    done_message = "Les invitations sont faites."
+    success_message = "Les invitations sont faites."
 
     @cached_property
     def preview(self) -> list[services.Invitation]:
         """The invitations. Those that cannot be sent come first, because they need attention."""
         return sorted(services.get_invitations(), key=lambda invitation: not invitation.obstacle)
 
-    def consequences(self):
+    def get_consequences(self):
         email_count = format_count(sum(not invitation.obstacle for invitation in self.preview), "message")
         sentences = [
             f"{email_count} par e-mail, à qui représente un adhérent et n’a pas encore de compte.",
@@ -99,7 +99,7 @@ class RepresentativeFilterSet(TermFilterSet):
 
 def describe_contact_problems(representative: Representative) -> str:
     """Describe in French what staff should check about a term, or return "" if it is not current that day."""
-    if not representative.holds(getattr(representative, "day", None)):
+    if not representative.is_active(getattr(representative, "day", None)):
         return ""
     problems = [] if representative.has_email else ["sans adresse e-mail"]
     return ", ".join(problems if representative.works_there else [*problems, "n’y exerce plus"])
@@ -135,7 +135,7 @@ class RepresentativeInspectView(RecordInspectView):
         notices = []
         if row.start_on > today():
             notices.append(Notice(f"Représente à partir du {french_date(row.start_on)}.", tone="info"))
-        elif not row.holds():
+        elif not row.is_active():
             notices.append(Notice(f"Ne représente plus depuis le {french_date(row.end_on)}.", tone="info"))
         elif problems := describe_contact_problems(row):
             notices.append(Notice(f"À vérifier : {problems}."))
@@ -143,8 +143,10 @@ class RepresentativeInspectView(RecordInspectView):
 
     def get_sections(self):
         return [
-            self.facts("Représentation", ["organisation", "kind", "start_on", "end_on", "decision"]),
-            self.facts(
+            self.build_fields_section(
+                "Représentation", ["organisation", "kind", "start_on", "end_on", "decision"]
+            ),
+            self.build_fields_section(
                 "Personne", ["person", ("Adresse e-mail", get_email_link), ("Collège", get_college_name)]
             ),
         ]
@@ -166,7 +168,7 @@ class RepresentativeViewSet(RecordViewSet):
     search_fields = ("person__search_text", "organisation__search_text")
     ordering = ("organisation__search_text", "-kind", "pk")
     transitions = TRANSITIONS
-    screens = [("inviter/", InviteAllView, "inviter")]
+    extra_views = [("inviter/", InviteAllView, "inviter")]
     form_fields = []
     list_display = [
         "person",

@@ -58,7 +58,7 @@ class StaffActionView(ActionView):
     def get_page_subtitle(self):
         return str(self.subject)
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("staff")
 
     def get_breadcrumbs_items(self):
@@ -69,7 +69,7 @@ class StaffActionView(ActionView):
 class InviteView(ReauthenticationRequiredMixin, StaffActionView):
     label, icon = "Inviter un collègue", "plus"
     form_class = InvitationForm
-    done_message = "L’invitation est faite."
+    success_message = "L’invitation est faite."
 
     def get_page_subtitle(self):
         return ""
@@ -79,7 +79,7 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
         form.fields["roles"].choices = get_grantable_role_choices(self.request.user)
         return form
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Un lien est envoyé à cette adresse. Il sert une fois, pendant sept jours.",
             "Votre collègue choisit son mot de passe, et un second facteur s’il est demandé.",
@@ -92,19 +92,19 @@ class InviteView(ReauthenticationRequiredMixin, StaffActionView):
 class AccountActionView(StaffActionView):
     """The base view for an action on one account."""
 
-    def back_url(self):
+    def get_back_url(self):
         """Return the account's page for a staff member, or the person's detail page for anybody else."""
         if get_staff_accounts().filter(pk=self.subject.pk).exists():
             return reverse("staff_account", args=[self.subject.pk])
         person = getattr(self.subject, "person", None)
-        return reverse("person:inspect", args=[person.pk]) if person else super().back_url()
+        return reverse("person:inspect", args=[person.pk]) if person else super().get_back_url()
 
 
 class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon = "Confier un rôle", "plus"
     form_class = GrantRoleForm
-    done_message = "Le rôle est confié."
-    outcome = ["Un message le dit à la personne. Si c’est son premier rôle, elle doit se reconnecter."]
+    success_message = "Le rôle est confié."
+    consequences = ["Un message le dit à la personne. Si c’est son premier rôle, elle doit se reconnecter."]
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -118,10 +118,10 @@ class GrantRoleView(ReauthenticationRequiredMixin, AccountActionView):
 
 
 class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon, serious = "Fermer le compte", "cross", True
-    done_message = "Le compte est fermé."
+    label, icon, is_destructive = "Fermer le compte", "cross", True
+    success_message = "Le compte est fermé."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Personne ne peut plus s’y connecter.",
             "Ses sessions se ferment, et un message l’en avertit.",
@@ -133,9 +133,9 @@ class CloseAccountView(ReauthenticationRequiredMixin, AccountActionView):
 
 class ReopenAccountView(ReauthenticationRequiredMixin, AccountActionView):
     label, icon = "Rouvrir le compte", "check"
-    done_message = "Le compte est rouvert."
+    success_message = "Le compte est rouvert."
 
-    def consequences(self):
+    def get_consequences(self):
         addresses = ", ".join(sorted(email_verification.get_sign_in_addresses(self.subject)))
         return [
             "La personne peut de nouveau se connecter, avec les rôles qui n’ont pas pris fin.",
@@ -165,9 +165,9 @@ class IdentityCheckForm(forms.Form):
 
 
 class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
-    label, icon, serious = "Réinitialiser l’accès", "resubmit", True
+    label, icon, is_destructive = "Réinitialiser l’accès", "resubmit", True
     form_class = IdentityCheckForm
-    done_message = "L’accès est réinitialisé."
+    success_message = "L’accès est réinitialisé."
 
     def get_form(self, form_class=None):
         form = super().get_form(form_class)
@@ -175,7 +175,7 @@ class ResetAccessView(ReauthenticationRequiredMixin, AccountActionView):
         form.fields["theirs"].choices = [(address, address) for address in addresses]
         return form
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "À faire si la personne a perdu son téléphone ou sa clé, et ses codes de secours, ou si un "
             "intrus est entré dans son compte.",
@@ -210,19 +210,19 @@ def get_account_buttons(record: Model, user: User) -> list[Button]:
 
 
 class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
-    label, icon, serious = "Terminer le rôle", "cross", True
+    label, icon, is_destructive = "Terminer le rôle", "cross", True
     subject_model = RoleHolding
-    done_message = "Le rôle est terminé."
+    success_message = "Le rôle est terminé."
 
-    def consequences(self):
+    def get_consequences(self):
         return [f"{self.subject.user} perd dès maintenant les droits de ce rôle. Un message le lui dit."]
 
-    def back_url(self):
+    def get_back_url(self):
         user_id = self.subject.user_id
         # A role that ends on its start date was never held. Without another role, the account is no longer
         # listed as staff.
         is_still_staff = get_staff_accounts().filter(pk=user_id).exists()
-        return reverse("staff_account", args=[user_id]) if is_still_staff else super().back_url()
+        return reverse("staff_account", args=[user_id]) if is_still_staff else super().get_back_url()
 
     def perform(self, data):
         end_role_and_notify(holding=self.subject, by=self.request.user)
@@ -231,9 +231,9 @@ class EndRoleView(ReauthenticationRequiredMixin, StaffActionView):
 class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
     subject_model = Invitation
     label, icon = "Renvoyer l’invitation", "resubmit"
-    done_message = "L’invitation est refaite."
+    success_message = "L’invitation est refaite."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Un nouveau lien est envoyé ; l’ancien ne sert plus."]
 
     def perform(self, data):
@@ -242,10 +242,10 @@ class InviteAgainView(ReauthenticationRequiredMixin, StaffActionView):
 
 class RevokeInvitationView(StaffActionView):
     subject_model = Invitation
-    label, icon, serious = "Annuler l’invitation", "cross", True
-    done_message = "L’invitation est annulée."
+    label, icon, is_destructive = "Annuler l’invitation", "cross", True
+    success_message = "L’invitation est annulée."
 
-    def consequences(self):
+    def get_consequences(self):
         return ["Le lien envoyé ne sert plus."]
 
     def perform(self, data):

@@ -53,7 +53,7 @@ def describe_roles(user: User) -> str:
         return "Compte fermé"
     if user.is_superuser:
         return "Tous les droits"
-    current_holdings = [holding for holding in user.role_holdings.all() if holding.holds()]
+    current_holdings = [holding for holding in user.role_holdings.all() if holding.is_active()]
     names = [
         holding.get_role_display() + (f" (jusqu’au {holding.end_on:%d/%m/%Y})" if holding.end_on else "")
         for holding in current_holdings
@@ -72,9 +72,13 @@ class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     page_title = "Équipe"
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("staff"), "label": "Équipe"}, *self.trail()]
+        return [
+            *self.breadcrumbs_items,
+            {"url": reverse("staff"), "label": "Équipe"},
+            *self.get_extra_breadcrumbs(),
+        ]
 
-    def trail(self) -> list[dict[str, str]]:
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         """Return the breadcrumbs that follow « Équipe »."""
         return []
 
@@ -117,7 +121,7 @@ class StaffAccountView(BaseStaffView):
             "oneself": account.pk == self.request.user.pk,
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": "Fiche"}]
 
 
@@ -133,5 +137,5 @@ class UnlinkedAccountsView(BaseStaffView):
             "accounts": get_unlinked_accounts().annotate(known=Exists(sharing)),
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.page_title}]

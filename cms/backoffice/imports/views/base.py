@@ -97,10 +97,10 @@ class ImportPageMixin(WagtailAdminTemplateMixin):
 
     header_icon = "download"
 
-    def trail(self) -> list[dict[str, str]]:
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         """Return the breadcrumb items that follow « Imports »."""
         return []
 
     def get_breadcrumbs_items(self):
         index = {"url": reverse("imports:index"), "label": "Imports"}
-        return [*self.breadcrumbs_items, index, *self.trail()]
+        return [*self.breadcrumbs_items, index, *self.get_extra_breadcrumbs()]

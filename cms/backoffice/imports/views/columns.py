@@ -14,7 +14,7 @@ class ColumnMappingView(BatchMixin, ImportPageMixin, TemplateView):
     template_name = "backoffice/imports/columns.html"
     page_title = "Les colonnes du fichier"
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [
             {"url": reverse("imports:batch", args=[self.batch.pk]), "label": self.batch.file_name},
             {"url": "", "label": "Colonnes"},

@@ -61,7 +61,7 @@ class UploadView(FormatMixin, ImportPageMixin, TemplateView):
     def get_page_title(self):
         return "Nouvel import"
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.format.label}]
 
     def post(self, request, *args, **kwargs):
@@ -102,7 +102,7 @@ class BatchView(BatchMixin, ImportPageMixin, TemplateView):
     def get_template_names(self):
         return [f"backoffice/imports/{'progress' if self.batch.is_processing else 'batch'}.html"]
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.batch.file_name}]
 
     def get(self, request, *args, **kwargs):
@@ -145,7 +145,7 @@ class CorrectRowView(BatchMixin, RecordPreviewEditMixin, ImportPageMixin, Templa
             self._row = get_object_or_404(self.batch.rows, line=self.line)
         return self._row
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [
             {"url": reverse("imports:batch", args=[self.batch.pk]), "label": self.batch.file_name},
             {"url": "", "label": f"Ligne {self.row.line}"},
@@ -196,7 +196,7 @@ class UndoView(BatchMixin, ImportPageMixin, TemplateView):
     template_name = "backoffice/imports/undo.html"
     page_title = "Annuler cet import"
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [
             {"url": reverse("imports:batch", args=[self.batch.pk]), "label": self.batch.file_name},
             {"url": "", "label": "Annuler"},

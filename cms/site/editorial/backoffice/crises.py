@@ -102,7 +102,7 @@ class CrisisViewSet(RecordViewSet):
     select_related = ("page", "begun_by", "ended_by")
     ordering = ("-begun_at", "-pk")
     transitions = (StartCrisisView, UpdateCrisisView, EndCrisisView)
-    screens = [("annoncer/", AnnounceCrisisView, "annoncer")]
+    extra_views = [("annoncer/", AnnounceCrisisView, "annoncer")]
     edit_handler = ObjectList(["title", "message", "page", "remind_every"], base_form_class=CrisisForm)
     list_display = [
         "title",

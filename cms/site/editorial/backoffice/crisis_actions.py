@@ -102,7 +102,7 @@ class AnnouncementMixin:
     def get_crisis(self) -> Crisis:
         return self.object or Crisis(title=self.announcement.title, message=self.announcement.message)
 
-    def consequences(self):
+    def get_consequences(self):
         return (
             crisis_kit.collect_from_parts("prepare", self.get_crisis(), self.announcement)
             if self.announcement
@@ -131,8 +131,8 @@ class AnnounceCrisisView(AnnouncementMixin, ActionView):
 
     label, icon = "Annoncer une crise", "warning"
     permission_required = "switch"
-    serious = True
-    done_message = "c’est en ligne."
+    is_destructive = True
+    success_message = "c’est en ligne."
 
     def get(self, request, *args, **kwargs):
         if ongoing := Crisis.objects.filter(state=Crisis.State.ON).first():
@@ -145,21 +145,21 @@ class AnnounceCrisisView(AnnouncementMixin, ActionView):
 
 class CrisisTransitionView(TransitionView):
     permission_required = "switch"
-    main = True
+    is_primary = True
     required_state = Crisis.State.PREPARED
 
     @classmethod
-    def possible(cls, crisis):
+    def is_possible(cls, crisis):
         return crisis.state == cls.required_state
 
-    def too_late(self):
+    def get_unavailable_message(self):
         return f"Cette crise est maintenant « {self.object.get_state_display().lower()} »."
 
 
 class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
     slug, label, icon = "declencher", "Annoncer la crise", "warning"
-    done_message = "c’est en ligne."
-    serious = True
+    success_message = "c’est en ligne."
+    is_destructive = True
 
     def perform(self, data):
         return services.start_crisis(crisis=self.object, said=self.announcement, user=self.request.user)
@@ -168,7 +168,7 @@ class StartCrisisView(AnnouncementMixin, CrisisTransitionView):
 class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
     slug, label, icon = "mettre-a-jour", "Mettre à jour", "edit"
     required_state = Crisis.State.ON
-    done_message = "la mise à jour est en ligne."
+    success_message = "la mise à jour est en ligne."
 
     def perform(self, data):
         seen = self.request.POST["seen"]
@@ -180,9 +180,9 @@ class UpdateCrisisView(AnnouncementMixin, CrisisTransitionView):
 class EndCrisisView(CrisisTransitionView):
     slug, label, icon = "terminer", "Terminer la crise", "check"
     required_state = Crisis.State.ON
-    done_message = "le bandeau n’est plus là, la page reste lisible."
+    success_message = "le bandeau n’est plus là, la page reste lisible."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             *crisis_kit.collect_from_parts("prepare_end", self.object),
             "Pour dire à tous que c’est fini, faites d’abord une mise à jour.",

@@ -53,7 +53,7 @@ def ongoing_crisis_panel(user: AbstractUser) -> dashboard.DashboardPanel:
     crises = Crisis.objects.filter(state=Crisis.State.ON)
     lines = [(crisis.title, reverse("crisis:inspect", args=[crisis.pk])) for crisis in crises]
     return dashboard.DashboardPanel(
-        "Crise en cours", len(lines), reverse("crisis:index"), lines, pressing=True
+        "Crise en cours", len(lines), reverse("crisis:index"), lines, is_urgent=True
     )
 
 

@@ -26,12 +26,12 @@ class PublishingRulesView(ActionView):
     header_icon = "check"
     permission_required = "change"
     form_class = PublishingRulesForm
-    done_message = "c’est enregistré, et vaut dès maintenant."
+    success_message = "c’est enregistré, et vaut dès maintenant."
 
     def get_initial(self):
         return {"read_by": PublishingRules.load().read_by or PublishingRules.Reading.ANOTHER}
 
-    def consequences(self):
+    def get_consequences(self):
         """Describe the setting and name the users that it affects."""
         writers = get_user_model().objects.filter(
             groups__name=Role.COMMUNICATION_OFFICER.label, is_active=True
@@ -50,11 +50,11 @@ class PublishingRulesView(ActionView):
     def get_breadcrumbs_items(self):
         return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
-    def back_url(self):
+    def get_back_url(self):
         return reverse("wagtailadmin_home")
 
     def get_detail_url(self, record):
-        return self.back_url()
+        return self.get_back_url()
 
 
 @hooks.register("before_edit_setting")

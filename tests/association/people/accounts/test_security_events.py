@@ -131,7 +131,7 @@ def test_role_and_account_events_record_the_actor(client, site, staff):
     reauthenticate(client)
     client.post(f"/admin/equipe/{colleague.pk}/role/", {"role": Role.TRAINING_MANAGER, "start_on": ""})
     client.post(f"/admin/equipe/{colleague.pk}/fermer/")
-    events = SecurityEvent.objects.filter(user=colleague, by=administrator)
+    events = SecurityEvent.objects.filter(user=colleague, actor=administrator)
     grant_event = events.get(kind=Kind.ROLE_GIVEN)
     assert grant_event.details == {"role": Role.TRAINING_MANAGER.label}
     assert {Kind.ROLE_ENDED, Kind.SESSIONS_ENDED, Kind.ACCOUNT_CLOSED} <= set(
@@ -233,7 +233,7 @@ def test_export_event_keeps_account_id_after_erasure(db):
     user_id = user.pk
     erase_person(user=user)
     event = SecurityEvent.objects.get(kind=Kind.EXPORTED)
-    assert (event.people, event.user) == (500, None)
+    assert (event.person_count, event.user) == (500, None)
     assert event.details == {"path": "/admin/person/", "account": user_id, "told": 500}
 
 

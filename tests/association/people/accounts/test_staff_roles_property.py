@@ -72,7 +72,9 @@ class TestGroupsFollowHoldings(TestCase):
         """Sync the groups, then assert that they match today's roles; a closed account has none."""
         user.refresh_from_db()
         team.sync_all_groups()
-        current_roles = {Role(holding.role).label for holding in user.role_holdings.all() if holding.holds()}
+        current_roles = {
+            Role(holding.role).label for holding in user.role_holdings.all() if holding.is_active()
+        }
         groups = set(user.groups.values_list("name", flat=True))
         assert groups == (current_roles if user.is_active else set())
 

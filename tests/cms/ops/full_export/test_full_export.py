@@ -121,7 +121,9 @@ def test_security_log_records_each_table_its_people_count_and_download(prepared)
     person(email="eva@chu.invalid")
     prepared()
     events = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.EXPORTED)
-    people_by_table = {event.details["file"]: event.people for event in events if "file" in event.details}
+    people_by_table = {
+        event.details["file"]: event.person_count for event in events if "file" in event.details
+    }
     assert people_by_table["Adresses e-mail"] == 1
     assert {"Personnes", "Pages"} <= people_by_table.keys()
     assert events.filter(details__path=DOWNLOAD).count() == 1

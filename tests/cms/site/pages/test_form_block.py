@@ -9,7 +9,7 @@ from wagtail.contrib.forms.models import FormSubmission
 from cms.site.pages.models import FormPage, StandardPage
 from tests.cms.site.pages.test_form_pages import ANSWER, stamp, write_form
 from tests.cms.site.pages.test_form_pages import form as form
-from tests.project.markup import faults
+from tests.project.markup import find_markup_errors
 from tests.public_site import publish, reserve
 from tests.queries import MAX_PUBLIC_PAGE_QUERIES, count_page_queries
 
@@ -35,7 +35,7 @@ def test_block_describes_form_and_its_fields(client, site, form):
     assert "Vous aurez à indiquer&nbsp;: Nom, Email, Vous êtes, Message." in page
     assert "Vous pourrez indiquer&nbsp;: Téléphone." in page
     assert re.search(r'<a class="button" href="/nous-ecrire/" data-form="/nous-ecrire/\?formulaire">', page)
-    assert faults(page) == []
+    assert find_markup_errors(page) == []
 
 
 def test_block_title_overrides_form_title(client, site, form):

@@ -17,20 +17,22 @@ MAX_LISTED_REFERRERS = 10
 RECORD_CONTEXT_NAMES = ("page", "image", "document", "object")
 
 
-@register.inclusion_tag("backoffice/what_uses.html", takes_context=True)
-def what_uses(context):
+@register.inclusion_tag("backoffice/list_references.html", takes_context=True)
+def list_references(context):
     """List the objects that reference the view's record or, for a page, any of its descendants."""
     record = next((context[name] for name in RECORD_CONTEXT_NAMES if name in context), None)
     record = record["item"] if isinstance(record, dict) else record
     referrers = _load_records(get_referrers(with_descendants(record))) if record else []
     finder = AdminURLFinder(context["request"].user)
     return {
-        "number": len(referrers),
-        "named": [
+        "count": len(referrers),
+        "referrers": [
             (str(referrer), finder.get_edit_url(referrer)) for referrer in referrers[:MAX_LISTED_REFERRERS]
         ],
-        "others": max(len(referrers) - MAX_LISTED_REFERRERS, 0),
-        "kept_days": TRASH_RETENTION.days if context["request"].resolver_match.url_name == "delete" else None,
+        "unlisted_count": max(len(referrers) - MAX_LISTED_REFERRERS, 0),
+        "retention_days": TRASH_RETENTION.days
+        if context["request"].resolver_match.url_name == "delete"
+        else None,
     }
 
 
