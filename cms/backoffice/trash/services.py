@@ -24,6 +24,7 @@ from cms.backoffice.trash import page_placement, snapshot
 from cms.core.errors import BusinessRuleError
 
 if TYPE_CHECKING:
+    from django.contrib.auth.models import AbstractUser
     from django.contrib.auth.models import _User as User
     from wagtail.permission_policies.collections import CollectionOwnershipPermissionPolicy
 
@@ -115,7 +116,7 @@ TRASH_RETENTION = timedelta(days=30)
 
 
 @transaction.atomic
-def copy_to_trash(*, record: Model, user: User | None) -> DeletedRecord:
+def copy_to_trash(*, record: Model, user: AbstractUser | None) -> DeletedRecord:
     """Copy a record, its dependent rows and its files to the trash.
 
     This does not delete the record: the caller must do so, in the same transaction.
@@ -135,7 +136,7 @@ def copy_to_trash(*, record: Model, user: User | None) -> DeletedRecord:
         nulled_foreign_keys=nulled_foreign_keys,
         referrers=snapshot.get_referrers(records),
         ancestor_ids=page_placement.get_ancestor_ids(record) if isinstance(record, Page) else [],
-        deleted_by=user,
+        deleted_by=cast("User | None", user),
     )
     for row, field, name in snapshot.iter_stored_files(rows):
         _copy_file(trash_item, row, field, name)
@@ -155,7 +156,7 @@ def _copy_file(trash_item: DeletedRecord, row: dict, field: FileField, name: str
 
 
 @transaction.atomic
-def restore(*, record: DeletedRecord, user: User | None) -> Model:
+def restore(*, record: DeletedRecord, user: AbstractUser | None) -> Model:
     """Restore a trash item, remove it from the trash, and return the restored record.
 
     A page returns to its former place and publication state where possible (see `page_placement`). A model
@@ -218,7 +219,7 @@ def _update_reference_index(referrers: list[list]) -> None:
 
 
 @transaction.atomic
-def delete_permanently(*, record: DeletedRecord, user: User) -> None:
+def delete_permanently(*, record: DeletedRecord, user: AbstractUser) -> None:
     """Delete a trash item before the end of its retention period, and log the action."""
     log(record, "backoffice.forget", user=user, deleted=True)
     record.delete()

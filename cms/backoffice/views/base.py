@@ -8,7 +8,7 @@ from django.db.models import Model
 from django.http import HttpRequest
 
 if TYPE_CHECKING:
-    from django.contrib.auth.models import AbstractUser
+    from django.contrib.auth.models import _User as User
 
     from cms.backoffice.viewsets import RecordViewSet
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 class AuthenticatedRequest(HttpRequest):
     """The type of a back-office request, whose user is always signed in."""
 
-    user: AbstractUser
+    user: User
 
 
 class ViewSetMixin:

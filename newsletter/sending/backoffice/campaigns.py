@@ -17,7 +17,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.meetings.schedule import format_long_date
 from cms.backoffice.display import AbsoluteDateColumn
-from cms.backoffice.mail.viewsets import Letter as ShownLetter
+from cms.backoffice.mail.viewsets import EmailPreviewSection
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     FieldsSection,
@@ -100,7 +100,7 @@ class CampaignInspectView(RecordInspectView):
             ),
             FieldsSection("Destinataires", rows),
             *self.results(),
-            ShownLetter(reverse("campaign:letter", args=[campaign.pk])),
+            EmailPreviewSection(reverse("campaign:letter", args=[campaign.pk])),
             *self.listing(Delivery.State.UNCERTAIN, "Incertains", "reply"),
             *self.listing(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
             *self.returned(),
