@@ -161,7 +161,7 @@ def count_checked_guesses(browsers: list[Browser]) -> dict:
         with suppress(RefusedError):
             browser.request(LOGIN, {"login": browser.email, "password": "Printemps2026!"})
 
-    failures = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.REFUSED)
+    failures = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.ACCESS_REFUSED)
     before = failures.count()
     with ThreadPoolExecutor(8) as pool:
         list(pool.map(guess, browsers))

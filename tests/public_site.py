@@ -80,14 +80,14 @@ def picture(title="Un fil"):
 
 def document(title="Fiche", name="fiche.pdf", content=b"%PDF-1.4 essai", reserved=False):
     """Create a document with its file size and hash set, as an upload form does."""
-    collection = reserved_collection() if reserved else Collection.get_first_root_node()
+    collection = restricted_collection() if reserved else Collection.get_first_root_node()
     new_document = Document(title=title, file=ContentFile(content, name=name), collection=collection)
     new_document._set_document_file_metadata()
     new_document.save()
     return new_document
 
 
-def reserved_collection(name="Interne"):
+def restricted_collection(name="Interne"):
     """Create a collection restricted to signed-in users."""
     collection = Collection.get_first_root_node().add_child(name=name)
     restricted = CollectionViewRestriction.LOGIN

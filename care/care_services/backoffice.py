@@ -196,7 +196,7 @@ class AddServiceView(CreateEntryView):
 
 class RequestConfirmationView(TransitionView):
     slug, label, icon = "ecrire", "Demander une confirmation", "mail"
-    service, subject = staticmethod(service_contacts.ask_to_confirm), "service"
+    service, service_argument = staticmethod(service_contacts.ask_to_confirm), "service"
     success_message = "le message est écrit."
     consequences = ("Qui tient la fiche reçoit un lien pour la confirmer ou la corriger, sans compte.",)
 
@@ -207,7 +207,7 @@ class RequestConfirmationView(TransitionView):
 
 class RecordWithdrawalView(TransitionView):
     slug, label, icon, is_destructive = "retirer", "Noter son retrait", "cross", True
-    service, subject = staticmethod(service_contacts.withdraw), "service"
+    service, service_argument = staticmethod(service_contacts.withdraw), "service"
     success_message = "la fiche est retirée."
     consequences = (
         "La fiche quitte aussitôt le site, la recherche, les données ouvertes et les prochains dépliants.",

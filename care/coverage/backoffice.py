@@ -157,7 +157,7 @@ class AnswerForm(forms.Form):
 class AnswerView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "comment"
     is_primary = True
-    service, subject = staticmethod(answer_need), "need"
+    service, service_argument = staticmethod(answer_need), "need"
     form_class = AnswerForm
 
     def get_consequences(self):
@@ -176,7 +176,7 @@ class ForwardNeedForm(SendForm):
 
 class ForwardNeedView(TransitionView):
     slug, label, icon = "transmettre", "Transmettre à l’INCa", "mail"
-    service, subject = staticmethod(forward_need_to_inca), "need"
+    service, service_argument = staticmethod(forward_need_to_inca), "need"
     form_class = ForwardNeedForm
     consequences = ["Le message donne le besoin, ses précisions et le nom du membre qui le demande."]
 

@@ -46,7 +46,7 @@ IMPLAUSIBLE_DATE_MESSAGE = "Indiquez un jour entre 1901 et 2200."
 def validate_plausible_date(day: date) -> None:
     """Raise ValidationError unless the date is between 1901 and 2200."""
     if not MIN_PLAUSIBLE_DATE <= day <= MAX_PLAUSIBLE_DATE:
-        raise ValidationError(IMPLAUSIBLE_DATE_MESSAGE, code="out_of_reason")
+        raise ValidationError(IMPLAUSIBLE_DATE_MESSAGE, code="implausible_date")
 
 
 def validate_plausible_datetime(moment: datetime) -> None:

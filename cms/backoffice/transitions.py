@@ -146,7 +146,7 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
         icon: The icon of its button.
         permission_required: The action part of the permission, such as "decide" for `decide_membership`.
         service: The service to call, with the record, `user` and the cleaned data as keyword arguments.
-        subject: The name of the service's parameter that receives the record.
+        service_argument: The name of the service's parameter that receives the record.
     """
 
     slug = ""
@@ -154,7 +154,7 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
     #: Whether the button is one of the primary buttons of the detail page.
     is_primary = False
     service: Callable[..., object]
-    subject = ""
+    service_argument = ""
 
     @classmethod
     def is_possible(cls, record: Model) -> bool:
@@ -185,7 +185,7 @@ class TransitionView(BaseObjectMixin, ActionView):  # type: ignore[misc]
 
     def perform(self, data: dict[str, Any]) -> Model | None:
         """Call the service with the form's cleaned data, and return the record to redirect to."""
-        self.service(**{self.subject: self.object}, user=self.request.user, **data)
+        self.service(**{self.service_argument: self.object}, user=self.request.user, **data)
         return self.object
 
     def get_back_url(self) -> str:

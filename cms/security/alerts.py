@@ -21,7 +21,7 @@ Kind = SecurityEvent.Kind
 
 HOUR = timedelta(hours=1)
 DAY = timedelta(days=1)
-FAILURE_KINDS = (Kind.REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
+FAILURE_KINDS = (Kind.ACCESS_REFUSED, Kind.LOCKED_OUT, Kind.FACTOR_REFUSED)
 #: The numbers of failures in an hour that can no longer be explained by a forgotten password.
 ACCOUNT_FAILURE_THRESHOLD, IP_FAILURE_THRESHOLD = 10, 100
 #: This many staff accounts with a failure in an hour suggests password spraying from many IP addresses.

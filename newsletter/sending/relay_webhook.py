@@ -77,7 +77,7 @@ class RelayWebhookView(View):
                 check_mailgun_replay(request)
         except PARSING_ERRORS:
             if not is_rate_limited(request, "log_refused_webhook", key=get_ip_key(request)):
-                security_log.record(SecurityEvent.Kind.REFUSED, request=request, path=request.path)
+                security_log.record(SecurityEvent.Kind.ACCESS_REFUSED, request=request, path=request.path)
             return HttpResponseBadRequest("Avis refusé.", content_type="text/plain; charset=utf-8")
         for event in events:
             record_event(event)

@@ -60,7 +60,7 @@ class ExplainView(TransitionView):
     slug, label, icon, is_primary = "expliquer", "Expliquer", "edit", True
     button_label = "Enregistrer l’explication"
     form_class = ExplainForm
-    service, subject = staticmethod(explain_alert), "alert"
+    service, service_argument = staticmethod(explain_alert), "alert"
     consequences = [
         "L’alerte pourra ensuite être transmise à l’ARS ou à l’INCa. Rien ne leur part maintenant."
     ]
@@ -70,7 +70,7 @@ class ExplainView(TransitionView):
 
 
 class ForwardAlertView(ForwardView):
-    subject = "alert"
+    service_argument = "alert"
 
     @classmethod
     def is_possible(cls, alert):

@@ -62,7 +62,7 @@ class CounterView(StaffUploadMixin, views.CounterView):
 class WithdrawView(TransitionView):
     slug, label, icon, is_destructive = "annuler", "Annuler ce dépôt", "rotate", True
     permission_required = "add"
-    service, subject = staticmethod(services.withdraw), "extract"
+    service, service_argument = staticmethod(services.withdraw), "extract"
     success_message = "le dépôt est annulé."
     consequences = [
         "Ses comptes sont retirés, et ceux qu’il remplaçait reviennent.",

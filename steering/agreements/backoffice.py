@@ -108,7 +108,7 @@ class EndForm(forms.Form):
 
 class EndView(TransitionView):
     slug, label, icon = "finir", "Mettre fin, sans renouveler", "cross"
-    service, subject = staticmethod(services.end_agreement), "agreement"
+    service, service_argument = staticmethod(services.end_agreement), "agreement"
     form_class = EndForm
     consequences = [
         "Plus aucune alerte ne part.",

@@ -85,7 +85,7 @@ class RequestReadingView(ActionView):
 class OpenRoundTransitionView(TransitionView):
     """The base view of the actions that are only available while a round is open."""
 
-    subject = "round"
+    service_argument = "round"
 
     @classmethod
     def is_possible(cls, round):

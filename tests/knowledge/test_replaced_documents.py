@@ -18,7 +18,7 @@ from knowledge.library.services import replace_file, restore_version
 from knowledge.models import DocumentVersion
 from tests import factories
 from tests.knowledge.sheets import read
-from tests.public_site import document, reserved_collection
+from tests.public_site import document, restricted_collection
 
 OLD, NEW = b"%PDF-1.4 ancien", b"%PDF-1.4 nouveau"
 
@@ -125,7 +125,7 @@ def test_new_file_type_changes_url_and_old_url_redirects(paper, client):
 def test_old_url_of_restricted_document_does_not_leak_its_name(paper, client):
     old_url = paper.url
     paper = replace(paper, filename="secret.ods")
-    Document.objects.filter(pk=paper.pk).update(collection=reserved_collection())
+    Document.objects.filter(pk=paper.pk).update(collection=restricted_collection())
     response = client.get(old_url)
     assert "secret" not in response.headers.get("Location", "")
     assert response.status_code == 302

@@ -10,7 +10,7 @@ from cms.site.traffic.models import Downloads
 from cms.site.traffic.tasks import load_traffic_counts
 from knowledge.library.byte_ranges import RangeNotSatisfiableError, matches_if_range, parse_range_header
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.public_site import document, reserved_collection
+from tests.public_site import document, restricted_collection
 
 CONTENT = bytes(range(256)) * 1000
 SIZE = len(CONTENT)
@@ -95,7 +95,7 @@ def test_stale_if_range_returns_whole_video(film):
 
 
 def test_range_request_on_private_video_is_denied(film):
-    film.collection = reserved_collection()
+    film.collection = restricted_collection()
     film.save()
     for byte_range in ("bytes=0-1", "bytes=0-", "bytes=999999-"):
         response = part(film, byte_range)

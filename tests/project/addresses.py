@@ -85,15 +85,15 @@ def uploaded(model):
 
 #: Maps (URL prefix, parameter) to a function that returns the value. The longest prefix wins.
 VALUES = (
-    governance_world.ADDRESSES
-    | training_world.ADDRESSES
-    | registration_world.ADDRESSES
-    | billing_world.ADDRESSES
-    | quality_world.ADDRESSES
-    | newsletter_world.ADDRESSES
-    | care_world.ADDRESSES
-    | observatory_world.ADDRESSES
-    | steering_world.ADDRESSES
+    governance_world.URL_PARAMETERS
+    | training_world.URL_PARAMETERS
+    | registration_world.URL_PARAMETERS
+    | billing_world.URL_PARAMETERS
+    | quality_world.URL_PARAMETERS
+    | newsletter_world.URL_PARAMETERS
+    | care_world.URL_PARAMETERS
+    | observatory_world.URL_PARAMETERS
+    | steering_world.URL_PARAMETERS
     | {
         ("/", "page_id"): lambda: page().pk,
         ("/", "page_pk"): lambda: get_first_row("wagtailcore.WorkflowPage").page_id,

@@ -40,7 +40,7 @@ def agreement():
     return Paper.objects.get(kind="agreement")
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/admin/paper/", "pk"): lambda: invoice().pk,
     ("/admin/paper/accord/", "pk"): lambda: agreement().pk,
     ("/admin/paper/joindre/", "pk"): lambda: Paper.objects.get(kind="quote").pk,

@@ -75,7 +75,7 @@ def token():
     return ValidationLink(ValidationBatch.objects.get()).token
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/annuaires/", "slug"): lambda: board().slug,
     ("/annuaires/agendas/", "kind"): lambda: "rcp",
     ("/annuaires/erreur/", "kind"): lambda: "fiche",

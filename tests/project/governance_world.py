@@ -203,7 +203,7 @@ def held_mandate():
 
 
 #: Maps (URL prefix, parameter) to a value, for tests/project/addresses.py.
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/seances/", "token"): link,
     ("/vote/recus/", "token"): lambda: ReceiptsLink(Ballot.objects.filter(state="closed").first()).token,
     ("/seances/", "pk"): lambda: get_document(State.CONVENED).pk,

@@ -33,7 +33,7 @@ def reader_token():
     return links.make_recipient_token(Contact.objects.get(), Letter.objects.get())
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/admin/lettres/", "pk"): lambda: IssuePage.objects.get().pk,
     ("/admin/lettres/demande/", "kind"): lambda: "contact",
     ("/admin/lettres/demande/", "pk"): lambda: Contact.objects.get().pk,

@@ -95,7 +95,7 @@ def inside(path):
     )
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/donnees-a-rendre/", "token"): submission_token,
     ("/votre-annee/", "token"): member_report_token,
     ("/demander-le-rapport/", "pk"): lambda: published().pk,

@@ -29,7 +29,7 @@ def build(canary):
     PartnerOpinion.objects.create(session=session(), source="trainer", person=first().person)
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/admin/amenagement/", "pk"): lambda: first().pk,
     ("/admin/bilan-pedagogique/", "year"): lambda: session().starts_at.year,
     ("/admin/dossier-session/", "pk"): lambda: session().pk,

@@ -50,7 +50,7 @@ def get_attendance_sheet_token():
     return AttendanceSheetLink(session(), trainer).token, trainer
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/admin/registration/session/", "pk"): lambda: session().pk,
     ("/admin/registration/", "pk"): lambda: first().pk,
     ("/admin/registration/certificat/", "pk"): lambda: first().pk,

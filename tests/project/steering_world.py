@@ -46,7 +46,7 @@ def inside(path):
     return path.replace("<int:pk>", str(row.pk))
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/lecture/", "token"): token,
     ("/admin/regionalneed/transmettre/", "pk"): lambda: RegionalNeed.objects.get(topic="national").pk,
     **{(f"/admin/{name}/", "what"): lambda: "papers" for name in ("agreement", "project", "call")},

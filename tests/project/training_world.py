@@ -64,7 +64,7 @@ def interest():
     return draft().interests.get()
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/admin/chartertext/", "pk"): lambda: CharterText.objects.get(adopted_on=None).pk,
     ("/admin/fundingcharter/", "pk"): lambda: draft().pk,
     ("/admin/fundingcharter/signee/", "pk"): lambda: signed().pk,

@@ -49,7 +49,7 @@ class MembershipTransition(TransitionView):
     kind = None
     statuses = ()
     permission_required = "decide"
-    subject = "membership"
+    service_argument = "membership"
 
     @classmethod
     def is_possible(cls, membership):
@@ -283,7 +283,7 @@ class EntryNetworkView(TransitionView):
 
     slug, label, icon = "reseau", "Noter le réseau d’entrée", "link"
     permission_required = "decide"
-    service, subject = staticmethod(memberships.set_territorial_network), "membership"
+    service, service_argument = staticmethod(memberships.set_territorial_network), "membership"
     form_class = forms.EntryNetworkForm
 
     @classmethod

@@ -95,7 +95,7 @@ class DeleteMistakeView(TransitionView):
     permission_required = "decide"
     is_destructive = True
     success_message = "l’adhésion saisie par erreur est supprimée."
-    service, subject = staticmethod(deletion.delete_unused_membership), "membership"
+    service, service_argument = staticmethod(deletion.delete_unused_membership), "membership"
 
     @classmethod
     def is_possible(cls, record):

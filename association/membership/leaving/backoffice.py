@@ -62,7 +62,7 @@ class ProcedureTransitionView(TransitionView):
     """Base view for a step of an exclusion procedure. Subclasses set `target_state`."""
 
     permission_required = "decide"
-    subject = "procedure"
+    service_argument = "procedure"
     target_state = None
 
     @classmethod

@@ -47,7 +47,7 @@ class DeleteMistakeView(TransitionView):
         "Rien d’autre ne s’y rattache.",
     ]
     success_message = "la fiche est supprimée."
-    service, subject = staticmethod(deletion.delete_unused_organisation), "organisation"
+    service, service_argument = staticmethod(deletion.delete_unused_organisation), "organisation"
 
     @classmethod
     def is_possible(cls, record):

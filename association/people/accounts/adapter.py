@@ -147,10 +147,10 @@ class AccountAdapter(DefaultAccountAdapter):
     def authentication_failed(self, request, **credentials):
         """Log the failure without the submitted address, which may be a password in the wrong field."""
         self.attempt.record_failure()
-        security_log.record(Kind.REFUSED, user=self.attempt.user)
+        security_log.record(Kind.ACCESS_REFUSED, user=self.attempt.user)
 
     def respond_user_inactive(self, request, user):
-        security_log.record(Kind.REFUSED, user=user, closed_account=True)
+        security_log.record(Kind.ACCESS_REFUSED, user=user, closed_account=True)
         return super().respond_user_inactive(request, user)
 
     def send_mail(self, template_prefix, email, context):
@@ -160,7 +160,7 @@ class AccountAdapter(DefaultAccountAdapter):
         addresses have an account.
         """
         if template_prefix in RESET_TEMPLATES:
-            security_log.record(Kind.RESET_ASKED, user=context.get("user"))
+            security_log.record(Kind.PASSWORD_RESET_REQUESTED, user=context.get("user"))
         # A mistyped address belongs to a stranger, who must not receive a `next` URL that contains a personal
         # token.
         if template_prefix == RESET_LINK_TEMPLATE or not self._next_url_has_token():
@@ -301,7 +301,7 @@ class AccountAdapter(DefaultAccountAdapter):
         if confirmed:
             account_linking.link_by_verified_address(user=user)
             if email_address.email != user.email.lower():  # This address can now be used to sign in too.
-                security_log.record(Kind.ADDRESS_CHANGED, user=user, confirmed=True)
+                security_log.record(Kind.EMAIL_CHANGED, user=user, confirmed=True)
                 added = {"added": email_address.email}
                 self.send_notification_mail("account/email/email_confirm", user, added, email=user.email)
         return confirmed
@@ -321,7 +321,7 @@ class AccountAdapter(DefaultAccountAdapter):
         if not second_factors.is_sign_in_still_valid(request):
             logout(request)
             security_log.record(
-                Kind.REFUSED, user=User.objects.filter(pk=user.pk).first()
+                Kind.ACCESS_REFUSED, user=User.objects.filter(pk=user.pk).first()
             )  # The account may have been erased.
             messages.warning(request, "Ce compte vient de changer : reconnectez-vous.")
             return redirect("account_login")

@@ -53,7 +53,7 @@ def is_known_browser(request: HttpRequest, user: User) -> bool:
 
 def has_used_current_password(request: HttpRequest, user: User) -> bool:
     """Return whether the account has signed in from this browser since its password last changed."""
-    return _has_signed_in_since(request, user, [Kind.PASSWORD_CHANGED, Kind.RESET_DONE])
+    return _has_signed_in_since(request, user, [Kind.PASSWORD_CHANGED, Kind.PASSWORD_RESET_DONE])
 
 
 def _has_signed_in_since(request: HttpRequest, user: User, event_kinds: list[str]) -> bool:

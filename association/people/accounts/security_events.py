@@ -62,7 +62,7 @@ def on_password_reset(request, user, **kwargs):
             "account/email/password_reset", user, email=person.preferred_email
         )
     password_attempts.reset_attempts(request, user)
-    security_log.record(Kind.RESET_DONE, user=user)
+    security_log.record(Kind.PASSWORD_RESET_DONE, user=user)
 
 
 def on_password_reauthentication(user, method, reauthenticated=False, **kwargs):
@@ -73,7 +73,7 @@ def on_password_reauthentication(user, method, reauthenticated=False, **kwargs):
 
 
 def on_factor_used(user, authenticator, **kwargs):
-    kind = Kind.RECOVERY_USED if authenticator.type == RECOVERY_CODES_TYPE else Kind.FACTOR_PASSED
+    kind = Kind.RECOVERY_CODE_USED if authenticator.type == RECOVERY_CODES_TYPE else Kind.FACTOR_PASSED
     security_log.record(kind, user=user, factor=authenticator.type)
 
 
@@ -89,7 +89,7 @@ def on_factor_removed(request, user, authenticator, **kwargs):
 
 def on_recovery_codes_renewed(request, user, authenticator, **kwargs):
     """Log the renewal and end the other sessions, because the former codes may have been stolen."""
-    log_factor_change(Kind.RECOVERY_RENEWED, user, authenticator)
+    log_factor_change(Kind.RECOVERY_CODES_RENEWED, user, authenticator)
     staff.end_sessions(user=user, but=request.session.session_key)
 
 
@@ -99,7 +99,7 @@ def log_account_event(kind, user, **kwargs):
 
 def on_email_removed(user, email_address, **kwargs):
     """Log the removal, and remove a verified address from the person too so that it gets no more links."""
-    security_log.record(Kind.ADDRESS_CHANGED, user=user)
+    security_log.record(Kind.EMAIL_CHANGED, user=user)
     person_email = PersonEmail.objects.filter(person__user=user, address=email_address.email).first()
     if person_email and email_address.verified:
         with suppress(BusinessRuleError):  # Raised if it is the person's only address.
@@ -117,7 +117,7 @@ def on_provider_removed(request, socialaccount, **kwargs):
 
 def on_groups_changed(instance, action, reverse, pk_set, **kwargs):
     """Log each role granted or ended, whether by the staff pages, Wagtail's views or the periodic job."""
-    kind = {"post_add": Kind.ROLE_GIVEN, "post_remove": Kind.ROLE_ENDED, "pre_clear": Kind.ROLE_ENDED}.get(
+    kind = {"post_add": Kind.ROLE_GRANTED, "post_remove": Kind.ROLE_ENDED, "pre_clear": Kind.ROLE_ENDED}.get(
         action
     )
     if kind is None:
@@ -127,7 +127,7 @@ def on_groups_changed(instance, action, reverse, pk_set, **kwargs):
     users = User.objects.filter(pk__in=pk_set) if reverse else [instance]
     groups = [instance] if reverse else Group.objects.filter(pk__in=pk_set)
     for user in users:
-        if kind == Kind.ROLE_GIVEN:
+        if kind == Kind.ROLE_GRANTED:
             account_names.mark_as_staff(user=user)
         for group in groups:
             security_log.record(kind, user=user, role=group.name)
@@ -136,12 +136,12 @@ def on_groups_changed(instance, action, reverse, pk_set, **kwargs):
 SIGNAL_RECEIVERS = [
     (account.user_logged_in, on_signed_in),
     (account.authentication_step_completed, on_password_reauthentication),
-    (account.login_code_rejected, partial(log_account_event, Kind.REFUSED)),
+    (account.login_code_rejected, partial(log_account_event, Kind.ACCESS_REFUSED)),
     (account.password_reset, on_password_reset),
     (account.password_changed, partial(log_account_event, Kind.PASSWORD_CHANGED)),
     (account.password_set, partial(log_account_event, Kind.PASSWORD_CHANGED)),
-    (account.email_changed, partial(log_account_event, Kind.ADDRESS_CHANGED)),
-    (account.email_added, partial(log_account_event, Kind.ADDRESS_CHANGED)),
+    (account.email_changed, partial(log_account_event, Kind.EMAIL_CHANGED)),
+    (account.email_added, partial(log_account_event, Kind.EMAIL_CHANGED)),
     (account.email_removed, on_email_removed),
     (mfa.authenticator_used, on_factor_used),
     (mfa.authenticator_added, partial(log_factor_change, Kind.FACTOR_ADDED)),

@@ -63,7 +63,7 @@ def handle_changed_credentials(request, user):
     """
     former_email, former_password = request.former_credentials
     changed = {
-        Kind.ADDRESS_CHANGED: user.email != former_email,
+        Kind.EMAIL_CHANGED: user.email != former_email,
         Kind.PASSWORD_CHANGED: user.password != former_password,
     }
     for kind in filter(changed.get, changed):

@@ -90,7 +90,7 @@ class ConfirmIdentityForm(forms.Form):
 class ConfirmIdentityView(PersonActionView):
     slug, label, icon = "reconnaitre", "Confirmer son identité", "check"
     is_primary = True
-    service, subject = staticmethod(public_profiles.confirm_identity), "person"
+    service, service_argument = staticmethod(public_profiles.confirm_identity), "person"
     form_class = ConfirmIdentityForm
     success_message = "son identité est confirmée."
 

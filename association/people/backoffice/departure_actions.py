@@ -20,7 +20,7 @@ class RecordDepartureView(TransitionView):
     slug, label, icon = "deces-ou-depart", "Noter un décès ou un départ", "cross"
     form_class = DepartureForm
     is_destructive = True
-    service, subject = staticmethod(departures.record_departure), "person"
+    service, service_argument = staticmethod(departures.record_departure), "person"
     success_message = "tout a pris fin."
     template_name = "backoffice/people/gone.html"
     consequences = [

@@ -33,7 +33,7 @@ class DetachAccountView(ReauthenticationRequiredMixin, PersonActionView):
     permission_required = "merge"
     is_destructive = True
     form_class = DetachForm
-    service, subject = staticmethod(account_detaching.detach_account), "person"
+    service, service_argument = staticmethod(account_detaching.detach_account), "person"
     success_message = "le compte est détaché."
 
     @classmethod

@@ -73,7 +73,7 @@ def remove_addresses(user: User, addresses: list[str], *, main: str, by: User | 
     user.emailaddress_set.filter(email=main).update(primary=True)
     user.email = main
     user.save(update_fields=["email"])
-    security_log.record(SecurityEvent.Kind.ADDRESS_CHANGED, user=user)
+    security_log.record(SecurityEvent.Kind.EMAIL_CHANGED, user=user)
     if person := Person.objects.select_for_update().filter(user=user).first():
         _remove_from_person(person, addresses, main, by)
 

@@ -56,7 +56,7 @@ class OpenBatchActionView(TransitionView):
     """The base view of the actions on a batch that has no answer yet."""
 
     permission_required = "manage"
-    subject = "batch"
+    service_argument = "batch"
 
     @classmethod
     def is_possible(cls, batch):

@@ -20,7 +20,7 @@ class AnswerView(TransitionView):
     slug, label, icon, is_primary = "repondre", "Dire la suite donnée", "mail", True
     permission_required = "answer"
     form_class = AnswerForm
-    service, subject = staticmethod(answer_report), "report"
+    service, service_argument = staticmethod(answer_report), "report"
 
     @classmethod
     def is_possible(cls, report):

@@ -66,7 +66,7 @@ class RestoreView(TransitionView):
     permission_required = "view"
     is_primary = True
     success_message = "c’est de nouveau en place."
-    service, subject = staticmethod(services.restore), "record"
+    service, service_argument = staticmethod(services.restore), "record"
 
     def perform(self, data):
         return self.service(record=self.object, user=self.request.user)
@@ -105,7 +105,7 @@ class DeletePermanentlyView(TransitionView):
         "Les sauvegardes du site le gardent jusqu’à ce que d’autres les remplacent.",
     ]
     success_message = "c’est supprimé pour de bon."
-    service, subject = staticmethod(services.delete_permanently), "record"
+    service, service_argument = staticmethod(services.delete_permanently), "record"
 
     def get_detail_url(self, record):
         """Return the item's detail URL, or the URL of the trash once the item is deleted."""

@@ -26,7 +26,7 @@ def limit_failed_attempts(view: Callable[..., HttpResponse]) -> Callable[..., Ht
         response = view(request, *args, **kwargs)
         if is_attempt and response.status_code == HTTPStatus.OK:  # A wrong password shows the form again.
             ratelimit.consume(request, action="shared_password_failed", key=key)
-            security_log.record(SecurityEvent.Kind.REFUSED, path=request.path)
+            security_log.record(SecurityEvent.Kind.ACCESS_REFUSED, path=request.path)
         return response
 
     return wrapper

@@ -83,7 +83,7 @@ class AddDefinitionView(TransitionView):
     slug, label, icon = "definir", "Nouvelle définition", "edit"
     button_label = "Enregistrer la définition"
     form_class = DefinitionForm
-    service, subject = staticmethod(services.add_definition), "indicator"
+    service, service_argument = staticmethod(services.add_definition), "indicator"
 
     def get_initial(self):
         last = self.object.definitions.last()
@@ -150,7 +150,7 @@ class ValueForm(forms.Form):
 class RecordValueView(TransitionView):
     slug, label, icon, is_primary = "valeur", "Noter une valeur", "plus", True
     form_class = ValueForm
-    service, subject = staticmethod(services.record_value), "indicator"
+    service, service_argument = staticmethod(services.record_value), "indicator"
 
     def get_form_kwargs(self):
         return super().get_form_kwargs() | {"indicator": self.object}
@@ -187,7 +187,7 @@ class TargetForm(forms.Form):
 class SetTargetView(TransitionView):
     slug, label, icon = "cible", "Fixer une cible", "crosshairs"
     form_class = TargetForm
-    service, subject = staticmethod(services.set_target), "indicator"
+    service, service_argument = staticmethod(services.set_target), "indicator"
     consequences = [
         "Elle remplace la cible de cette année-là, et paraît dans l’auto-évaluation. Une cible changée perd "
         "ses anciennes validations."

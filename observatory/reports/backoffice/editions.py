@@ -107,7 +107,7 @@ class ResolutionChoiceField(forms.ModelChoiceField):
 
 class ApproveView(TransitionView):
     slug, label, icon = "approuver", "Lier le vote", "check"
-    service, subject = staticmethod(services.approve_edition), "edition"
+    service, service_argument = staticmethod(services.approve_edition), "edition"
     consequences = ["Le site dira quelle instance a approuvé cette édition, et quand."]
 
     @classmethod
@@ -188,7 +188,7 @@ class SendForm(forms.Form):
 class SendView(TransitionView):
     slug, label, icon, is_primary = "envoyer", "Envoyer", "mail", True
     form_class = SendForm
-    service, subject = staticmethod(services.send_edition), "edition"
+    service, service_argument = staticmethod(services.send_edition), "edition"
     success_message = "les messages se préparent. Cette fiche dit où en est chacun."
 
     @classmethod

@@ -166,7 +166,7 @@ class AnnexForm(forms.Form):
 class AttachAnnexView(TransitionView):
     slug, label, icon = "joindre", "Joindre une annexe", "doc-full"
     form_class = AnnexForm
-    service, subject = staticmethod(services.attach_annex), "report"
+    service, service_argument = staticmethod(services.attach_annex), "report"
     consequences = ["Elle sera publique avec la prochaine édition du rapport."]
 
 

@@ -71,7 +71,7 @@ class PublishSynthesisView(TransitionView):
     slug, label, icon, is_primary = "synthese", "Publier la synthèse", "globe", True
     form_class = SynthesisForm
     template_name = "backoffice/observatory/synthesis.html"
-    service, subject = staticmethod(services.publish_synthesis), "cycle"
+    service, service_argument = staticmethod(services.publish_synthesis), "cycle"
     success_message = "la synthèse est publiée."
 
     @classmethod
@@ -120,7 +120,7 @@ class CorrectSynthesisView(PublishSynthesisView):
 
 class WithdrawView(TransitionView):
     slug, label, icon, is_destructive = "retirer", "Retirer du site", "cross", True
-    service, subject = staticmethod(services.withdraw_synthesis), "cycle"
+    service, service_argument = staticmethod(services.withdraw_synthesis), "cycle"
     consequences = ["La synthèse n’est plus lisible. Elle pourra être corrigée et publiée à nouveau."]
 
     @classmethod
@@ -319,7 +319,7 @@ class CycleViewSet(RecordViewSet):
 
 
 class ForwardDifficultyView(ForwardView):
-    subject = "difficulty"
+    service_argument = "difficulty"
 
     def proposed_text(self):
         difficulty = self.object

@@ -88,7 +88,7 @@ class ReplaceSentinelView(TransitionView):
 
 class DeclineSuccessorView(TransitionView):
     slug, label, icon = "ecarter", "Écarter ce relais", "cross"
-    service, subject = staticmethod(services.clear_successor), "sentinel"
+    service, service_argument = staticmethod(services.clear_successor), "sentinel"
     consequences = ["Son nom et son adresse sont effacés. Personne n’est prévenu."]
 
     @classmethod
@@ -98,7 +98,7 @@ class DeclineSuccessorView(TransitionView):
 
 class EndSentinelRoleView(TransitionView):
     slug, label, icon, is_destructive = "terminer", "Mettre fin à ce rôle", "cross", True
-    service, subject = staticmethod(services.end_sentinel_role), "sentinel"
+    service, service_argument = staticmethod(services.end_sentinel_role), "sentinel"
     consequences = ["Cette personne n’est plus interrogée, et son lien se ferme. Ses réponses restent."]
 
     @classmethod

@@ -84,7 +84,7 @@ def test_erasing_former_staff_keeps_account_audit_trail():
     former = factories.UserFactory(was_staff=True)
     user_id, event = (
         former.pk,
-        security_log.record(SecurityEvent.Kind.ROLE_GIVEN, user=former, role="Lettres"),
+        security_log.record(SecurityEvent.Kind.ROLE_GRANTED, user=former, role="Lettres"),
     )
     SecurityEvent.objects.update(ip="192.0.2.1")
     erase_person(user=former)

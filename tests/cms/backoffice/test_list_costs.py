@@ -79,7 +79,7 @@ def role_in_a_group(rank):
 
 
 def create_refused_sign_in(rank):
-    security_log.record(SecurityEvent.Kind.REFUSED, user=factories.UserFactory())
+    security_log.record(SecurityEvent.Kind.ACCESS_REFUSED, user=factories.UserFactory())
 
 
 def governance(rank):

@@ -147,7 +147,7 @@ def test_two_thousand_people_a_day_always_triggers_alert(staff):
 
 def test_administrators_can_read_security_log(staff_client):
     person = factories.UserFactory(first_name="Odile", last_name="Ysern")
-    for kind in (Kind.REFUSED, Kind.SIGNED_IN):
+    for kind in (Kind.ACCESS_REFUSED, Kind.SIGNED_IN):
         security_log.record(kind, user=person)
     security_log.record(
         Kind.EXPORTED, user=person, rows=3, path="/admin/person/", filters={"q": ["…"], "x": ["1"]}
@@ -165,8 +165,8 @@ def test_administrators_can_read_security_log(staff_client):
 def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
     user = factories.UserFactory()
     with time_machine.travel(timezone.now() - timedelta(days=370)):
-        old = security_log.record(Kind.REFUSED, user=user)
-    event = security_log.record(Kind.REFUSED, user=user)
+        old = security_log.record(Kind.ACCESS_REFUSED, user=user)
+    event = security_log.record(Kind.ACCESS_REFUSED, user=user)
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "backoffice.security_events")
     assert list(rule.due(timezone.now() - timedelta(days=365))) == [old]
     (policy,) = (
@@ -179,7 +179,7 @@ def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
 
 
 def test_erasing_person_without_account_keeps_other_events():
-    event = security_log.record(Kind.REFUSED, user=factories.UserFactory())
+    event = security_log.record(Kind.ACCESS_REFUSED, user=factories.UserFactory())
     SecurityEvent.objects.update(ip="192.0.2.1")
     erase_person(person=factories.person())
     event.refresh_from_db()
@@ -273,7 +273,7 @@ def test_password_spraying_on_staff_triggers_alert(staff):
     administrator = staff(Role.NETWORK_ADMINISTRATOR)
     for _ in range(alerts.STAFF_ACCOUNT_THRESHOLD):
         assert not mailed(administrator.email)
-        security_log.record(Kind.REFUSED, user=factories.UserFactory(was_staff=True))
+        security_log.record(Kind.ACCESS_REFUSED, user=factories.UserFactory(was_staff=True))
     assert "6 comptes de l’équipe" in mailed(administrator.email)[0].subject
 
 

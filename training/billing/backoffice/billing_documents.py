@@ -35,7 +35,7 @@ from training.billing.services import issuing, payments, sending
 
 class BillingDocumentTransition(TransitionView):
     permission_required = "manage"
-    subject = "paper"
+    service_argument = "paper"
 
 
 class PayView(BillingDocumentTransition):

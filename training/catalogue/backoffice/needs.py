@@ -47,7 +47,7 @@ class SettleNeedView(TransitionView):
     slug, label, icon = "suite", "Donner suite", "check"
     is_primary = True
     form_class = SettleNeedForm
-    service, subject = staticmethod(services.settle_need), "need"
+    service, service_argument = staticmethod(services.settle_need), "need"
     success_message = "la suite est notée."
 
     def get_initial(self):

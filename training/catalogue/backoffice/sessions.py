@@ -81,7 +81,7 @@ class CancelView(TransitionView):
     slug, label, icon = "annuler", "Annuler la session", "cross"
     is_destructive = True
     form_class = CancelForm
-    service, subject = staticmethod(services.cancel_session), "session"
+    service, service_argument = staticmethod(services.cancel_session), "session"
     success_message = "la session est annulée."
 
     def get_consequences(self):

@@ -30,7 +30,7 @@ class CharterActionView(TransitionView):
     """The base view for an action available in some `states`, by default those before signing."""
 
     states = State.prepared()
-    subject = "charter"
+    service_argument = "charter"
 
     @classmethod
     def is_possible(cls, charter):
@@ -41,7 +41,7 @@ class CharterTransitionView(TransitionView):
     """The base view for a change of state, available when the lifecycle rules allow its transition."""
 
     act = None
-    subject = "charter"
+    service_argument = "charter"
 
     @classmethod
     def is_possible(cls, charter):

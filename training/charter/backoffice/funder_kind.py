@@ -40,7 +40,7 @@ class RequestKindChangeForm(forms.Form):
 class RequestKindChangeView(TransitionView):
     slug, label, icon = "nature", "Changer sa nature", "edit"
     form_class = RequestKindChangeForm
-    service, subject = staticmethod(funders.request_kind_change), "funder"
+    service, service_argument = staticmethod(funders.request_kind_change), "funder"
     success_message = "un collègue doit confirmer cette nature."
     consequences = [
         "Une autre personne que vous confirme la nouvelle nature, d’après le n° SIREN.",

@@ -46,7 +46,7 @@ class AdoptView(TransitionView):
     permission_required = "adopt"
     is_primary = True
     form_class = AdoptForm
-    service, subject = staticmethod(texts.adopt), "text"
+    service, service_argument = staticmethod(texts.adopt), "text"
     success_message = "la version est en vigueur."
     consequences = [
         "Son texte ne change plus, et le site le montre.",

@@ -34,7 +34,7 @@ class AnswerView(TransitionView):
     slug, label, icon = "repondre", "Répondre", "mail"
     is_primary = True
     form_class = AnswerForm
-    service, subject = staticmethod(services.answer_complaint), "complaint"
+    service, service_argument = staticmethod(services.answer_complaint), "complaint"
     success_message = "la réponse est enregistrée."
 
     @classmethod

@@ -63,7 +63,7 @@ class FinishView(TransitionView):
     slug, label, icon = "faite", "C’est fait", "check"
     is_primary = True
     form_class = FinishForm
-    service, subject = staticmethod(services.finish_improvement), "improvement"
+    service, service_argument = staticmethod(services.finish_improvement), "improvement"
     success_message = "l’action est faite."
 
     @classmethod
@@ -73,7 +73,7 @@ class FinishView(TransitionView):
 
 class ReopenView(TransitionView):
     slug, label, icon = "rouvrir", "Reprendre", "resubmit"
-    service, subject = staticmethod(services.reopen_improvement), "improvement"
+    service, service_argument = staticmethod(services.reopen_improvement), "improvement"
     success_message = "l’action est de nouveau à faire."
     consequences = ["Ce qu’elle avait changé s’efface de la fiche, et reste dans son historique."]
 

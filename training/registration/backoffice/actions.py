@@ -24,7 +24,7 @@ class RegistrationTransitionView(TransitionView):
     """The base view for a state transition, which also shows how the person will be notified."""
 
     act = None
-    subject = "registration"
+    service_argument = "registration"
 
     def get_consequences(self):
         person = self.object.person
@@ -53,7 +53,7 @@ class ApproveView(RegistrationTransitionView):
 
 class MarkNotifiedView(TransitionView):
     slug, label, icon = "prevenue", "Noter que la personne est prévenue", "check"
-    service, subject = staticmethod(changes.mark_as_notified), "registration"
+    service, service_argument = staticmethod(changes.mark_as_notified), "registration"
     success_message = "la personne est prévenue."
 
     def get_consequences(self):
@@ -120,7 +120,7 @@ class ReissueCertificateView(TransitionView):
     """The action that reissues a certificate after a name on it was corrected."""
 
     slug, label = "refaire-le-certificat", "Délivrer de nouveau le certificat"
-    service, subject = staticmethod(certificates.reissue_certificate), "registration"
+    service, service_argument = staticmethod(certificates.reissue_certificate), "registration"
     success_message = "le certificat est délivré de nouveau."
     consequences = [
         "Le nouveau porte le nom, le titre et l’organisation que le réseau connaît aujourd’hui.",

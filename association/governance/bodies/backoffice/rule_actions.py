@@ -159,7 +159,7 @@ class AdoptView(DraftActionView):
 class DiscardView(DraftActionView):
     slug, label, icon = "abandonner", "Abandonner cette version", "bin"
     is_destructive = True
-    service, subject = staticmethod(services.discard_rules), "rule_set"
+    service, service_argument = staticmethod(services.discard_rules), "rule_set"
     success_message = "la version en préparation est abandonnée."
     consequences = [
         "Ce qui a été préparé est effacé. Les règles en vigueur ne bougent pas.",

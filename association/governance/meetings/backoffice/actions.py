@@ -35,7 +35,7 @@ class MeetingActionView(TransitionView):
     """
 
     act = None
-    subject = "meeting"
+    service_argument = "meeting"
 
     @classmethod
     def is_possible(cls, meeting: Meeting) -> bool:

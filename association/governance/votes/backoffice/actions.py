@@ -17,7 +17,7 @@ PASSED_STATES = (State.ADOPTED, State.PROCLAIMED)
 
 
 class ResolutionActionView(TransitionView):
-    subject = "resolution"
+    service_argument = "resolution"
 
 
 class ElectionActionView(ResolutionActionView):

@@ -97,7 +97,7 @@ class OpenView(RecipientPreviewMixin, ActionView):
 class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
     slug, label, icon = "relancer", "Relancer les silencieux", "mail"
     service = staticmethod(services.send_confirmation_reminders)
-    subject = "campaign"
+    service_argument = "campaign"
     permission_required = "manage"
     success_message = "les rappels sont faits."
     is_primary = True
@@ -121,7 +121,7 @@ class SendConfirmationRemindersView(RecipientPreviewMixin, TransitionView):
 class CloseView(TransitionView):
     slug, label, icon = "clore", "Clore", "lock"
     service = staticmethod(services.close_campaign)
-    subject = "campaign"
+    service_argument = "campaign"
     permission_required = "manage"
     is_destructive = True
     success_message = "la confirmation est close."
@@ -239,7 +239,7 @@ class SettleForm(forms.Form):
 class SettleView(TransitionView):
     slug, label, icon = "traiter", "Traiter les changements de personnes", "check"
     service = staticmethod(services.settle)
-    subject = "confirmation"
+    service_argument = "confirmation"
     permission_required = "settle"
     form_class = SettleForm
     is_primary = True

@@ -89,7 +89,7 @@ PAYABLE_STATES = (DueState.TO_CALL, *DueState.unsettled())
 
 class DueTransitionView(TransitionView):
     permission_required = "manage"
-    subject = "due"
+    service_argument = "due"
 
     @property
     def recipient(self):

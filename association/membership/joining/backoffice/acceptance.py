@@ -115,7 +115,7 @@ class ApplicationTransition(TransitionView):
     """The base view for a staff action on an application, offered only in the states that allow it."""
 
     permission_required = "decide"
-    subject = "application"
+    service_argument = "application"
     transition = None
 
     @classmethod

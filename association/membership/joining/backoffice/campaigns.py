@@ -40,7 +40,7 @@ class CampaignForm(WagtailAdminModelForm):
 
 
 class SignatureCampaignTransitionView(TransitionView):
-    subject = "campaign"
+    service_argument = "campaign"
     required_state = State.OPEN
 
     @classmethod

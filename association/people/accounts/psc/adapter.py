@@ -97,7 +97,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             return
         # Do not sign in to that account: a staff member could put their own number on a member's record to
         # get in.
-        security_log.record(SecurityEvent.Kind.REFUSED, user=person.user)
+        security_log.record(SecurityEvent.Kind.ACCESS_REFUSED, user=person.user)
         messages.error(
             request,
             "Un compte porte déjà ce numéro RPPS. Connectez-vous avec votre mot de passe, puis reliez "

@@ -123,4 +123,4 @@ def check_nonce(sociallogin: SocialLogin) -> None:
 def log_rejected_psc_login(request: HttpRequest) -> None:
     """Record a rejected sign-in in the security log, limited per IP address to what the alerts need."""
     if not is_rate_limited(request, "log_refused_credential", key=f"card:{get_ip_key(request)}"):
-        security_log.record(SecurityEvent.Kind.REFUSED)
+        security_log.record(SecurityEvent.Kind.ACCESS_REFUSED)

@@ -304,7 +304,7 @@ def test_wrong_password_on_change_form_is_logged(site):
     sign_in_with_browser(user).post(
         "/compte/password/change/", {"oldpassword": "au hasard", "password1": NEW, "password2": NEW}
     )
-    assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.REFUSED).count() == 1
+    assert SecurityEvent.objects.filter(user=user, kind=SecurityEvent.Kind.ACCESS_REFUSED).count() == 1
 
 
 def test_bulk_account_closure_is_logged_and_ends_sessions(client, site):

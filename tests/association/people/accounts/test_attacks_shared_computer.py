@@ -83,7 +83,7 @@ def test_refused_psc_response_is_logged(client, service):
     Client().get(callback_url)
     assert not SecurityEvent.objects.exists(), "anybody may ask for this address"
     client.get(callback_url.replace("code=", "code=x"))
-    assert SecurityEvent.objects.get().kind == SecurityEvent.Kind.REFUSED
+    assert SecurityEvent.objects.get().kind == SecurityEvent.Kind.ACCESS_REFUSED
 
 
 def test_attacker_cannot_make_link_too_long_to_open(site):

@@ -50,21 +50,21 @@ def test_successful_and_failed_sign_ins_are_logged(client, site):
     user = UserFactory()
     bad_password(client, user.email)
     sign_in(client, user)
-    assert get_event_kinds(user) == [Kind.REFUSED, Kind.SIGNED_IN]
+    assert get_event_kinds(user) == [Kind.ACCESS_REFUSED, Kind.SIGNED_IN]
     assert set(SecurityEvent.objects.values_list("ip", flat=True)) == {"127.0.0.1"}
 
 
 def test_unknown_sign_in_identifier_is_not_stored(client, site):
     bad_password(client, "mon-mot-de-passe@exemple.invalid")
     event = SecurityEvent.objects.get()
-    assert (event.kind, event.user, event.details) == (Kind.REFUSED, None, {})
+    assert (event.kind, event.user, event.details) == (Kind.ACCESS_REFUSED, None, {})
 
 
 def test_lockout_is_logged_once(client, site):
     user = UserFactory()
     for _ in range(8):
         bad_password(client, user.email)
-    assert get_event_kinds(user) == [Kind.REFUSED] * 5 + [Kind.LOCKED_OUT]
+    assert get_event_kinds(user) == [Kind.ACCESS_REFUSED] * 5 + [Kind.LOCKED_OUT]
 
 
 def test_second_factor_attempts_are_logged(site):
@@ -78,7 +78,7 @@ def test_second_factor_attempts_are_logged(site):
     assert get_event_kinds(user) == [
         Kind.FIRST_FACTOR_PASSED, Kind.FACTOR_REFUSED,
         Kind.FIRST_FACTOR_PASSED, Kind.FACTOR_PASSED, Kind.SIGNED_IN,
-        Kind.FIRST_FACTOR_PASSED, Kind.RECOVERY_USED, Kind.SIGNED_IN,
+        Kind.FIRST_FACTOR_PASSED, Kind.RECOVERY_CODE_USED, Kind.SIGNED_IN,
     ]  # fmt: skip
 
 
@@ -119,7 +119,7 @@ def test_password_reset_and_change_are_logged(client, site):
         "/compte/password/change/", {"oldpassword": NEW, "password1": NEW + "s", "password2": NEW + "s"}
     )
     kinds = get_event_kinds(user)
-    assert kinds[:2] == [Kind.RESET_ASKED, Kind.RESET_DONE]
+    assert kinds[:2] == [Kind.PASSWORD_RESET_REQUESTED, Kind.PASSWORD_RESET_DONE]
     assert Kind.PASSWORD_CHANGED in kinds
 
 
@@ -132,13 +132,13 @@ def test_role_and_account_events_record_the_actor(client, site, staff):
     client.post(f"/admin/equipe/{colleague.pk}/role/", {"role": Role.TRAINING_MANAGER, "start_on": ""})
     client.post(f"/admin/equipe/{colleague.pk}/fermer/")
     events = SecurityEvent.objects.filter(user=colleague, actor=administrator)
-    grant_event = events.get(kind=Kind.ROLE_GIVEN)
+    grant_event = events.get(kind=Kind.ROLE_GRANTED)
     assert grant_event.details == {"role": Role.TRAINING_MANAGER.label}
     assert {Kind.ROLE_ENDED, Kind.SESSIONS_ENDED, Kind.ACCOUNT_CLOSED} <= set(
         events.values_list("kind", flat=True)
     )
     sign_in(Client(), colleague)
-    assert get_event_kinds(colleague)[-1] == Kind.REFUSED
+    assert get_event_kinds(colleague)[-1] == Kind.ACCESS_REFUSED
 
 
 def test_other_administrators_are_notified_of_new_administrator(site, staff):
@@ -162,7 +162,7 @@ def test_removal_from_role_group_is_logged(staff):
     user = staff(Role.TRAINING_MANAGER)
     user.role_holdings.all().delete()
     user.groups.clear()
-    assert get_event_kinds(user) == [Kind.ROLE_GIVEN, Kind.ROLE_ENDED]
+    assert get_event_kinds(user) == [Kind.ROLE_GRANTED, Kind.ROLE_ENDED]
     assert not team.get_expired_role_groups(user)
 
 
@@ -240,7 +240,7 @@ def test_export_event_keeps_account_id_after_erasure(db):
 def test_failures_from_one_ipv6_network_are_counted_together(site, staff, rf):
     administrator = staff(Role.NETWORK_ADMINISTRATOR)
     for host in range(alerts.IP_FAILURE_THRESHOLD):
-        security_log.record(Kind.REFUSED, request=rf.get("/", REMOTE_ADDR=f"2001:db8:1:2::{host + 1}"))
+        security_log.record(Kind.ACCESS_REFUSED, request=rf.get("/", REMOTE_ADDR=f"2001:db8:1:2::{host + 1}"))
     assert "100 connexions refusées" in mailed(administrator.email)[-1].subject
 
 
@@ -275,4 +275,4 @@ def test_user_erased_during_sign_in_is_refused_and_logged_anonymously(client, si
 
     monkeypatch.setattr(second_factors, "is_sign_in_still_valid", erased_meanwhile)
     assert sign_in(client, user).url == "/compte/login/"
-    assert SecurityEvent.objects.get(kind=Kind.REFUSED).user_id is None
+    assert SecurityEvent.objects.get(kind=Kind.ACCESS_REFUSED).user_id is None

@@ -6,7 +6,7 @@ import pytest
 from wagtail.images.models import Rendition
 
 from cms.site.pages.models import NewsPage, StandardPage, Theme
-from tests.public_site import add, add_news, document, picture, publish, reserve, reserved_collection
+from tests.public_site import add, add_news, document, picture, publish, reserve, restricted_collection
 
 pytestmark = pytest.mark.search_index
 
@@ -146,7 +146,7 @@ def test_private_collection_documents_are_excluded(site, read):
 def test_only_public_images_are_exposed_as_webp_renditions(site, read, client):
     image = picture()
     hidden = picture("Autre")
-    hidden.collection = reserved_collection()
+    hidden.collection = restricted_collection()
     hidden.save()
     assert [item["title"] for item in read("images/")["items"]] == ["Un fil"]
     url = read(f"images/{image.pk}/")["meta"]["download_url"]

@@ -121,7 +121,7 @@ def test_wrong_shared_password_is_logged(client, site, documents):
     url = f"/documents/authenticate_with_password/{CollectionViewRestriction.objects.get().pk}/"
     for password in ("y", "x" * 12):
         client.post(url, {"password": password, "return_url": "/"})
-    [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.REFUSED)
+    [event] = SecurityEvent.objects.filter(kind=SecurityEvent.Kind.ACCESS_REFUSED)
     client.force_login(UserFactory(is_superuser=True))
     assert url in client.get(f"/admin/securityevent/inspect/{event.pk}/").text
 

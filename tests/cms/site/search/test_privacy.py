@@ -15,7 +15,7 @@ from association.people.services.public_profiles import set_public_profile
 from cms.site.pages.models import StandardPage
 from cms.site.search.models import SearchEntry, SearchWord
 from tests import factories
-from tests.public_site import add, add_member, document, publish, reserve, reserved_collection
+from tests.public_site import add, add_member, document, publish, reserve, restricted_collection
 
 pytestmark = pytest.mark.both_databases
 
@@ -198,7 +198,7 @@ def test_document_is_indexed_only_while_its_collection_is_public(site, now):
 
 
 def test_collection_moved_under_restriction_hides_documents(site, now, index):
-    restricted = reserved_collection()
+    restricted = restricted_collection()
     public = Collection.get_first_root_node().add_child(name="Rayon")
     notice = document("Document canari")
     with now():
@@ -212,7 +212,7 @@ def test_collection_moved_under_restriction_hides_documents(site, now, index):
 
 
 def test_documents_bulk_moved_to_private_collection_are_removed(client, site, now):
-    restricted = reserved_collection()
+    restricted = restricted_collection()
     with now():
         notice = document("Document canari")
     assert titles() == {"Document canari"}

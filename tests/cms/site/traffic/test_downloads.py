@@ -11,7 +11,7 @@ from cms.site.traffic.downloads import DownloadKind, count_download, register_ki
 from cms.site.traffic.models import Downloads
 from cms.site.traffic.tasks import load_traffic_counts
 from tests.cms.site.traffic.conftest import FIREFOX
-from tests.public_site import document, reserved_collection
+from tests.public_site import document, restricted_collection
 
 pytestmark = pytest.mark.django_db
 
@@ -67,7 +67,7 @@ def test_conditional_request_is_not_counted_again(leaflet):
 
 def test_denied_or_unknown_document_is_not_counted(leaflet):
     url = leaflet.url
-    leaflet.collection = reserved_collection()
+    leaflet.collection = restricted_collection()
     leaflet.save()
     assert fetch(leaflet).status_code == 302
     client = Client(headers={"User-Agent": FIREFOX})
