@@ -129,7 +129,7 @@ class TrashViewSet(RecordViewSet):
         Column("content_type", label="Nature", accessor=get_type_label, classname="bo-wide"),
         AbsoluteDateColumn("deleted_at", label="Supprimé le", sort_key="deleted_at"),
         Column("deleted_by", label="Par", classname="bo-wide"),
-        AbsoluteDateColumn("gone_on", label="Gardé jusqu’au", accessor=get_purge_time),
+        AbsoluteDateColumn("purged_on", label="Gardé jusqu’au", accessor=get_purge_time),
     ]
     export = [
         ("Élément", "title"),
@@ -162,7 +162,7 @@ class TrashViewSet(RecordViewSet):
             if can_add_or_delete(user, content_type.model_class())
         ]
         visible = DeletedRecord.objects.filter(
-            Q(kind__in=restorable_types) | Q(deleted_by=user, kind__in=own_types)
+            Q(content_type__in=restorable_types) | Q(deleted_by=user, content_type__in=own_types)
         )
         return visible.select_related("content_type", "deleted_by")
 
