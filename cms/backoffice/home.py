@@ -35,7 +35,7 @@ class TodayPanel(Component):
             "steps_done": sum(done for _, done in steps),
             "steps_dismissible_id": first_steps.DISMISSIBLE_ID,
             "are_steps_dismissed": is_dismissed,
-            "panels": dashboard.get_dashboard_panels(self.user, permissions),
+            "dashboard_panels": dashboard.get_dashboard_panels(self.user, permissions),
             "quick_links": dashboard.get_quick_links(permissions),
             "shows_team_tasks": self.shows_team_tasks,
             "can_view_team_tasks": own_permissions < team_permissions,

@@ -163,7 +163,7 @@ class SecurityEventViewSet(RecordViewSet):
             return queryset.filter(ip=str(ip_address(text.strip())))
         except ValueError:
             accounts = search_words(get_user_model().objects.all(), self.search_fields, text)
-            return queryset.filter(Q(user__in=accounts) | Q(by__in=accounts))
+            return queryset.filter(Q(user__in=accounts) | Q(actor__in=accounts))
 
 
 security_event_viewset = SecurityEventViewSet()

@@ -27,7 +27,7 @@ class TestTrainings(DemoTestCase):
 
     def test_training_manager_dashboard_lists_sessions_of_the_week(self):
         self.client.force_login(User.objects.get(email="formations@demo.invalid"))
-        [first, *_] = self.client.get("/admin/").context["panels"]
+        [first, *_] = self.client.get("/admin/").context["dashboard_panels"]
         assert first.title == "Sessions de la semaine"
         assert first.entries[0].lines
 

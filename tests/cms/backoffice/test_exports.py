@@ -102,5 +102,5 @@ def test_wagtail_export_escapes_headers_and_uses_paris_time():
 def test_export_counter_counts_two_people_who_share_an_email():
     counter = ExportCounter()
     for name in ("Éva Durand", "Hugo Petit"):
-        counter.add([name, "Annonce (info@reseau.invalid)"], naming=[0])
+        counter.add([name, "Annonce (info@reseau.invalid)"], name_indexes=[0])
     assert counter.people == 2

@@ -68,7 +68,7 @@ def test_panel_counts_match_linked_lists(staff_client):
         candidate()
     member()
     client = staff_client(Role.MEMBERSHIP_ADMINISTRATOR)
-    panels = client.get("/admin/").context["panels"]
+    panels = client.get("/admin/").context["dashboard_panels"]
     assert len(panels) == 4
     for panel in panels:
         assert client.get(panel.url).context["items_count"] == panel.count, panel
@@ -127,4 +127,4 @@ def test_dashboard_is_customized_and_shows_current_date(staff_client):
 
 
 def get_dashboard_panels(staff_client):
-    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["panels"]
+    return staff_client(Role.MEMBERSHIP_ADMINISTRATOR).get("/admin/").context["dashboard_panels"]

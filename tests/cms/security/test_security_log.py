@@ -280,7 +280,7 @@ def test_password_spraying_on_staff_triggers_alert(staff):
 def test_addresses_are_counted_with_any_separator():
     counter = ExportCounter()
     counter.add([f"a@chu.invalid {'x' * 30_000} b@chu.invalid, c@chu.invalid"])
-    assert counter.seen == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}
+    assert counter.identities == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}
 
 
 def test_member_exports_do_not_flood_security_log(rf, set_rate_limit):

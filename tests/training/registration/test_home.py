@@ -31,7 +31,12 @@ def manager(staff_client):
 def get_panel(manager, title):
     """Return the dashboard panel with this title, or None, checking that its count matches its list."""
     panel = next(
-        (candidate for candidate in manager.get(HOME).context["panels"] if candidate.title == title), None
+        (
+            candidate
+            for candidate in manager.get(HOME).context["dashboard_panels"]
+            if candidate.title == title
+        ),
+        None,
     )
     if panel:
         assert manager.get(panel.url).context["items_count"] == panel.count

@@ -65,10 +65,10 @@ class OriginalFileView(BatchMixin, View):
     def get(self, request):
         if not self.batch.file:
             raise Http404
-        tally = get_export_counter()
+        counter = get_export_counter()
         for cells in self.batch.rows.values_list("raw", flat=True).iterator():
-            tally.add(list(cells.values()), find_name_columns(cells))
-        tally.add_opaque_rows(max(self.batch.rows_total - tally.rows, 0))
+            counter.add(list(cells.values()), find_name_columns(cells))
+        counter.add_opaque_rows(max(self.batch.rows_total - tally.rows, 0))
         if self.format.streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
             return add_private_headers(FileResponse(file, as_attachment=True, filename=name))
