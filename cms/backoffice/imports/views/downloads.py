@@ -68,7 +68,7 @@ class OriginalFileView(BatchMixin, View):
         counter = get_export_counter()
         for cells in self.batch.rows.values_list("raw", flat=True).iterator():
             counter.add(list(cells.values()), find_name_columns(cells))
-        counter.add_opaque_rows(max(self.batch.rows_total - tally.rows, 0))
+        counter.add_opaque_rows(max(self.batch.rows_total - counter.rows, 0))
         if self.format.streamed:
             file, name = self.batch.file.open("rb"), self.batch.file_name
             return add_private_headers(FileResponse(file, as_attachment=True, filename=name))
