@@ -13,9 +13,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
-from django.db.models import Model, QuerySet
+from django.db.models import QuerySet
 from django.urls import reverse
 
 from cms.backoffice import roles
@@ -29,14 +29,14 @@ MAX_PANEL_LINES = 3
 
 
 @dataclass
-class Entry:
+class PanelEntry:
     """An upcoming item, such as a meeting, with a short description and its remaining tasks."""
 
     title: str
     url: str
-    about: str
+    description: str
     #: The remaining tasks, as (label, URL of the screen where the task is done).
-    lines: list
+    lines: list[tuple[str, str]]
 
 
 @dataclass
@@ -47,29 +47,33 @@ class DashboardPanel:
     count: int
     url: str
     #: The first few records, as (label, URL).
-    lines: list = field(default_factory=list)
+    lines: list[tuple[str, str]] = field(default_factory=list)
     #: Whether the task is urgent. The count is then shown in red.
-    pressing: bool = False
-    #: `Entry` objects to show instead of `lines`, in a full-width panel.
-    entries: list = field(default_factory=list)
+    is_urgent: bool = False
+    #: `PanelEntry` objects to show instead of `lines`, in a full-width panel.
+    entries: list[PanelEntry] = field(default_factory=list)
 
     @property
-    def others(self) -> int:
+    def unlisted_count(self) -> int:
         """The number of records that are counted but not listed."""
         return max(self.count - len(self.entries or self.lines), 0)
 
 
-def build_panel(title: str, records: Iterable[Model], url: str, pressing: bool = False) -> DashboardPanel:
+class HasDetailPage(Protocol):
+    def get_backoffice_url(self) -> str: ...
+
+
+def build_panel(
+    title: str, records: Iterable[HasDetailPage], url: str, is_urgent: bool = False
+) -> DashboardPanel:
     """Build a panel that counts records and links the first few to their detail pages.
 
-    A queryset is counted in SQL, and only the listed rows are fetched. The records must have a
-    `get_backoffice_url()` method.
+    A queryset is counted in SQL, and only the listed rows are fetched.
     """
-    count = records.count() if isinstance(records, QuerySet) else len(records := list(records))
-    lines = (
-        [(str(record), record.get_backoffice_url()) for record in records[:MAX_PANEL_LINES]] if count else []
-    )
-    return DashboardPanel(title, count, url, lines, pressing)
+    rows = records if isinstance(records, QuerySet) else list(records)
+    count = rows.count() if isinstance(rows, QuerySet) else len(rows)
+    lines = [(str(record), record.get_backoffice_url()) for record in rows[:MAX_PANEL_LINES]] if count else []
+    return DashboardPanel(title, count, url, lines, is_urgent)
 
 
 @dataclass(frozen=True)
@@ -78,7 +82,7 @@ class QuickLink:
 
     label: str
     #: A URL name, or a function that returns a URL (or None to hide the link).
-    target: str | Callable
+    target: str | Callable[[], str | None]
     icon: str
     permission: str
 
@@ -87,15 +91,18 @@ class QuickLink:
         return self.target() if callable(self.target) else reverse(self.target)
 
 
+#: A function of the user that builds a panel.
+PanelBuilder = Callable[..., DashboardPanel | None]
+
 #: (permission, panel function) pairs, in registration order.
-_panels: list[tuple[str, Callable]] = []
+_panels: list[tuple[str, PanelBuilder]] = []
 _quick_links: list[QuickLink] = []
 
 
-def register(*, permission: str) -> Callable:
+def register(*, permission: str) -> Callable[[PanelBuilder], PanelBuilder]:
     """Register the decorated function as a panel for the users who are responsible for a permission."""
 
-    def add(build):
+    def add(build: PanelBuilder) -> PanelBuilder:
         _panels.append((permission, build))
         return build
 
@@ -123,7 +130,7 @@ def get_dashboard_panels(user: AbstractUser, permissions: Collection[str]) -> li
     panels = [_panels[index][1](user) for _, index in ranked]
     return sorted(
         (panel for panel in panels if panel and panel.count),
-        key=lambda panel: (not panel.entries, not panel.pressing),
+        key=lambda panel: (not panel.entries, not panel.is_urgent),
     )
 
 

@@ -4,11 +4,13 @@ Wherever a function takes `on`, None means today.
 """
 
 from datetime import date
-from typing import Protocol, Self
+from typing import Protocol, Self, TypeVar
 
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
+
+Row = TypeVar("Row", bound=models.Model, covariant=True)
 
 
 def today() -> date:
@@ -18,12 +20,12 @@ def today() -> date:
 def active_on_q(on: date | None = None, start: str = "start_on", end: str = "end_on") -> Q:
     """Return the filter for rows whose period includes a day. `start` and `end` are field lookups."""
     on = on or today()
-    return Q(**{f"{start}__lte": on}) & (Q(**{f"{end}__isnull": True}) | Q(**{f"{end}__gt": on}))
+    return Q(**{f"{start}__lte": on}) & ends_after_q(on, end)
 
 
-def ends_after_q(day: date) -> Q:
+def ends_after_q(day: date, end: str = "end_on") -> Q:
     """Return the filter for rows that have not ended on a day, including those that start later."""
-    return Q(end_on=None) | Q(end_on__gt=day)
+    return Q(**{f"{end}__isnull": True}) | Q(**{f"{end}__gt": day})
 
 
 class HasEndDate(Protocol):
@@ -36,7 +38,7 @@ def has_ended(row: HasEndDate, on: date | None = None) -> bool:
     return row.end_on is not None and row.end_on <= (on or today())
 
 
-class DatedQuerySet(models.QuerySet):
+class DatedQuerySet(models.QuerySet[Row]):
     """A queryset for models that have `start_on` and `end_on`."""
 
     def active(self, on: date | None = None) -> Self:
@@ -58,7 +60,7 @@ class Dated(models.Model):
     class Meta:
         abstract = True
 
-    def holds(self, on: date | None = None) -> bool:
+    def is_active(self, on: date | None = None) -> bool:
         """Return whether the period includes a day."""
         on = on or today()
         return self.start_on <= on and not has_ended(self, on)

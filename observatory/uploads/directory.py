@@ -16,7 +16,6 @@ from observatory.uploads.rules.allowed_words import WordAllowList
 from observatory.uploads.rules.patient_data_words import ARTICLES
 from observatory.models import BoardAlias
 from observatory.uploads.rules.allowed_words import WordAllowList
-from observatory.uploads.rules.headings import ARTICLES
 
 if TYPE_CHECKING:
     from association.people.models import User

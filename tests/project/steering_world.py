@@ -55,7 +55,7 @@ def inside(path):
     return path.replace("<int:pk>", str(row.pk))
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/lecture/", "token"): token,
     ("/admin/regionalneed/transmettre/", "pk"): lambda: RegionalNeed.objects.get(topic="national").pk,
     **{(f"/admin/{name}/", "what"): lambda: "attachments" for name in ("agreement", "project", "call")},

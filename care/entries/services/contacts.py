@@ -106,7 +106,7 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
 
 def send_contact_welcome(contact: DirectoryContact) -> None:
     """E-mail a new directory contact where to manage the tumour boards of their organisation."""
-    if contact.holds(max(contact.start_on, today())) and (email := contact.person.preferred_email):
+    if contact.is_active(max(contact.start_on, today())) and (email := contact.person.preferred_email):
         queue_email(
             kind="care.contact_welcome",
             to=email,

@@ -29,7 +29,7 @@ def get_ancestor_ids(page: Page) -> list[int]:
 
 
 def place_in_tree(
-    rows: list[dict], model: type[Page], page_id: int, ancestor_ids: list[int], user: AbstractUser
+    rows: list[dict], model: type[Page], page_id: int, ancestor_ids: list[int], user: AbstractUser | None
 ) -> None:
     """Update the serialised pages in `rows`, in place, with their new tree path, depth, slug and URL path.
 
@@ -40,7 +40,7 @@ def place_in_tree(
     Args:
         rows: The value of `DeletedRecord.rows`.
         model: The specific class of the deleted page.
-        ancestor_ids: The page's former ancestors, nearest first (`DeletedRecord.above`).
+        ancestor_ids: The page's former ancestors, nearest first (`DeletedRecord.ancestor_ids`).
 
     Raises:
         BusinessRuleError: No former ancestor can hold the page, or the user cannot add a page there.

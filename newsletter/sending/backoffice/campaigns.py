@@ -17,7 +17,7 @@ from wagtail.admin.widgets.button import Button, HeaderButton
 
 from association.meetings.schedule import format_long_date
 from cms.backoffice.display import AbsoluteDateColumn
-from cms.backoffice.mail.viewsets import Letter as ShownLetter
+from cms.backoffice.mail.viewsets import EmailPreviewSection
 from cms.backoffice.views.inspection import (
     CollapsedTableSection,
     FieldsSection,
@@ -98,13 +98,13 @@ class CampaignInspectView(RecordInspectView):
         ]
         return [
             *([ProgressSection(campaign, current_progress)] if campaign.approved_at else []),
-            self.facts(
+            self.build_fields_section(
                 "L’envoi",
                 ["issue", ("À qui", "audience"), "subject", "preheader", "approved_by", "approved_at"],
             ),
             FieldsSection("Destinataires", rows),
             *self.get_results_sections(),
-            ShownLetter(reverse("campaign:preview", args=[campaign.pk])),
+            EmailPreviewSection(reverse("campaign:preview", args=[campaign.pk])),
             *self.get_delivery_sections(Delivery.State.UNCERTAIN, "Incertains", "reply"),
             *self.get_delivery_sections(Delivery.State.REJECTED, "Refusés par les serveurs", "reply"),
             *self.get_bounce_sections(),

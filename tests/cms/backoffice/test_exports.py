@@ -22,7 +22,7 @@ BEFORE = ["", " ", "\u00a0", "\u202f", "\ufeff", "'", "   '"]
 texts = st.builds(
     "".join,
     st.lists(st.one_of(st.sampled_from([*LIVE_STARTS, *BEFORE, ";", '"']), st.text(max_size=5)), max_size=6),
-).filter(lambda text: all(not "\ud800" <= letter <= "\udfff" for letter in text))
+).filter(lambda text: all(not "\ud800" <= char <= "\udfff" for char in text))
 
 
 def read_csv(content):
@@ -102,5 +102,5 @@ def test_wagtail_export_escapes_headers_and_uses_paris_time():
 def test_export_counter_counts_two_people_who_share_an_email():
     counter = ExportCounter()
     for name in ("Éva Durand", "Hugo Petit"):
-        counter.add([name, "Annonce (info@reseau.invalid)"], naming=[0])
+        counter.add([name, "Annonce (info@reseau.invalid)"], name_indexes=[0])
     assert counter.people == 2

@@ -79,7 +79,7 @@ def test_export_event_records_user_list_and_count(staff_client, kind):
     download(client, f"/admin/person/?q=dominique&export={kind}")
     event = exports().get()
     assert event.user.groups.get().name == Role.MEMBERSHIP_ADMINISTRATOR.label
-    assert (event.rows, event.people) == (4, 4), "who has no address counts by their name"
+    assert (event.row_count, event.person_count) == (4, 4), "who has no address counts by their name"
     assert event.details["filters"] == {"q": ["…"], "export": [kind]}, "no name that was searched"
 
 
@@ -87,7 +87,7 @@ def test_import_file_download_logs_people_count(staff_client):
     batch = upload("people", [["Nom", "E-mail"], ["Durand", "a@chu.invalid"], ["Petit", "b@chu.invalid"]])
     download(staff_client(Role.MEMBERSHIP_ADMINISTRATOR), reverse("imports:original", args=[batch.pk]))
     event = exports().get()
-    assert (event.rows, event.people) == (2, 2)
+    assert (event.row_count, event.person_count) == (2, 2)
 
 
 def test_export_with_nul_in_query_is_logged_before_body_is_read(staff_client):
@@ -110,7 +110,7 @@ def test_wagtail_exports_are_counted(client):
     client.force_login(factories.UserFactory(is_superuser=True))
     audit.record(factories.CollegeFactory(), "wagtail.create")
     response, content = download(client, "/admin/reports/site-history/?export=csv")
-    assert exports().get().rows == len(content.splitlines()) - 1 > 0
+    assert exports().get().row_count == len(content.splitlines()) - 1 > 0
 
 
 def test_page_view_is_not_logged_as_export(staff_client):
@@ -147,7 +147,7 @@ def test_two_thousand_people_a_day_always_triggers_alert(staff):
 
 def test_administrators_can_read_security_log(staff_client):
     person = factories.UserFactory(first_name="Odile", last_name="Ysern")
-    for kind in (Kind.REFUSED, Kind.SIGNED_IN):
+    for kind in (Kind.ACCESS_REFUSED, Kind.SIGNED_IN):
         security_log.record(kind, user=person)
     security_log.record(
         Kind.EXPORTED, user=person, rows=3, path="/admin/person/", filters={"q": ["…"], "x": ["1"]}
@@ -165,8 +165,8 @@ def test_administrators_can_read_security_log(staff_client):
 def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
     user = factories.UserFactory()
     with time_machine.travel(timezone.now() - timedelta(days=370)):
-        old = security_log.record(Kind.REFUSED, user=user)
-    event = security_log.record(Kind.REFUSED, user=user)
+        old = security_log.record(Kind.ACCESS_REFUSED, user=user)
+    event = security_log.record(Kind.ACCESS_REFUSED, user=user)
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "backoffice.security_events")
     assert list(rule.find_expired(timezone.now() - timedelta(days=365))) == [old]
     (policy,) = (
@@ -179,7 +179,7 @@ def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
 
 
 def test_erasing_person_without_account_keeps_other_events():
-    event = security_log.record(Kind.REFUSED, user=factories.UserFactory())
+    event = security_log.record(Kind.ACCESS_REFUSED, user=factories.UserFactory())
     SecurityEvent.objects.update(ip="192.0.2.1")
     erase_person(person=factories.person())
     event.refresh_from_db()
@@ -273,14 +273,14 @@ def test_password_spraying_on_staff_triggers_alert(staff):
     administrator = staff(Role.NETWORK_ADMINISTRATOR)
     for _ in range(alerts.STAFF_ACCOUNT_THRESHOLD):
         assert not mailed(administrator.email)
-        security_log.record(Kind.REFUSED, user=factories.UserFactory(was_staff=True))
+        security_log.record(Kind.ACCESS_REFUSED, user=factories.UserFactory(was_staff=True))
     assert "6 comptes de l’équipe" in mailed(administrator.email)[0].subject
 
 
 def test_addresses_are_counted_with_any_separator():
     counter = ExportCounter()
     counter.add([f"a@chu.invalid {'x' * 30_000} b@chu.invalid, c@chu.invalid"])
-    assert counter.seen == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}
+    assert counter.identities == {"a@chu.invalid", "b@chu.invalid", "c@chu.invalid"}
 
 
 def test_member_exports_do_not_flood_security_log(rf, set_rate_limit):

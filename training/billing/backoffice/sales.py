@@ -22,7 +22,7 @@ def get_signed_amount(document: BillingDocument) -> Amount:
     return Amount(sign * document.net, sign * document.vat)
 
 
-class SalesReport(reports.Report):
+class SalesReport(reports.ReportView):
     """The sales of the year given by ?annee=2026. Adding ?export=csv or ?export=xlsx downloads the table."""
 
     model = BillingDocument
@@ -47,7 +47,7 @@ class SalesReport(reports.Report):
         rows = BillingDocument.objects.sales().filter(sequence__year=self.year).with_balance()
         return rows.select_related("session__course", "corrected_invoice").order_by("issued_on", "pk")
 
-    def table(self):
+    def get_export_table(self):
         rows = [
             [
                 document.issued_on,

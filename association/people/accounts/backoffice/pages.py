@@ -54,7 +54,7 @@ def describe_roles(user: User) -> str:
         return "Compte fermé"
     if user.is_superuser:
         return "Tous les droits"
-    current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.holds()]
+    current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.is_active()]
     names = [
         assignment.get_role_display()
         + (f" (jusqu’au {assignment.end_on:%d/%m/%Y})" if assignment.end_on else "")
@@ -76,9 +76,13 @@ class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     page_title = "Équipe"
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("staff"), "label": "Équipe"}, *self.trail()]
+        return [
+            *self.breadcrumbs_items,
+            {"url": reverse("staff"), "label": "Équipe"},
+            *self.get_extra_breadcrumbs(),
+        ]
 
-    def trail(self) -> list[dict[str, str]]:
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         """Return the breadcrumbs that follow « Équipe »."""
         return []
 
@@ -118,7 +122,7 @@ class StaffAccountView(BaseStaffView):
             "oneself": account.pk == self.request.user.pk,
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": "Fiche"}]
 
 
@@ -134,5 +138,5 @@ class UnlinkedAccountsView(BaseStaffView):
             "accounts": get_unlinked_accounts().annotate(known=Exists(sharing)),
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.page_title}]
