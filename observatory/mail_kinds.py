@@ -14,7 +14,9 @@ kinds.register("observatory.synthesis", "Synthèse des sentinelles à publier")
 kinds.register("observatory.published", "Synthèse des sentinelles publiée")
 kinds.register("observatory.left", "Départ d’une sentinelle")
 kinds.register("observatory.lesson", "Suite d’un retour d’expérience")
-kinds.register("observatory.submission", "Données à rendre", resend_advice="Renvoyez le lien depuis la collecte.")
+kinds.register(
+    "observatory.submission", "Données à rendre", resend_advice="Renvoyez le lien depuis la collecte."
+)
 kinds.register("observatory.chapter", "Chapitre du rapport d’activité à écrire")
 kinds.register(
     "observatory.edition",

@@ -209,9 +209,7 @@ declare_retention(
     basis="Le temps de prouver la remise (RGPD, art. 5.1.e)",
     find_expired=lambda cutoff: EditionDelivery.objects.filter(
         to=EditionDelivery.RecipientType.REQUEST, asked_on__lt=cutoff
-    ).exclude(
-        address=""
-    ),
+    ).exclude(address=""),
     purge=lambda rows: rows.update(address="", name=""),
 )
 declare_no_personal_data(

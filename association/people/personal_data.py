@@ -148,7 +148,12 @@ declare_table(
     person=("declaration__person",),
     account=("reader",),
     # The author of a declaration is told who read it, which is the purpose of this table.
-    export_columns={"Déclaration": "declaration", "Lue par": "reader", "Raison": "reason", "Le": "accessed_at"},
+    export_columns={
+        "Déclaration": "declaration",
+        "Lue par": "reader",
+        "Raison": "reason",
+        "Le": "accessed_at",
+    },
     erase=lambda rows, subject: Mentions(subject).redact_rows(rows, "reason"),
 )
 declare_table(

@@ -61,7 +61,9 @@ class SubmissionLink(RevocableLink):
 
 
 def _get_directory_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
-    contacts = DirectoryContact.objects.active().filter(organisation__in=organisations, person__departed_on=None)
+    contacts = DirectoryContact.objects.active().filter(
+        organisation__in=organisations, person__departed_on=None
+    )
     return contacts.select_related("person")
 
 

@@ -12,10 +12,9 @@ from django.utils.functional import cached_property
 
 from association.records.names import normalize_for_search
 from care.models import TumorBoard
-from observatory.uploads.rules.allowed_words import WordAllowList
-from observatory.uploads.rules.patient_data_words import ARTICLES
 from observatory.models import BoardAlias
 from observatory.uploads.rules.allowed_words import WordAllowList
+from observatory.uploads.rules.patient_data_words import ARTICLES
 
 if TYPE_CHECKING:
     from association.people.models import User

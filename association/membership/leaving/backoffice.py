@@ -178,7 +178,9 @@ class ExclusionInspectView(RecordInspectView):
             self.build_fields_section(
                 "Procédure", [("Adhérent", "membership"), "reason", "opened_on", "opened_by"]
             ),
-            self.build_fields_section("Audition", ["summoned_on", "hearing_at", "hearing_place", "hearing_report"]),
+            self.build_fields_section(
+                "Audition", ["summoned_on", "hearing_at", "hearing_place", "hearing_report"]
+            ),
             self.build_fields_section("Issue", ["state", "decided_on", "decision", "closing_reason"]),
         ]
 

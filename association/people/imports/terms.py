@@ -131,9 +131,13 @@ class TermFormat(RecordFormat):
         terms, row = self.terms, write.row
         if write.before is None:
             changes = {name: [None, row.values[name]] for name in (terms.role_field, "start_on")}
-            yield audit_builder.build_entry(write.record, terms.designate_action, line=row.line, changes=changes)
+            yield audit_builder.build_entry(
+                write.record, terms.designate_action, line=row.line, changes=changes
+            )
         else:
-            yield audit_builder.build_entry(write.record, terms.correct_action, line=row.line, changes=row.changes)
+            yield audit_builder.build_entry(
+                write.record, terms.correct_action, line=row.line, changes=row.changes
+            )
         for other, before in write.other_records.items():
             changes = {"end_on": [before["end_on"], row.values["start_on"]]}
             yield audit_builder.build_entry(other, terms.end_action, line=row.line, changes=changes)
@@ -168,7 +172,9 @@ class TermReader(LineReader):
         lines = [
             self.format.get_field_values(*item, lookup) for item in zip(cells_list, line_results, strict=True)
         ]
-        recorded = self.format.get_existing_terms({values[self.format.terms.parent_field] for values in lines} - {None})
+        recorded = self.format.get_existing_terms(
+            {values[self.format.terms.parent_field] for values in lines} - {None}
+        )
         existing_terms = [self._find(values, recorded) for values in lines]
         records = [self._record(*item) for item in zip(lines, existing_terms, strict=True)]
         prefetch_related_objects(records, *self.format.prefetched_relations)
@@ -177,7 +183,9 @@ class TermReader(LineReader):
             line_result.title = ", ".join(str(item) for item in title_parts if item)[:250]
             self._reject_missing_values(line_result, record)
             if not line_result.is_rejected:
-                self._validate_and_compare(line_result, record, row, recorded[self.format.get_parent_id(record)])
+                self._validate_and_compare(
+                    line_result, record, row, recorded[self.format.get_parent_id(record)]
+                )
             if line_result.state == State.NEW:
                 self.format.warn(record, lookup, line_result)
 

@@ -26,7 +26,9 @@ def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recip
     organisation_ids = set().union(*(entry.managing_organisation_ids for entry in entries))
     secretaries, default_recipients = defaultdict(list), get_organisation_recipients(organisation_ids)
     by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
-    rows = DirectoryContact.objects.active().filter(organisation__in=organisation_ids, person__departed_on=None)
+    rows = DirectoryContact.objects.active().filter(
+        organisation__in=organisation_ids, person__departed_on=None
+    )
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if email := row.person.preferred_email:
             secretaries[row.organisation_id].append(Recipient(email, row.person.formal_name, row.person))

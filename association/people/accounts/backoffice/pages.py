@@ -116,7 +116,9 @@ class StaffAccountView(BaseStaffView):
         return super().get_context_data(**kwargs) | {
             "account": account,
             "roles": describe_roles(account),
-            "assignments": [(assignment, not has_ended(assignment)) for assignment in account.role_assignments.all()],
+            "assignments": [
+                (assignment, not has_ended(assignment)) for assignment in account.role_assignments.all()
+            ],
             "may_act": account.pk != self.request.user.pk
             and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account)),
             "oneself": account.pk == self.request.user.pk,

@@ -73,7 +73,9 @@ class TestGroupsFollowHoldings(TestCase):
         user.refresh_from_db()
         team.sync_all_groups()
         current_roles = {
-            Role(assignment.role).label for assignment in user.role_assignments.all() if assignment.is_active()
+            Role(assignment.role).label
+            for assignment in user.role_assignments.all()
+            if assignment.is_active()
         }
         groups = set(user.groups.values_list("name", flat=True))
         assert groups == (current_roles if user.is_active else set())
