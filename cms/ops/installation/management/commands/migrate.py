@@ -1,8 +1,10 @@
-"""Django's `migrate`, made faster on an empty database by loading the schema snapshot."""
+"""Django's `migrate`, which fills an empty database from the schema snapshot and refuses an obsolete one."""
 
+from django.core.management import CommandError
 from django.core.management.commands import migrate
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.recorder import MigrationRecorder
 
 from cms.ops.installation import snapshot
 
@@ -16,6 +18,14 @@ NON_DEFAULT_MODE_OPTIONS = (
     "check_unapplied",
     "prune",
 )
+#: A migration that only the databases created before the migrations were reset have applied.
+OBSOLETE_MIGRATION = ("people", "0001_user")
+OBSOLETE_DATABASE_MESSAGE = (
+    "Cette base de données a été créée par Maillage 0.2 ou une version antérieure, et ne peut pas être mise à "
+    "jour. Elle n’a pas été modifiée.\n"
+    "Démonstration : lancez « make demo-reset ».\n"
+    "Site réel : suivez « Database from version 0.2 » dans docs/operations.md."
+)
 
 
 class Command(migrate.Command):
@@ -28,6 +38,8 @@ class Command(migrate.Command):
         )
 
     def handle(self, *args, **options):
+        if OBSOLETE_MIGRATION in MigrationRecorder(connection).applied_migrations():
+            raise CommandError(OBSOLETE_DATABASE_MESSAGE)
         is_full_run = options["database"] == connection.alias and not any(
             options[name] for name in NON_DEFAULT_MODE_OPTIONS
         )
