@@ -63,11 +63,12 @@ coverage: $(VENV)/.dev ## Print the line coverage of the quick tests, by app (SU
 	@printf '%-12s %5s %%\n' total $$($(COVERAGE))
 
 .PHONY: check
-check: $(VENV)/.dev ## Check style, import directions, missing migrations and deployment settings
+check: $(VENV)/.dev ## Check style, types, import directions, missing migrations and deployment settings
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/djhtml --check templates cms/ops/jobs/templates
 	$(BIN)/lint-imports
+	$(TEST_ENV) $(BIN)/mypy
 	$(TEST_ENV) $(MANAGE) makemigrations --check --dry-run
 	$(TEST_ENV) $(MANAGE) schema --check
 	.ci/check-deploy

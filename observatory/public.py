@@ -111,7 +111,7 @@ class ObservatoryPage(RoutablePageMixin, IntroducedPage):
         ]
         headings = ["Du", "Au", *COLUMNS.values(), "RCP comptées", "RCP de l’annuaire", "Provisoire"]
         name = f"activite-des-rcp-{bulletin.published_on:%Y-%m-%d}"
-        return exports.spreadsheet_response("csv", name, headings, rows, whole=True)
+        return exports.spreadsheet_response("csv", name, headings, rows, in_memory=True)
 
     @path("depuis-le-debut/", name="history")
     def history(self, request):

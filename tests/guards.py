@@ -22,7 +22,7 @@ WRITE = re.compile(r"\s*(INSERT|UPDATE|DELETE|REPLACE|MERGE|TRUNCATE)\b", re.IGN
 TABLES_WRITABLE_ON_GET = re.compile(
     r'"(django_session|django_cache|wagtailadmin_editingsession|wagtailusers_userprofile'
     r"|wagtailimages_rendition|wagtailcore_pagesubscription|account_emailaddress|mfa_authenticator"
-    r"|wagtailcore_referenceindex|auth_user|backoffice_securityevent|usersessions_usersession)\"",
+    r"|wagtailcore_referenceindex|auth_user|security_securityevent|usersessions_usersession)\"",
 )
 
 # The OpenID Connect callback is a GET. Its state and nonce prove that this browser started the sign-in.

@@ -5,12 +5,12 @@ from association.merging.registry import Relation
 
 #: The columns that hold record ids but are not changed by a merge, each with the reason.
 IGNORED_COLUMNS = {
-    ("backoffice.AuditEntry", "object_id"): "never rewritten: the surviving record's history shows both",
+    ("core.AuditEntry", "object_id"): "never rewritten: the surviving record's history shows both",
     ("backoffice.DeletedRecord", "object_id"): "what is in the bin is gone: nothing of it merges",
-    ("backoffice.ImportRow", "object_id"): "what a file said stays; undoing it sees the record is gone",
+    ("imports.ImportRow", "object_id"): "what a file said stays; undoing it sees the record is gone",
     ("search.SearchEntry", "object_id"): "written again by the search when the record changes or goes",
     ("traffic.Downloads", "object_id"): "counts files of the site, and no record that merges",
-    ("backoffice.ImportEffect", "object_id"): "what a file wrote stays; undoing it sees the record is gone",
+    ("imports.ImportEffect", "object_id"): "what a file wrote stays; undoing it sees the record is gone",
     ("links.Revocation", "target_id"): "a token names the record it was issued for, even after a merge",
     ("links.Revocation", "recipient_id"): "it is compared with the former keys of a person too",
     ("merging.PossibleDuplicate", "first_id"): "services.possible_duplicates makes them follow",

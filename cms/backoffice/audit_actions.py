@@ -11,4 +11,5 @@ audit.register(
         "backoffice.forget": "Suppression pour de bon",
     }
 )
-audit.register_app("outbox")
+for app_label in ("imports", "outbox", "security"):
+    audit.register_app(app_label)

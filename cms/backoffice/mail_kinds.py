@@ -6,5 +6,5 @@ kinds.register(
     "backoffice.security_alert",
     "Alerte de sécurité",
     is_security_warning=True,
-    permission="backoffice.view_securityevent",
+    permission="security.view_securityevent",
 )

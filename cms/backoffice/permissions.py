@@ -8,7 +8,7 @@ for role in Role:
 grant(Role.EDITOR_IN_CHIEF, "backoffice.delete_deletedrecord")
 grant(
     Role.NETWORK_ADMINISTRATOR,
-    "backoffice.view_securityevent",
+    "security.view_securityevent",
     "jobs.view_periodicjob",
     "outbox.view_message",
     "outbox.resolve_message",

@@ -188,7 +188,7 @@ def find_task_results(subject: Subject) -> QuerySet[DBTaskResult]:
 
 
 declare_table(
-    "backoffice.AuditEntry",
+    "core.AuditEntry",
     "Journal des actes : anciennes et nouvelles valeurs, nom de la fiche",
     purpose="Retrouver qui a changé quoi, et corriger une erreur",
     retention="Les valeurs, douze mois ; qui, quand et quel champ, aussi longtemps que la fiche",
@@ -205,7 +205,7 @@ declare_table(
     is_history=True,
 )
 declare_table(
-    "backoffice.ImportRow",
+    "imports.ImportRow",
     "Lignes de fichiers importés qui citent la personne",
     purpose="Relire un import avant de le confirmer, et pouvoir l’annuler",
     retention=IMPORT_RETENTION_LABEL,
@@ -218,7 +218,7 @@ declare_table(
     erase=erase_import_rows,
 )
 declare_table(
-    "backoffice.ImportEffect",
+    "imports.ImportEffect",
     "Ce qu’une ligne importée a remplacé",
     purpose="Pouvoir annuler un import",
     retention=IMPORT_RETENTION_LABEL,
@@ -228,7 +228,7 @@ declare_table(
     reviewed_columns=("Avant", "Ajouté"),
 )
 declare_table(
-    "backoffice.ImportBatch",
+    "imports.ImportBatch",
     "Fichiers importés dont une ligne cite la personne",
     purpose="Savoir d’où vient une donnée",
     retention=IMPORT_RETENTION_LABEL,
@@ -258,7 +258,7 @@ declare_table(
 )
 declare_no_personal_data("backoffice", DeletedFile="goes with its deleted record, whose rows say its name")
 declare_table(
-    "backoffice.ImportAnswer",
+    "imports.ImportAnswer",
     "Réponses retenues pour les prochains fichiers, si elles citent la personne",
     purpose="Ne pas poser deux fois la même question",
     retention="Aussi longtemps que des fichiers sont importés",

@@ -100,7 +100,6 @@ class AuditEntry(BaseLogEntry):
     objects: ClassVar[AuditEntryManager] = AuditEntryManager()
 
     class Meta(BaseLogEntry.Meta):
-        app_label = "backoffice"  # That app holds the migrations of this table.
         verbose_name = "entrée du journal"  # type: ignore[assignment]
         verbose_name_plural = "entrées du journal"  # type: ignore[assignment]
 

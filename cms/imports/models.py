@@ -49,7 +49,6 @@ class ImportBatch(models.Model):
     undone_at = models.DateTimeField("annulé le", null=True)
 
     class Meta:
-        app_label = "backoffice"  # That app holds the migrations of this table.
         verbose_name = "import"
         verbose_name_plural = "imports"
         ordering = ["-created_at", "-id"]
@@ -110,7 +109,6 @@ class ImportRow(models.Model):
     object_id = models.BigIntegerField("fiche visée", null=True)
 
     class Meta:
-        app_label = "backoffice"  # That app holds the migrations of this table.
         ordering = ["line"]
         constraints = [
             models.UniqueConstraint(fields=["batch", "line"], name="import_row_line_once_per_batch")
@@ -131,7 +129,6 @@ class ImportAnswer(models.Model):
     answer = models.TextField("réponse")
 
     class Meta:
-        app_label = "backoffice"  # That app holds the migrations of this table.
         verbose_name = "réponse retenue"
         verbose_name_plural = "réponses retenues"
         ordering = ["question"]
@@ -156,7 +153,6 @@ class ImportEffect(models.Model):
     written_at = models.DateTimeField("date portée par la fiche")
 
     class Meta:
-        app_label = "backoffice"  # That app holds the migrations of this table.
         ordering = ["row__line"]
 
     def __str__(self) -> str:

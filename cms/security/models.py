@@ -53,7 +53,6 @@ class SecurityEvent(models.Model):
     details = models.JSONField("précisions", default=dict)
 
     class Meta:
-        app_label = "backoffice"  # That app holds the migrations of this table.
         verbose_name = "événement de sécurité"
         verbose_name_plural = "événements de sécurité"
         ordering = ["-created_at", "-pk"]

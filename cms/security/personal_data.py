@@ -43,7 +43,7 @@ def anonymise_events(rows: QuerySet[SecurityEvent], subject: Subject) -> None:
 
 
 declare_table(
-    "backoffice.SecurityEvent",
+    "security.SecurityEvent",
     "Journal de sécurité : connexions, refus, changements du compte, exports, adresse IP",
     purpose="Voir une attaque ou une fuite, et prévenir la personne",
     retention="Douze mois",

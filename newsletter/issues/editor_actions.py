@@ -25,7 +25,7 @@ ACTIONS = (
     EditorAction("issue_new_content", "Quoi de neuf", "plus"),
     EditorAction("issue_duplicate", "Dupliquer", "copy"),
     EditorAction(
-        "issue_save_as_template", "En faire le modèle", "clipboard-list", "letters.change_newsletter"
+        "issue_save_as_template", "En faire le modèle", "clipboard-list", "issues.change_newsletter"
     ),
     EditorAction("issue_send_test", "Envoyer un essai", "view", "sending.add_campaign"),
     EditorAction("issue_prepare_campaign", "Préparer l’envoi", "mail", "sending.add_campaign", main=True),

@@ -136,7 +136,7 @@ class NewsletterIndexPage(RoutablePageMixin, BasePage):
     template = "issues/newsletter_index_page.html"
     cacheable_query_params = ("page",)
     max_count = 1
-    subpage_types = ["letters.IssuePage"]
+    subpage_types = ["issues.IssuePage"]
     add_label = "Écrire un numéro"
     content_panels = [*BasePage.content_panels, FieldPanel("intro")]
 
@@ -209,7 +209,7 @@ class IssuePage(BasePage):
     may_have_alias = False  # An alias would have the same number.
 
     template = "issues/issue_page.html"
-    parent_page_types = ["letters.NewsletterIndexPage"]
+    parent_page_types = ["issues.NewsletterIndexPage"]
     subpage_types = []
     listed_in_site_map = False
     searched_fields = ("subject", "preheader", "body")

@@ -6,9 +6,9 @@ from newsletter.issues.models import NewsletterIndexPage
 # The network administrator is not listed, because that role has the permissions of all the others.
 grant(
     Role.NEWSLETTER_MANAGER,
-    "letters.add_newsletter",
-    "letters.change_newsletter",
-    "letters.view_newsletter",
+    "issues.add_newsletter",
+    "issues.change_newsletter",
+    "issues.view_newsletter",
     "wagtailimages.choose_image",
     "wagtaildocs.choose_document",
 )
@@ -17,5 +17,5 @@ grant_on_subtree(
     NewsletterIndexPage,
     *(f"wagtailcore.{verb}_page" for verb in ("add", "change", "publish", "lock", "unlock")),
 )
-grant(Role.COMMUNICATION_OFFICER, "letters.view_newsletter")
-grant(Role.EDITOR_IN_CHIEF, "letters.view_newsletter")
+grant(Role.COMMUNICATION_OFFICER, "issues.view_newsletter")
+grant(Role.EDITOR_IN_CHIEF, "issues.view_newsletter")

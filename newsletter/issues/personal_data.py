@@ -2,4 +2,4 @@
 
 from cms.privacy.table_policies import declare_no_personal_data
 
-declare_no_personal_data("letters", Newsletter="what a newsletter is about; its reply address is a service's")
+declare_no_personal_data("issues", Newsletter="what a newsletter is about; its reply address is a service's")

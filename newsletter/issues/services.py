@@ -94,7 +94,7 @@ def save_as_template(*, issue: IssuePage, user: User | None = None) -> Newslette
     ]
     newsletter.picture = draft.picture or newsletter.picture
     newsletter.save(update_fields=["issue_template", "picture"])
-    audit.record(newsletter, "letters.model", user=user)
+    audit.record(newsletter, "issues.model", user=user)
     return newsletter
 
 

@@ -14,12 +14,12 @@ HAS_OPTED_OUT = """(
     OR EXISTS (
         SELECT 1 FROM audiences_subscriptionpreference AS preference
         JOIN sending_campaign ON sending_campaign.id = sending_delivery.campaign_id
-        JOIN letters_issuepage ON letters_issuepage.page_ptr_id = sending_campaign.issue_id
+        JOIN issues_issuepage ON issues_issuepage.page_ptr_id = sending_campaign.issue_id
         WHERE (preference.person_id = sending_delivery.person_id
                OR preference.contact_id = sending_delivery.contact_id)
             AND NOT preference.is_subscribed
             AND (preference.newsletter_id IS NULL
-                 OR preference.newsletter_id = letters_issuepage.newsletter_id)
+                 OR preference.newsletter_id = issues_issuepage.newsletter_id)
             AND preference.at > sending_campaign.prepared_at
     )
     OR EXISTS (

@@ -94,7 +94,7 @@ class UploadCountsView(UploadViewMixin, TemplateView):
                 if not board.is_closed
             ]
             return exports.spreadsheet_response(
-                "csv", "modele-de-comptes", TEMPLATE_HEADINGS, rows, whole=True
+                "csv", "modele-de-comptes", TEMPLATE_HEADINGS, rows, in_memory=True
             )
         # The web server rejects an oversized file itself and redirects here with `trop-lourd`.
         return self.render_upload_form(

@@ -135,7 +135,7 @@ def test_self_service_export_caps_rows_and_reports_omission(client, site, monkey
         exported_table["table"]: exported_table["rows"]
         for exported_table in export.as_json(build_self_service_subject(user))["tables"]
     }
-    warning, *rows = tables["backoffice.SecurityEvent"]
+    warning, *rows = tables["security.SecurityEvent"]
     assert ("sur demande" in str(warning), len(rows)) == (True, 2)
 
 
@@ -147,7 +147,7 @@ def test_self_service_export_caps_characters_per_table(site, monkeypatch):
         exported_table["table"]: exported_table["rows"]
         for exported_table in export.as_json(build_self_service_subject(user))["tables"]
     }
-    warning, _ = tables["backoffice.SecurityEvent"]
+    warning, _ = tables["security.SecurityEvent"]
     assert "En voici 1" in warning["Trop de lignes"]
 
 

@@ -64,7 +64,7 @@ class DatedReportView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templat
         name, method = self.tables.get(table) or next(iter(self.tables.values()))
         headings, rows = getattr(self, method)()
         return exports.spreadsheet_response(
-            kind, f"{name} au {self.day:%Y-%m-%d}", headings, rows, whole=True
+            kind, f"{name} au {self.day:%Y-%m-%d}", headings, rows, in_memory=True
         )
 
     def get_context_data(self, **kwargs):

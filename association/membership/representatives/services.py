@@ -234,7 +234,7 @@ class Recipient:
 
     address: str
     name: str
-    record: Person | Organisation
+    record: Person | Organisation | None
 
     @property
     def reader(self) -> Person | str:

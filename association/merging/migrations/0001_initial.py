@@ -9,7 +9,8 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('people', '0002_people'),
+        ('contenttypes', '0002_remove_content_type_name'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
@@ -17,7 +18,7 @@ class Migration(migrations.Migration):
             name='Merge',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('kept_id', models.BigIntegerField(db_index=True, verbose_name='fiche gardée')),
+                ('survivor_id', models.BigIntegerField(db_index=True, verbose_name='fiche gardée')),
                 ('absorbed_id', models.BigIntegerField(db_index=True, verbose_name='fiche absorbée')),
                 ('journal', models.JSONField(editable=False, encoder=django.core.serializers.json.DjangoJSONEncoder, null=True)),
                 ('merged_at', models.DateTimeField(auto_now_add=True, verbose_name='fusionnés le')),
@@ -35,7 +36,7 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='Suspicion',
+            name='PossibleDuplicate',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('first_id', models.BigIntegerField(verbose_name='premier')),
@@ -53,8 +54,8 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'doublons possibles',
                 'ordering': ['-score', 'id'],
                 'default_permissions': ('view',),
-                'indexes': [models.Index(fields=['content_type', 'state', '-score'], name='merging_sus_content_7ed692_idx')],
-                'constraints': [models.UniqueConstraint(fields=('content_type', 'first_id', 'second_id'), name='suspicion_pair_once'), models.CheckConstraint(condition=models.Q(('first_id__lt', models.F('second_id'))), name='suspicion_pair_ordered')],
+                'indexes': [models.Index(fields=['content_type', 'state', '-score'], name='merging_pos_content_2b192e_idx')],
+                'constraints': [models.UniqueConstraint(fields=('content_type', 'first_id', 'second_id'), name='possible_duplicate_pair_once'), models.CheckConstraint(condition=models.Q(('first_id__lt', models.F('second_id'))), name='possible_duplicate_pair_ordered')],
             },
         ),
     ]

@@ -9,24 +9,6 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('account', '0009_emailaddress_unique_primary_email'),
-        ('auth', '0012_alter_user_first_name_max_length'),
-        ('contenttypes', '0002_remove_content_type_name'),
-        ('django_tasks_database', '0021_conditional_partial_index_ordering'),
-        ('mfa', '0003_authenticator_type_uniq'),
-        ('sessions', '0001_initial'),
-        ('socialaccount', '0006_alter_socialaccount_extra_data'),
-        ('taggit', '0006_rename_taggeditem_content_type_object_id_taggit_tagg_content_8fc721_idx'),
-        ('usersessions', '0001_initial'),
-        ('wagtailadmin', '0006_formstate'),
-        ('wagtailcore', '0098_apitoken'),
-        ('wagtaildocs', '0014_alter_document_file_size'),
-        ('wagtailembeds', '0009_embed_cache_until'),
-        ('wagtailforms', '0005_alter_formsubmission_form_data'),
-        ('wagtailimages', '0027_image_description'),
-        ('wagtailredirects', '0008_add_verbose_name_plural'),
-        ('wagtailsearch', '0010_add_text_fields'),
-        ('wagtailusers', '0015_userprofile_keyboard_shortcuts'),
     ]
 
     operations = [
@@ -37,8 +19,6 @@ class Migration(migrations.Migration):
                 ('code', models.CharField(max_length=3, primary_key=True, serialize=False, verbose_name='code')),
                 ('name', models.CharField(max_length=80, unique=True, verbose_name='nom')),
                 ('prefecture', models.CharField(blank=True, max_length=80, verbose_name='préfecture')),
-                ('outline', models.JSONField(blank=True, help_text='Géométrie GeoJSON, en WGS84.', null=True, verbose_name='contour')),
-                ('outline_source', models.CharField(blank=True, max_length=200, verbose_name='source du contour')),
             ],
             options={
                 'verbose_name': 'département',
@@ -160,10 +140,12 @@ class Migration(migrations.Migration):
                 ('email', models.EmailField(blank=True, max_length=254, verbose_name='adresse e-mail')),
                 ('website', models.URLField(blank=True, verbose_name='site internet')),
                 ('closed_on', models.DateField(blank=True, null=True, verbose_name='fermé le')),
+                ('suspended_from', models.DateField(blank=True, help_text='Suspend ses RCP, ses offres de soins et ses sites associés. Sans effet sur l’adhésion. Chaque site géographique a ses propres dates.', null=True, verbose_name='activité suspendue à partir du')),
+                ('suspended_until', models.DateField(blank=True, help_text='Vide si la date n’est pas connue.', null=True, verbose_name='reprise de l’activité le')),
                 ('source', models.CharField(blank=True, max_length=200, verbose_name='source')),
                 ('source_date', models.DateField(blank=True, null=True, verbose_name='date de la source')),
                 ('notes', models.TextField(blank=True, verbose_name='notes internes')),
-                ('held_fields', models.JSONField(blank=True, default=list, help_text='Les imports de fichiers publiés (FINESS) laissent ces champs tels quels.', verbose_name='tenu à la main')),
+                ('manual_fields', models.JSONField(blank=True, default=list, help_text='Les imports de fichiers publiés (FINESS) laissent ces champs tels quels.', verbose_name='tenu à la main')),
                 ('slug', models.SlugField(editable=False, max_length=220, unique=True, verbose_name='adresse de la fiche')),
                 ('search_text', models.TextField(default='', editable=False)),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='créée le')),
@@ -176,8 +158,6 @@ class Migration(migrations.Migration):
                 'verbose_name': 'organisation',
                 'verbose_name_plural': 'organisations',
                 'ordering': ['search_text', 'id'],
-                'indexes': [models.Index(fields=['department', 'kind'], name='organisatio_departm_bea0b8_idx')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('kind', 'site'), ('parent__isnull', True), _connector='OR'), name='organisation_parent_only_for_sites', violation_error_message='Seul un site dépend d’une entité juridique.'), models.CheckConstraint(condition=models.Q(('parent', models.F('id')), _negated=True), name='organisation_not_its_own_parent', violation_error_message='Une organisation ne dépend pas d’elle-même.'), models.CheckConstraint(condition=models.Q(models.Q(('latitude__isnull', True), ('longitude__isnull', True)), models.Q(('latitude__range', (-90, 90)), ('longitude__range', (-180, 180))), _connector='OR'), name='organisation_position_whole_and_in_range', violation_error_message='Latitude et longitude vont ensemble, en degrés.')],
             },
         ),
         migrations.CreateModel(
@@ -231,7 +211,6 @@ class Migration(migrations.Migration):
                 'verbose_name': 'partenariat',
                 'verbose_name_plural': 'partenariats',
                 'ordering': ['organisation__search_text', 'id'],
-                'constraints': [models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('organisation', 'kind'), name='partnership_one_open_per_kind', violation_error_message='Ce partenariat est déjà en cours.'), models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='partnership_ends_after_it_starts', violation_error_message='La fin vient après le début.')],
             },
         ),
         migrations.AddField(
@@ -285,7 +264,42 @@ class Migration(migrations.Migration):
                 'verbose_name': 'autorisation',
                 'verbose_name_plural': 'autorisations',
                 'ordering': ['activity__order', 'number', 'start_on', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='treatment_licence_ends_after_it_starts', violation_error_message='La fin vient après le début.'), models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('organisation', 'activity', 'number'), name='treatment_licence_one_open_per_number')],
             },
+        ),
+        migrations.AddIndex(
+            model_name='organisation',
+            index=models.Index(fields=['department', 'kind'], name='organisatio_departm_bea0b8_idx'),
+        ),
+        migrations.AddConstraint(
+            model_name='organisation',
+            constraint=models.CheckConstraint(condition=models.Q(('kind', 'site'), ('parent__isnull', True), _connector='OR'), name='organisation_parent_only_for_sites', violation_error_message='Seul un site dépend d’une entité juridique.'),
+        ),
+        migrations.AddConstraint(
+            model_name='organisation',
+            constraint=models.CheckConstraint(condition=models.Q(('parent', models.F('id')), _negated=True), name='organisation_not_its_own_parent', violation_error_message='Une organisation ne dépend pas d’elle-même.'),
+        ),
+        migrations.AddConstraint(
+            model_name='organisation',
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('latitude__isnull', True), ('longitude__isnull', True)), models.Q(('latitude__range', (-90, 90)), ('longitude__range', (-180, 180))), _connector='OR'), name='organisation_position_whole_and_in_range', violation_error_message='Latitude et longitude vont ensemble, en degrés.'),
+        ),
+        migrations.AddConstraint(
+            model_name='organisation',
+            constraint=models.CheckConstraint(condition=models.Q(('suspended_until__isnull', True), models.Q(('suspended_from__isnull', False), ('suspended_until__gt', models.F('suspended_from'))), _connector='OR'), name='organisation_resumes_after_suspension', violation_error_message='La date de reprise doit suivre le début de la suspension.'),
+        ),
+        migrations.AddConstraint(
+            model_name='partnership',
+            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('organisation', 'kind'), name='partnership_one_open_per_kind', violation_error_message='Ce partenariat est déjà en cours.'),
+        ),
+        migrations.AddConstraint(
+            model_name='partnership',
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='partnership_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+        ),
+        migrations.AddConstraint(
+            model_name='treatmentlicence',
+            constraint=models.CheckConstraint(condition=models.Q(('end_on__isnull', True), ('end_on__gt', models.F('start_on')), _connector='OR'), name='treatment_licence_ends_after_it_starts', violation_error_message='La fin vient après le début.'),
+        ),
+        migrations.AddConstraint(
+            model_name='treatmentlicence',
+            constraint=models.UniqueConstraint(condition=models.Q(('end_on__isnull', True)), fields=('organisation', 'activity', 'number'), name='treatment_licence_one_open_per_number'),
         ),
     ]

@@ -46,7 +46,7 @@ def sync_licences(imported: Mapping[Organisation, tuple[list[list], str, date]])
         The data for undo_licence_sync(): organisation id → {"added": [licence ids], "before": {licence id:
         former ISO end date or None}}.
     """
-    undo_data, to_create, to_update = {}, [], []
+    changes, to_create, to_update = {}, [], []
     for organisation, (lines, source, file_date) in imported.items():
         unmatched = {get_licence_identity(line): line for line in lines}
         former_end_dates = {}
@@ -78,12 +78,13 @@ def sync_licences(imported: Mapping[Organisation, tuple[list[list], str, date]])
             for activity, number, start, end in unmatched.values()
         ]
         to_create += added
-        undo_data[organisation.pk] = {"added": added, "before": former_end_dates}
+        changes[organisation.pk] = added, former_end_dates
     TreatmentLicence.objects.bulk_update(to_update, ["end_on"], batch_size=BATCH_SIZE)
     TreatmentLicence.objects.bulk_create(to_create, batch_size=BATCH_SIZE)
-    for entry in undo_data.values():
-        entry["added"] = [licence.pk for licence in entry["added"]]
-    return undo_data
+    return {
+        pk: {"added": [licence.pk for licence in added], "before": end_dates}
+        for pk, (added, end_dates) in changes.items()
+    }
 
 
 def undo_licence_sync(undo_entries: Sequence[dict]) -> None:

@@ -235,7 +235,7 @@ def reactivate_account(user: User, by: User | None) -> User:
     security_log.record(SecurityEvent.Kind.ACCOUNT_REOPENED, user=user)
     if by is not None and alerts.get_alert_recipients().contains(user):
         assignment = user.role_assignments.active().filter(role=Role.NETWORK_ADMINISTRATOR).first()
-        notify_of_new_administrator(user=user, by=by, end_on=assignment and assignment.end_on)
+        notify_of_new_administrator(user=user, by=by, end_on=assignment.end_on if assignment else None)
     return user
 
 

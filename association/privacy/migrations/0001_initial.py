@@ -9,7 +9,8 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('people', '0002_people'),
+        ('people', '0002_initial'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
@@ -22,14 +23,14 @@ class Migration(migrations.Migration):
                 ('name', models.CharField(max_length=150, verbose_name='traitement')),
                 ('purposes', models.TextField(verbose_name='finalités')),
                 ('legal_basis', models.CharField(choices=[('consent', 'Consentement'), ('contract', 'Contrat'), ('legal_obligation', 'Obligation légale'), ('vital_interests', 'Intérêts vitaux'), ('public_interest', 'Mission d’intérêt public'), ('legitimate_interests', 'Intérêt légitime')], max_length=20, verbose_name='base légale')),
-                ('subjects', models.TextField(verbose_name='personnes concernées')),
-                ('data', models.TextField(verbose_name='catégories de données')),
+                ('data_subjects', models.TextField(verbose_name='personnes concernées')),
+                ('data_categories', models.TextField(verbose_name='catégories de données')),
                 ('recipients', models.TextField(verbose_name='destinataires')),
                 ('transfers', models.TextField(blank=True, verbose_name='transferts hors de l’Union européenne')),
-                ('kept', models.TextField(verbose_name='durées de conservation')),
+                ('retention', models.TextField(verbose_name='durées de conservation')),
                 ('security', models.TextField(blank=True, verbose_name='mesures de sécurité')),
-                ('in_charge', models.CharField(blank=True, max_length=150, verbose_name='service chargé de la mise en œuvre')),
-                ('begun_on', models.DateField(blank=True, null=True, verbose_name='mis en œuvre le')),
+                ('responsible_unit', models.CharField(blank=True, max_length=150, verbose_name='service chargé de la mise en œuvre')),
+                ('started_on', models.DateField(blank=True, null=True, verbose_name='mis en œuvre le')),
                 ('reviewed_on', models.DateField(blank=True, null=True, verbose_name='revu le')),
                 ('in_use', models.BooleanField(default=True, verbose_name='en cours')),
                 ('order', models.PositiveSmallIntegerField(default=0, verbose_name='ordre')),
@@ -59,7 +60,7 @@ class Migration(migrations.Migration):
             name='InactivityWarning',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('last_seen', models.DateTimeField(verbose_name='dernière visite')),
+                ('last_seen_at', models.DateTimeField(verbose_name='dernière visite')),
                 ('warned_at', models.DateTimeField(verbose_name='prévenu le')),
                 ('user', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, related_name='inactivity_warning', to=settings.AUTH_USER_MODEL, verbose_name='compte')),
             ],
@@ -96,7 +97,7 @@ class Migration(migrations.Migration):
                 ('decided_at', models.DateTimeField(blank=True, null=True, verbose_name='traitée le')),
                 ('answer', models.TextField(blank=True, verbose_name='réponse')),
                 ('outcome', models.JSONField(blank=True, default=dict, verbose_name='ce qui a été fait')),
-                ('leftovers', models.JSONField(blank=True, null=True, verbose_name='ce qui nomme encore la personne')),
+                ('remaining_mentions', models.JSONField(blank=True, null=True, verbose_name='ce qui nomme encore la personne')),
                 ('decided_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='traitée par')),
                 ('person', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='erasure_requests', to='people.person', verbose_name='personne')),
                 ('user', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='erasure_requests', to=settings.AUTH_USER_MODEL, verbose_name='compte')),

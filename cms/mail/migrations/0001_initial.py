@@ -9,7 +9,8 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('people', '0002_people'),
+        ('contenttypes', '0002_remove_content_type_name'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
@@ -21,16 +22,17 @@ class Migration(migrations.Migration):
                 ('kind', models.CharField(max_length=60, verbose_name='sujet traité')),
                 ('address', models.EmailField(db_index=True, max_length=254, verbose_name='destinataire')),
                 ('recipient_id', models.BigIntegerField(blank=True, null=True, verbose_name='fiche')),
+                ('related_record', models.CharField(blank=True, db_index=True, editable=False, max_length=100)),
                 ('sender', models.CharField(max_length=254, verbose_name='expéditeur')),
                 ('reply_to', models.CharField(blank=True, max_length=254, verbose_name='répondre à')),
                 ('subject', models.CharField(max_length=500, verbose_name='objet')),
                 ('text', models.TextField(blank=True, verbose_name='texte')),
                 ('html', models.TextField(blank=True, verbose_name='texte mis en forme')),
                 ('headers', models.JSONField(blank=True, default=dict, verbose_name='en-têtes')),
-                ('secret', models.BooleanField(default=False, verbose_name='confidentiel')),
+                ('is_secret', models.BooleanField(default=False, verbose_name='confidentiel')),
                 ('key', models.CharField(blank=True, editable=False, max_length=200, null=True, unique=True)),
                 ('message_id', models.CharField(editable=False, max_length=200, unique=True, verbose_name='identifiant')),
-                ('state', models.CharField(choices=[('queued', 'En attente'), ('claimed', 'Pris en charge'), ('sending', 'En cours d’envoi'), ('accepted', 'Remis au serveur'), ('rejected', 'Refusé'), ('uncertain', 'Incertain'), ('cancelled', 'Annulé')], default='queued', max_length=10, verbose_name='état')),
+                ('state', models.CharField(choices=[('queued', 'En attente'), ('claimed', 'Pris en charge'), ('sending', 'En cours d’envoi'), ('accepted', 'Remis au serveur'), ('rejected', 'Non distribué'), ('uncertain', 'Incertain'), ('cancelled', 'Annulé')], default='queued', max_length=10, verbose_name='état')),
                 ('attempts', models.PositiveSmallIntegerField(default=0, verbose_name='essais')),
                 ('not_before', models.DateTimeField(blank=True, null=True, verbose_name='pas avant')),
                 ('lease_owner', models.UUIDField(editable=False, null=True)),
@@ -47,8 +49,6 @@ class Migration(migrations.Migration):
                 'ordering': ['-created_at', '-id'],
                 'permissions': [('resolve_message', 'Régler message incertain')],
                 'default_permissions': ('view',),
-                'indexes': [models.Index(condition=models.Q(('state', 'queued')), fields=['id'], name='outbox_queued'), models.Index(condition=models.Q(('state__in', ['claimed', 'sending'])), fields=['lease_until'], name='outbox_leased'), models.Index(fields=['state', '-created_at'], name='outbox_by_state'), models.Index(fields=['recipient_type', 'recipient_id'], name='outbox_recipient')],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['claimed', 'sending']), _negated=True), ('lease_owner__isnull', False), _connector='OR'), name='message_at_work_has_an_owner')],
             },
         ),
         migrations.CreateModel(
@@ -71,8 +71,8 @@ class Migration(migrations.Migration):
             name='MessageEvent',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('kind', models.CharField(choices=[('accepted', 'Remis au serveur'), ('deferred', 'Remis à plus tard par le serveur'), ('rejected', 'Refusé par le serveur'), ('uncertain', 'Issue inconnue'), ('resent', 'Renvoyé'), ('delivered', 'Marqué remis'), ('cancelled', 'Annulé')], max_length=10, verbose_name='événement')),
-                ('at', models.DateTimeField(auto_now_add=True, verbose_name='le')),
+                ('kind', models.CharField(choices=[('accepted', 'Remis au serveur'), ('deferred', 'Remis à plus tard par le serveur'), ('rejected', 'Refusé par le serveur'), ('bounced', 'Non distribué (rebond)'), ('uncertain', 'Issue inconnue'), ('resent', 'Renvoyé'), ('delivered', 'Marqué remis'), ('cancelled', 'Annulé')], max_length=10, verbose_name='événement')),
+                ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='le')),
                 ('detail', models.CharField(blank=True, max_length=300, verbose_name='précision')),
                 ('message', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='events', to='outbox.message', verbose_name='message')),
                 ('user', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='par')),
@@ -80,8 +80,28 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'événement d’un message',
                 'verbose_name_plural': 'événements d’un message',
-                'ordering': ['at', 'id'],
+                'ordering': ['created_at', 'id'],
                 'default_permissions': (),
             },
+        ),
+        migrations.AddIndex(
+            model_name='message',
+            index=models.Index(condition=models.Q(('state', 'queued')), fields=['id'], name='outbox_queued'),
+        ),
+        migrations.AddIndex(
+            model_name='message',
+            index=models.Index(condition=models.Q(('state__in', ['claimed', 'sending'])), fields=['lease_until'], name='outbox_leased'),
+        ),
+        migrations.AddIndex(
+            model_name='message',
+            index=models.Index(fields=['state', '-created_at'], name='outbox_by_state'),
+        ),
+        migrations.AddIndex(
+            model_name='message',
+            index=models.Index(fields=['recipient_type', 'recipient_id'], name='outbox_recipient'),
+        ),
+        migrations.AddConstraint(
+            model_name='message',
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['claimed', 'sending']), _negated=True), ('lease_owner__isnull', False), _connector='OR'), name='message_at_work_has_an_owner'),
         ),
     ]

@@ -27,7 +27,17 @@ if TYPE_CHECKING:
 
 
 #: The apps whose tables are technical and are not exported: logs, queues, sent e-mails and computed data.
-INTERNAL_APP_LABELS = {"backoffice", "full_export", "jobs", "merging", "outbox", "search"}
+INTERNAL_APP_LABELS = {
+    "backoffice",
+    "core",
+    "full_export",
+    "imports",
+    "jobs",
+    "merging",
+    "outbox",
+    "search",
+    "security",
+}
 #: The third-party models that hold content of the network.
 THIRD_PARTY_MODELS = ("wagtaildocs.Document", "wagtailimages.Image", "wagtailforms.FormSubmission",
                 "wagtailredirects.Redirect")  # fmt: skip

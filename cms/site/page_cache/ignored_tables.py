@@ -27,7 +27,7 @@ BACKGROUND = (
     "outbox_attachment",
 )
 #: These are written on each action, and read only in the back office.
-LOGS = ("backoffice_auditentry", "backoffice_securityevent")
+LOGS = ("core_auditentry", "security_securityevent")
 #: These are written by visitors, and read only by staff.
 SENT_BY_VISITORS = ("wagtailforms_formsubmission",)
 

@@ -10,8 +10,7 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('letters', '0001_initial'),
-        ('people', '0002_people'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
@@ -40,7 +39,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('address_hash', models.CharField(editable=False, max_length=64, unique=True)),
-                ('made_with', models.CharField(default=newsletter.audiences.models.get_hash_key_fingerprint, editable=False, max_length=12)),
+                ('key_fingerprint', models.CharField(default=newsletter.audiences.models.get_hash_key_fingerprint, editable=False, max_length=12)),
                 ('reason', models.CharField(choices=[('gone', 'L’adresse n’existe plus'), ('complaint', 'Signalée comme indésirable'), ('objection', 'Opposition reçue par le réseau')], max_length=10, verbose_name='raison')),
                 ('evidence', models.CharField(blank=True, max_length=300, verbose_name='d’après')),
                 ('at', models.DateTimeField(auto_now_add=True, verbose_name='depuis le')),
@@ -56,7 +55,7 @@ class Migration(migrations.Migration):
             name='Segment',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('name', models.CharField(help_text='« Oncologues du Gard ».', max_length=120, unique=True, verbose_name='nom')),
+                ('name', models.CharField(help_text='« Oncologues libéraux ».', max_length=120, unique=True, verbose_name='nom')),
                 ('lines', models.JSONField(default=list, editable=False, verbose_name='conditions')),
                 ('contacts', models.JSONField(default=list, editable=False, verbose_name='contacts')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
@@ -70,25 +69,20 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='Wish',
+            name='SubscriptionPreference',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('wants', models.BooleanField(verbose_name='souhaite la recevoir')),
+                ('is_subscribed', models.BooleanField(verbose_name='souhaite la recevoir')),
                 ('source', models.CharField(choices=[('form', 'Formulaire du site, confirmé par e-mail'), ('link', 'Lien d’une lettre'), ('one_click', 'Désinscription en un clic'), ('space', 'Mon espace'), ('staff', 'Demande reçue par le réseau'), ('import', 'Fichier importé')], max_length=10, verbose_name='dit par')),
                 ('at', models.DateTimeField(verbose_name='le')),
                 ('proof', models.JSONField(blank=True, default=dict, verbose_name='preuve')),
-                ('contact', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='wishes', to='audiences.contact')),
-                ('letter', models.ForeignKey(blank=True, help_text='Vide\xa0: toutes.', null=True, on_delete=django.db.models.deletion.CASCADE, related_name='wishes', to='letters.letter', verbose_name='lettre')),
-                ('person', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='letter_wishes', to='people.person')),
-                ('recorded_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
+                ('contact', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='subscription_preferences', to='audiences.contact')),
             ],
             options={
                 'verbose_name': 'souhait',
                 'verbose_name_plural': 'souhaits',
                 'ordering': ['-at', '-id'],
                 'default_permissions': ('add', 'view'),
-                'indexes': [models.Index(fields=['person', 'letter', '-at'], name='audiences_w_person__31ba59_idx'), models.Index(fields=['contact', 'letter', '-at'], name='audiences_w_contact_c304ee_idx')],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('contact', None), ('person__isnull', False)), models.Q(('contact__isnull', False), ('person', None)), _connector='OR'), name='wish_of_a_person_or_a_contact'), models.CheckConstraint(condition=models.Q(('letter__isnull', False), ('wants', False), _connector='OR'), name='wish_for_all_is_a_refusal')],
             },
         ),
     ]

@@ -9,21 +9,22 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('audiences', '0001_initial'),
-        ('letters', '0001_initial'),
-        ('people', '0002_people'),
+        ('audiences', '0002_initial'),
+        ('issues', '0001_initial'),
+        ('people', '0002_initial'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
         migrations.CreateModel(
-            name='Lane',
+            name='RateLimit',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('domains', models.CharField(blank=True, help_text='Ses domaines\xa0: «\xa0orange.fr wanadoo.fr\xa0». Vide\xa0: toutes les lettres.', max_length=300, unique=True, verbose_name='fournisseur')),
                 ('per_minute', models.PositiveIntegerField(blank=True, help_text='Vide\xa0: sans limite.', null=True, validators=[django.core.validators.MinValueValidator(1)], verbose_name='lettres par minute')),
                 ('paused_until', models.DateTimeField(blank=True, null=True, verbose_name='en pause jusqu’au')),
-                ('said', models.CharField(blank=True, editable=False, max_length=300, verbose_name='dernière réponse')),
-                ('free_at', models.DateTimeField(editable=False, null=True)),
+                ('last_reply', models.CharField(blank=True, editable=False, max_length=300, verbose_name='dernière réponse')),
+                ('next_send_at', models.DateTimeField(editable=False, null=True)),
             ],
             options={
                 'verbose_name': 'cadence',
@@ -42,18 +43,18 @@ class Migration(migrations.Migration):
                 ('html', models.TextField(verbose_name='e-mail')),
                 ('text', models.TextField(verbose_name='texte seul')),
                 ('fingerprint', models.CharField(editable=False, max_length=64)),
-                ('candidates', models.PositiveIntegerField(default=0, verbose_name='personnes considérées')),
+                ('candidate_count', models.PositiveIntegerField(default=0, verbose_name='personnes considérées')),
                 ('prepared_at', models.DateTimeField(null=True, verbose_name='préparé le')),
                 ('approved_at', models.DateTimeField(null=True, verbose_name='approuvé le')),
-                ('leaves_at', models.DateTimeField(blank=True, null=True, verbose_name='part le')),
-                ('rest_at', models.DateTimeField(editable=False, null=True)),
-                ('watched_from', models.DateTimeField(editable=False, null=True)),
-                ('held_because', models.CharField(blank=True, editable=False, max_length=300, verbose_name='arrêté parce que')),
+                ('scheduled_at', models.DateTimeField(blank=True, null=True, verbose_name='part le')),
+                ('remaining_start_at', models.DateTimeField(editable=False, null=True)),
+                ('failures_reviewed_at', models.DateTimeField(editable=False, null=True)),
+                ('pause_reason', models.CharField(blank=True, editable=False, max_length=300, verbose_name='arrêté parce que')),
                 ('ended_at', models.DateTimeField(null=True, verbose_name='terminé le')),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='créé le')),
                 ('approved_by', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='approuvé par')),
-                ('issue', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='campaigns', to='letters.issuepage', verbose_name='numéro')),
-                ('segment', models.ForeignKey(blank=True, help_text='Vide\xa0: les abonnés de la lettre.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='campaigns', to='audiences.segment', verbose_name='segment')),
+                ('issue', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='campaigns', to='issues.issuepage', verbose_name='numéro')),
+                ('segments', models.ManyToManyField(blank=True, related_name='+', to='audiences.segment', verbose_name='segments')),
             ],
             options={
                 'verbose_name': 'envoi',
@@ -61,7 +62,6 @@ class Migration(migrations.Migration):
                 'ordering': ['-created_at', '-id'],
                 'permissions': [('approve_campaign', 'Approuver envoi')],
                 'default_permissions': ('add', 'change', 'view'),
-                'constraints': [models.UniqueConstraint(condition=models.Q(('state', 'cancelled'), _negated=True), fields=('issue',), name='campaign_one_per_issue', violation_error_message='Ce numéro est déjà parti, ou va partir.')],
             },
         ),
         migrations.CreateModel(
@@ -70,10 +70,10 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('address', models.EmailField(blank=True, max_length=254, verbose_name='adresse')),
                 ('domain', models.CharField(blank=True, editable=False, max_length=253)),
-                ('first', models.BooleanField(default=False, editable=False)),
+                ('is_in_first_batch', models.BooleanField(default=False, editable=False)),
                 ('address_hash', models.CharField(editable=False, max_length=64)),
                 ('values', models.JSONField(default=dict)),
-                ('why', models.CharField(blank=True, max_length=500, verbose_name='raison')),
+                ('reason', models.CharField(blank=True, max_length=500, verbose_name='raison')),
                 ('state', models.CharField(choices=[('excluded', 'Écarté'), ('queued', 'En attente'), ('claimed', 'Pris en charge'), ('sending', 'En cours d’envoi'), ('accepted', 'Remis au serveur'), ('rejected', 'Refusé'), ('uncertain', 'Incertain'), ('cancelled', 'Annulé')], default='queued', max_length=10, verbose_name='état')),
                 ('attempts', models.PositiveSmallIntegerField(default=0, verbose_name='essais')),
                 ('not_before', models.DateTimeField(null=True, verbose_name='pas avant')),
@@ -84,32 +84,57 @@ class Migration(migrations.Migration):
                 ('settled_at', models.DateTimeField(null=True, verbose_name='réglé le')),
                 ('campaign', models.ForeignKey(db_index=False, on_delete=django.db.models.deletion.CASCADE, related_name='deliveries', to='sending.campaign', verbose_name='envoi')),
                 ('contact', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='deliveries', to='audiences.contact', verbose_name='contact')),
-                ('person', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='letters_received', to='people.person', verbose_name='personne')),
+                ('person', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='newsletter_deliveries', to='people.person', verbose_name='personne')),
             ],
             options={
                 'verbose_name': 'message d’une lettre',
                 'verbose_name_plural': 'messages des lettres',
                 'ordering': ['id'],
                 'default_permissions': ('view',),
-                'indexes': [models.Index(condition=models.Q(('state', 'queued')), fields=['campaign', 'id'], name='delivery_queued'), models.Index(condition=models.Q(('state__in', ['claimed', 'sending'])), fields=['lease_until'], name='delivery_leased'), models.Index(fields=['campaign', 'state'], name='delivery_by_state')],
-                'constraints': [models.UniqueConstraint(condition=models.Q(models.Q(('state', 'excluded'), _negated=True), models.Q(('address', ''), _negated=True)), fields=('campaign', 'address'), name='delivery_one_per_address'), models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['claimed', 'sending']), _negated=True), models.Q(('lease_owner', ''), _negated=True), _connector='OR'), name='delivery_at_work_has_an_owner')],
             },
         ),
         migrations.CreateModel(
-            name='Return',
+            name='Bounce',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('kind', models.CharField(choices=[('gone', 'L’adresse n’existe plus'), ('full', 'Boîte pleine ou absente pour l’instant'), ('policy', 'Refusée par la politique du serveur'), ('complaint', 'Signalée comme indésirable')], max_length=10, verbose_name='nature')),
                 ('status', models.CharField(blank=True, max_length=20, verbose_name='code')),
                 ('at', models.DateTimeField(verbose_name='le')),
-                ('delivery', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='returns', to='sending.delivery', verbose_name='lettre')),
+                ('delivery', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='bounces', to='sending.delivery', verbose_name='lettre')),
             ],
             options={
                 'verbose_name': 'retour d’une lettre',
                 'verbose_name_plural': 'retours des lettres',
                 'ordering': ['-at', '-id'],
                 'default_permissions': ('view',),
-                'constraints': [models.UniqueConstraint(fields=('delivery', 'kind', 'status'), name='return_told_once')],
             },
+        ),
+        migrations.AddConstraint(
+            model_name='campaign',
+            constraint=models.UniqueConstraint(condition=models.Q(('state__in', ['sent', 'cancelled']), _negated=True), fields=('issue',), name='campaign_one_at_a_time', violation_error_message='Un envoi de ce numéro n’est pas terminé.'),
+        ),
+        migrations.AddIndex(
+            model_name='delivery',
+            index=models.Index(condition=models.Q(('state', 'queued')), fields=['campaign', 'id'], name='delivery_queued'),
+        ),
+        migrations.AddIndex(
+            model_name='delivery',
+            index=models.Index(condition=models.Q(('state__in', ['claimed', 'sending'])), fields=['lease_until'], name='delivery_leased'),
+        ),
+        migrations.AddIndex(
+            model_name='delivery',
+            index=models.Index(fields=['campaign', 'state'], name='delivery_by_state'),
+        ),
+        migrations.AddConstraint(
+            model_name='delivery',
+            constraint=models.UniqueConstraint(condition=models.Q(models.Q(('state', 'excluded'), _negated=True), models.Q(('address', ''), _negated=True)), fields=('campaign', 'address'), name='delivery_one_per_address'),
+        ),
+        migrations.AddConstraint(
+            model_name='delivery',
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['claimed', 'sending']), _negated=True), models.Q(('lease_owner', ''), _negated=True), _connector='OR'), name='delivery_at_work_has_an_owner'),
+        ),
+        migrations.AddConstraint(
+            model_name='bounce',
+            constraint=models.UniqueConstraint(fields=('delivery', 'kind', 'status'), name='bounce_recorded_once'),
         ),
     ]

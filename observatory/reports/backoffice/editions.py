@@ -239,7 +239,7 @@ class EditionFileView(PermissionCheckedMixin, View):
                 f"envois-{edition.kind}-{edition.year}",
                 SENDING_COLUMNS,
                 get_delivery_rows(edition),
-                whole=True,
+                in_memory=True,
             )
         return download_edition_file(edition, what)
 

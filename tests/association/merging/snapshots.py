@@ -3,7 +3,7 @@
 from django.apps import apps
 
 #: Audit tables, whose rows an undo never removes.
-LOGS = ("backoffice.AuditEntry", "merging.Merge")
+LOGS = ("core.AuditEntry", "merging.Merge")
 
 
 def snapshot():

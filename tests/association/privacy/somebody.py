@@ -71,9 +71,9 @@ WANTED = {
     "year": 2026,
     "key_hash": SECRET,
     "account.EmailConfirmation.key": SECRET,
-    "backoffice.ImportBatch.format": "organisations",
-    "backoffice.ImportBatch.file": ContentFile(b"Nom;Ville", name="essai.csv"),
-    "backoffice.ImportBatch.status": ImportBatch.Status.CONFIRMED,
+    "imports.ImportBatch.format": "organisations",
+    "imports.ImportBatch.file": ContentFile(b"Nom;Ville", name="essai.csv"),
+    "imports.ImportBatch.status": ImportBatch.Status.CONFIRMED,
     "billing.BillingDocument.reason": "",
     "billing.InvoicePayment.cancellation_reason": "",
     "charter.FundingCharter.received_confirmed_by": None,
@@ -90,8 +90,8 @@ WANTED = {
 }
 #: Text columns whose mentions are erased by a dedicated function of their table.
 ERASED_BY_THE_TABLE = {
-    "backoffice.ImportBatch": ("file_name", "notes", "error", "headings"),
-    "backoffice.ImportRow": ("raw", "values", "changes", "messages", "title", "keys"),
+    "imports.ImportBatch": ("file_name", "notes", "error", "headings"),
+    "imports.ImportRow": ("raw", "values", "changes", "messages", "title", "keys"),
     "groups.GroupRole": ("decision",),
     "governance.Candidate": ("entered_name",),
     "governance.Mandate": ("decision",),

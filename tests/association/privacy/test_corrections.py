@@ -54,7 +54,7 @@ def test_name_is_absent_after_page_and_note_are_corrected(site, staff_client, as
     for former in ("Remplace Tifenn Salaun", "Cadre de santé"):
         audit.record(colleague, "wagtail.edit", changes={"notes": [former, ""]})
     subject = Subject(names=(tuple(NAME.values()),), emails=("ts@h.invalid",))
-    assert {"wagtailcore.Revision", "backoffice.AuditEntry"} <= set(find_remaining_mentions(subject))
+    assert {"wagtailcore.Revision", "core.AuditEntry"} <= set(find_remaining_mentions(subject))
 
     client = staff_client(Role.NETWORK_ADMINISTRATOR)
     reauthenticate(client)

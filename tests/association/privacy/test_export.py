@@ -52,11 +52,12 @@ def test_export_lists_every_table_with_purpose_and_content():
         "people.RoleAssignment", "people.Consent", "people.InterestDeclaration", "privacy.InactivityWarning",
         "sessions.Session", "wagtailcore.PageSubscription", "account.EmailConfirmation",
         "wagtailadmin.EditingSession", "wagtailcore.Page", "mfa.Authenticator", "people.Affiliation",
-        "socialaccount.SocialToken", "backoffice.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",
-        "charter.FundingCharter", "backoffice.SecurityEvent", "registration.SessionDocument",
+        "socialaccount.SocialToken", "imports.ImportEffect", "merging.Merge", "merging.PossibleDuplicate",
+        "charter.FundingCharter", "security.SecurityEvent", "registration.SessionDocument",
         "care.DirectoryContact",
         "observatory.Extract", "observatory.Edition", "observatory.Bulletin", "observatory.RejectedUpload",
-        "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement", "registration.FeedbackInvitation",
+        "observatory.Sentinel", "observatory.Answer", "steering.Acknowledgement",
+        "registration.FeedbackInvitation",
     }  # fmt: skip
 
 

@@ -170,7 +170,7 @@ def test_events_expire_after_a_year_and_erasure_anonymizes_them(client):
     rule = next(rule for rule in retention.get_retention_rules() if rule.code == "backoffice.security_events")
     assert list(rule.find_expired(timezone.now() - timedelta(days=365))) == [old]
     (policy,) = (
-        policy for policy in table_policies.get_table_policies() if policy.model == "backoffice.SecurityEvent"
+        policy for policy in table_policies.get_table_policies() if policy.model == "security.SecurityEvent"
     )
     subject = Subject(person_id=None, user_id=user.pk)
     policy.erase_rows(policy.get_rows(subject), subject)

@@ -124,7 +124,7 @@ def test_next_issue_starts_from_template_and_inserts_news_in_place(manager, site
     create_url = f"{reverse('issue_create')}?lettre={newsletter.pk}"
     assert create_url in detail_page
     wagtail_add_url = reverse(
-        "wagtailadmin_pages:add", args=["letters", "issuepage", site.newsletter_index.pk]
+        "wagtailadmin_pages:add", args=["issues", "issuepage", site.newsletter_index.pk]
     )
     assert manager.get(wagtail_add_url).url == reverse("issue_create")
     manager.post(create_url, {"newsletter": newsletter.pk, "title": "Avril"})

@@ -165,7 +165,7 @@ def test_hostile_mail_to_return_path_does_not_stop_bounce_processing(sent, box):
 
 
 def test_dashboard_names_the_domain_that_blocks_the_sender(sent):
-    bounces.record_report(report(back(sent), status="5.0.0", said="554 Your host is on a block list"))
+    bounces.record_report(report(back(sent), status="5.0.0", diagnostic="554 Your host is on a block list"))
     assert dashboard.refusing_domains(None).lines == [
         ("chu.invalid : 1 refus", sent.campaign.get_backoffice_url())
     ]

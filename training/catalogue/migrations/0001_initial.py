@@ -1,8 +1,8 @@
-import cms.core.dated
 import cms.backoffice.fields
+import cms.core.dated
+import cms.site.pages.scheduled_publishing
 import django.core.validators
 import django.db.models.deletion
-import modelcluster.fields
 import uuid
 import wagtail.contrib.routable_page.models
 import wagtail.fields
@@ -15,27 +15,11 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('knowledge', '0001_initial'),
-        ('organisations', '0001_initial'),
-        ('pages', '0001_initial'),
-        ('people', '0002_people'),
+        ('wagtailcore', '0098_apitoken'),
+        ('wagtailimages', '0027_image_description'),
     ]
 
     operations = [
-        migrations.CreateModel(
-            name='CataloguePage',
-            fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
-                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
-                ('intro', wagtail.fields.RichTextField(blank=True, verbose_name='introduction')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
-            ],
-            options={
-                'verbose_name': 'page du catalogue de formations',
-            },
-            bases=(wagtail.contrib.routable_page.models.RoutablePageMixin, 'wagtailcore.page'),
-        ),
         migrations.CreateModel(
             name='Course',
             fields=[
@@ -60,49 +44,57 @@ class Migration(migrations.Migration):
                 ('search_text', models.TextField(default='', editable=False)),
                 ('created_at', models.DateTimeField(auto_now_add=True, verbose_name='créée le')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifiée le')),
-                ('guidelines', modelcluster.fields.ParentalManyToManyField(blank=True, related_name='+', to='knowledge.guidelinepage', verbose_name='référentiels utilisés')),
-                ('professions', modelcluster.fields.ParentalManyToManyField(blank=True, related_name='courses', to='people.profession', verbose_name='professions concernées')),
-                ('themes', modelcluster.fields.ParentalManyToManyField(blank=True, related_name='courses', to='pages.theme', verbose_name='thèmes et localisations')),
             ],
             options={
                 'verbose_name': 'formation',
                 'verbose_name_plural': 'formations',
                 'ordering': ['search_text', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('price__gte', 0)), name='course_price_not_negative'), models.CheckConstraint(condition=models.Q(('hours__gt', 0)), name='course_lasts')],
             },
         ),
         migrations.CreateModel(
             name='CourseSession',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('code', models.SlugField(blank=True, max_length=60, verbose_name='référence de l’organisme')),
-                ('modality', models.CharField(choices=[('on_site', 'Sur place'), ('remote', 'À distance'), ('hybrid', 'Sur place et à distance')], default='on_site', max_length=10, verbose_name='modalité')),
                 ('place', models.CharField(blank=True, max_length=160, verbose_name='salle ou établissement')),
                 ('address', models.TextField(blank=True, max_length=300, verbose_name='adresse')),
                 ('city', models.CharField(blank=True, max_length=100, verbose_name='commune')),
+                ('room_seats', models.PositiveSmallIntegerField(blank=True, help_text='Ce que la salle peut contenir. Vide : à vérifier.', null=True, verbose_name='places dans la salle')),
                 ('remote_link', models.URLField(blank=True, help_text='Donné aux seuls inscrits : il ne paraît jamais sur le site.', verbose_name='lien de la visioconférence')),
+                ('code', models.SlugField(blank=True, max_length=60, verbose_name='référence de l’organisme')),
+                ('modality', models.CharField(choices=[('on_site', 'Sur place'), ('remote', 'À distance'), ('hybrid', 'Sur place et à distance')], default='on_site', max_length=10, verbose_name='modalité')),
                 ('capacity', models.PositiveSmallIntegerField(blank=True, help_text='Vide : illimité.', null=True, verbose_name='places')),
-                ('taken_elsewhere', models.PositiveSmallIntegerField(default=0, help_text='Par des personnes inscrites auprès d’un partenaire, par téléphone ou sur papier.', verbose_name='places prises par ailleurs')),
-                ('registered', models.PositiveSmallIntegerField(default=0, editable=False, verbose_name='places des inscrits')),
+                ('external_seats_taken', models.PositiveSmallIntegerField(default=0, help_text='Par des personnes inscrites auprès d’un partenaire, par téléphone ou sur papier.', verbose_name='places prises par ailleurs')),
+                ('registered_seats', models.PositiveSmallIntegerField(default=0, editable=False, verbose_name='places des inscrits')),
                 ('opens_at', models.DateTimeField(blank=True, help_text='Vide : dès maintenant.', null=True, validators=[cms.backoffice.fields.validate_plausible_datetime], verbose_name='ouverture des inscriptions')),
                 ('closes_at', models.DateTimeField(blank=True, help_text='Vide : jusqu’au début de la session.', null=True, validators=[cms.backoffice.fields.validate_plausible_datetime], verbose_name='fin des inscriptions')),
                 ('registration_url', models.URLField(blank=True, help_text='Si l’on s’inscrit sur un autre site.', verbose_name='page d’inscription')),
                 ('cancelled_on', models.DateField(blank=True, editable=False, null=True, verbose_name='annulée le')),
-                ('cancelled_because', models.CharField(blank=True, editable=False, max_length=200, verbose_name='raison')),
+                ('cancellation_reason', models.CharField(blank=True, editable=False, max_length=200, verbose_name='raison')),
                 ('starts_at', models.DateTimeField(editable=False, null=True, verbose_name='début')),
                 ('ends_at', models.DateTimeField(editable=False, null=True, verbose_name='fin')),
                 ('uid', models.UUIDField(default=uuid.uuid4, editable=False, unique=True)),
                 ('announced_at', models.DateTimeField(editable=False, null=True, verbose_name='annoncée le')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifiée le')),
-                ('course', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='sessions', to='catalogue.course', verbose_name='formation')),
-                ('department', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='course_sessions', to='organisations.department', verbose_name='département')),
             ],
             options={
                 'verbose_name': 'session',
                 'verbose_name_plural': 'sessions',
                 'ordering': ['starts_at', 'id'],
-                'indexes': [models.Index(fields=['ends_at'], name='catalogue_c_ends_at_df2aa1_idx'), models.Index(fields=['announced_at', 'opens_at'], name='catalogue_c_announc_dc1b96_idx')],
-                'constraints': [models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('course', 'code'), name='session_code_once_per_course', violation_error_message='Cette formation a déjà une session de cette référence.'), models.CheckConstraint(condition=models.Q(('opens_at', None), ('closes_at', None), ('closes_at__gt', models.F('opens_at')), _connector='OR'), name='session_closes_after_it_opens', violation_error_message='Les inscriptions ferment après avoir ouvert.'), models.CheckConstraint(condition=models.Q(models.Q(('ends_at', None), ('starts_at', None)), ('ends_at__gt', models.F('starts_at')), _connector='OR'), name='session_ends_after_it_starts')],
+            },
+        ),
+        migrations.CreateModel(
+            name='CourseTrainer',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('sort_order', models.IntegerField(blank=True, editable=False, null=True)),
+                ('role', models.CharField(choices=[('speaker', 'Intervient'), ('lead', 'Responsable scientifique'), ('reviewer', 'Relit les contenus')], default='speaker', max_length=10, verbose_name='rôle')),
+                ('subject', models.CharField(blank=True, max_length=160, verbose_name='sujet traité')),
+            ],
+            options={
+                'verbose_name': 'intervenant de la formation',
+                'verbose_name_plural': 'intervenants de la formation',
+                'ordering': ['sort_order'],
+                'abstract': False,
             },
         ),
         migrations.CreateModel(
@@ -112,30 +104,32 @@ class Migration(migrations.Migration):
                 ('address', models.EmailField(max_length=254, verbose_name='adresse e-mail')),
                 ('asked_at', models.DateTimeField(auto_now_add=True, verbose_name='demandée le')),
                 ('confirmed_at', models.DateTimeField(blank=True, null=True, verbose_name='confirmée le')),
-                ('course', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='alerts', to='catalogue.course', verbose_name='formation')),
             ],
             options={
                 'verbose_name': 'demande d’être prévenu',
                 'verbose_name_plural': 'demandes d’être prévenu',
                 'ordering': ['asked_at'],
                 'default_permissions': (),
-                'constraints': [models.UniqueConstraint(fields=('course', 'address'), name='session_alert_once')],
             },
         ),
         migrations.CreateModel(
             name='SessionSlot',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('place', models.CharField(blank=True, max_length=160, verbose_name='salle ou établissement')),
+                ('address', models.TextField(blank=True, max_length=300, verbose_name='adresse')),
+                ('city', models.CharField(blank=True, max_length=100, verbose_name='commune')),
+                ('room_seats', models.PositiveSmallIntegerField(blank=True, help_text='Ce que la salle peut contenir. Vide : à vérifier.', null=True, verbose_name='places dans la salle')),
+                ('remote_link', models.URLField(blank=True, help_text='Donné aux seuls inscrits : il ne paraît jamais sur le site.', verbose_name='lien de la visioconférence')),
                 ('day', models.DateField(validators=[cms.backoffice.fields.validate_plausible_date], verbose_name='jour')),
                 ('start', models.TimeField(verbose_name='de')),
                 ('end', models.TimeField(verbose_name='à')),
-                ('session', modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='slots', to='catalogue.coursesession')),
+                ('modality', models.CharField(blank=True, choices=[('', 'Comme la session'), ('on_site', 'Sur place'), ('remote', 'À distance'), ('hybrid', 'Sur place et à distance')], max_length=10, verbose_name='où')),
             ],
             options={
                 'verbose_name': 'demi-journée',
                 'verbose_name_plural': 'demi-journées',
                 'ordering': ['day', 'start'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('end__gt', models.F('start'))), name='slot_ends_after_it_starts', violation_error_message='Une demi-journée finit après avoir commencé.')],
             },
         ),
         migrations.CreateModel(
@@ -146,30 +140,11 @@ class Migration(migrations.Migration):
                 ('presentation', models.TextField(blank=True, help_text='Expérience et qualités pédagogiques.', max_length=600, verbose_name='présentation')),
                 ('in_use', models.BooleanField(default=True, help_text='Décoché : gardé sur les formations passées, plus proposé.', verbose_name='proposé')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
-                ('person', models.OneToOneField(on_delete=django.db.models.deletion.PROTECT, related_name='trainer', to='people.person', verbose_name='personne')),
             ],
             options={
                 'verbose_name': 'intervenant',
                 'verbose_name_plural': 'intervenants',
                 'ordering': ['person__search_text', 'id'],
-            },
-        ),
-        migrations.CreateModel(
-            name='CourseTrainer',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('sort_order', models.IntegerField(blank=True, editable=False, null=True)),
-                ('role', models.CharField(choices=[('speaker', 'Intervient'), ('lead', 'Responsable scientifique'), ('reviewer', 'Relit les contenus')], default='speaker', max_length=10, verbose_name='rôle')),
-                ('subject', models.CharField(blank=True, max_length=160, verbose_name='sujet traité')),
-                ('course', modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='team', to='catalogue.course')),
-                ('trainer', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='courses', to='catalogue.trainer', verbose_name='intervenant')),
-            ],
-            options={
-                'verbose_name': 'intervenant de la formation',
-                'verbose_name_plural': 'intervenants de la formation',
-                'ordering': ['sort_order'],
-                'abstract': False,
-                'constraints': [models.UniqueConstraint(fields=('course', 'trainer', 'role'), name='course_trainer_once_per_role', violation_error_message='Cette personne a déjà ce rôle dans la formation.')],
             },
         ),
         migrations.CreateModel(
@@ -184,19 +159,11 @@ class Migration(migrations.Migration):
                 ('answer', models.CharField(blank=True, editable=False, max_length=300, verbose_name='réponse donnée')),
                 ('search_text', models.CharField(default='', editable=False, max_length=250)),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
-                ('course', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='needs', to='catalogue.course', verbose_name='formation qui y répond')),
-                ('department', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='organisations.department', verbose_name='département')),
-                ('organisation', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='training_needs', to='organisations.organisation', verbose_name='exprimé pour')),
-                ('person', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='training_needs', to='people.person', verbose_name='exprimé par')),
-                ('profession', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to='people.profession', verbose_name='profession')),
-                ('settled_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
-                ('theme', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='pages.theme', verbose_name='thème')),
             ],
             options={
                 'verbose_name': 'besoin de formation',
                 'verbose_name_plural': 'besoins de formation',
                 'ordering': ['-received_on', '-id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('people__gte', 1)), name='need_of_somebody', violation_error_message='Un besoin concerne au moins une personne.'), models.CheckConstraint(condition=models.Q(models.Q(('state', 'declined'), _negated=True), models.Q(('answer', ''), _negated=True), _connector='OR'), name='need_declined_with_a_reason')],
             },
         ),
         migrations.CreateModel(
@@ -210,22 +177,25 @@ class Migration(migrations.Migration):
                 ('dpc_number', models.CharField(blank=True, max_length=20, verbose_name='n° d’organisme de DPC')),
                 ('website', models.URLField(blank=True, verbose_name='site internet')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
-                ('organisation', models.ForeignKey(blank=True, help_text='Sa fiche dans l’annuaire du réseau, s’il en a une.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='training_providers', to='organisations.organisation', verbose_name='organisation')),
             ],
             options={
                 'verbose_name': 'organisme de formation',
                 'verbose_name_plural': 'organismes de formation',
                 'ordering': ['-is_network', 'name'],
-                'constraints': [models.UniqueConstraint(condition=models.Q(('is_network', True)), fields=('is_network',), name='provider_one_is_the_network', violation_error_message='Un autre organisme est déjà déclaré comme étant le réseau.')],
             },
         ),
-        migrations.AddField(
-            model_name='course',
-            name='provider',
-            field=models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='courses', to='catalogue.trainingprovider', verbose_name='organisme'),
-        ),
-        migrations.AddConstraint(
-            model_name='course',
-            constraint=models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('provider', 'code'), name='course_code_once_per_provider', violation_error_message='Cet organisme a déjà une formation de cette référence.'),
+        migrations.CreateModel(
+            name='CataloguePage',
+            fields=[
+                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
+                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
+                ('intro', wagtail.fields.RichTextField(blank=True, verbose_name='introduction')),
+                ('share_image', models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+            ],
+            options={
+                'verbose_name': 'page du catalogue de formations',
+            },
+            bases=(wagtail.contrib.routable_page.models.RoutablePageMixin, cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
     ]

@@ -1,7 +1,8 @@
+import cms.site.pages.scheduled_publishing
+import cms.storage.private_storage
 import django.core.validators
 import django.db.models.deletion
 import modelcluster.fields
-import training.charter.storage
 import wagtail.contrib.routable_page.models
 import wagtail.fields
 from django.conf import settings
@@ -14,29 +15,12 @@ class Migration(migrations.Migration):
 
     dependencies = [
         ('catalogue', '0001_initial'),
-        ('people', '0002_people'),
+        ('wagtailcore', '0098_apitoken'),
+        ('wagtailimages', '0027_image_description'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
-        migrations.CreateModel(
-            name='Funder',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('name', models.CharField(max_length=200, unique=True, verbose_name='raison sociale')),
-                ('kind', models.CharField(choices=[('industry', 'Entreprise de produits de santé'), ('public', 'Organisme public'), ('foundation', 'Fondation ou association'), ('employer', 'Employeur ou organisme collecteur (OPCO, ANDPC)'), ('other', 'Autre')], max_length=12, verbose_name='nature')),
-                ('siren', models.CharField(blank=True, max_length=9, null=True, unique=True, verbose_name='n° SIREN')),
-                ('address', models.TextField(blank=True, max_length=300, verbose_name='siège')),
-                ('products', models.CharField(blank=True, help_text='Localisations et classes : un lien avec le sujet d’une formation se voit mieux.', max_length=300, verbose_name='domaines de ses produits')),
-                ('notes', models.TextField(blank=True, verbose_name='notes internes')),
-                ('search_text', models.CharField(default='', editable=False, max_length=250)),
-                ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
-            ],
-            options={
-                'verbose_name': 'financeur',
-                'verbose_name_plural': 'financeurs',
-                'ordering': ['search_text', 'id'],
-            },
-        ),
         migrations.CreateModel(
             name='CharterText',
             fields=[
@@ -71,35 +55,83 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
+            name='Funder',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('name', models.CharField(max_length=200, unique=True, verbose_name='raison sociale')),
+                ('kind', models.CharField(choices=[('industry', 'Entreprise de produits de santé'), ('public', 'Organisme public'), ('foundation', 'Fondation ou association'), ('employer', 'Employeur ou organisme collecteur (OPCO, ANDPC)'), ('other', 'Autre')], max_length=12, verbose_name='nature')),
+                ('siren', models.CharField(blank=True, max_length=9, null=True, unique=True, verbose_name='n° SIREN')),
+                ('address', models.TextField(blank=True, max_length=300, verbose_name='siège')),
+                ('products', models.CharField(blank=True, help_text='Localisations et classes : un lien avec le sujet d’une formation se voit mieux.', max_length=300, verbose_name='domaines de ses produits')),
+                ('notes', models.TextField(blank=True, verbose_name='notes internes')),
+                ('requested_kind', models.CharField(blank=True, choices=[('industry', 'Entreprise de produits de santé'), ('public', 'Organisme public'), ('foundation', 'Fondation ou association'), ('employer', 'Employeur ou organisme collecteur (OPCO, ANDPC)'), ('other', 'Autre')], editable=False, max_length=12, verbose_name='nature demandée')),
+                ('requested_siren', models.CharField(blank=True, editable=False, max_length=9, verbose_name='n° SIREN demandé')),
+                ('request_reason', models.CharField(blank=True, editable=False, max_length=300, verbose_name='raison de la demande')),
+                ('search_text', models.CharField(default='', editable=False, max_length=250)),
+                ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifié le')),
+                ('asked_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='demandée par')),
+            ],
+            options={
+                'verbose_name': 'financeur',
+                'verbose_name_plural': 'financeurs',
+                'ordering': ['search_text', 'id'],
+                'permissions': [('review_funder', 'Relire financeurs')],
+            },
+        ),
+        migrations.CreateModel(
+            name='FunderSignature',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('signed_on', models.DateField(verbose_name='signée le')),
+                ('signatory', models.CharField(max_length=150, verbose_name='signataire')),
+                ('capacity', models.CharField(max_length=150, verbose_name='qualité')),
+                ('scan', models.FileField(blank=True, storage=cms.storage.private_storage.private_storage, upload_to='charter/signatures/', verbose_name='exemplaire signé')),
+                ('recorded_at', models.DateTimeField(auto_now_add=True, verbose_name='enregistrée le')),
+                ('funder', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='signatures', to='charter.funder', verbose_name='financeur')),
+                ('text', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='signatures', to='charter.chartertext', verbose_name='version signée')),
+            ],
+            options={
+                'verbose_name': 'signature de la charte',
+                'verbose_name_plural': 'signatures de la charte',
+                'ordering': ['-signed_on', '-id'],
+                'default_permissions': (),
+            },
+        ),
+        migrations.CreateModel(
             name='FundingCharter',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('version', models.PositiveSmallIntegerField(editable=False, verbose_name='version')),
                 ('year', models.PositiveSmallIntegerField(validators=[django.core.validators.MinValueValidator(2000), django.core.validators.MaxValueValidator(2100)], verbose_name='année')),
                 ('state', models.CharField(choices=[('draft', 'En préparation'), ('funding_declared', 'Financement déclaré'), ('interests_complete', 'Liens d’intérêts réunis'), ('reviewed', 'Relue'), ('signed', 'Signée'), ('published', 'En ligne'), ('amended', 'Remplacée'), ('closed', 'Close')], default='draft', editable=False, max_length=20, verbose_name='état')),
-                ('because', models.CharField(blank=True, editable=False, max_length=200, verbose_name='objet de cette version')),
+                ('reason', models.CharField(blank=True, editable=False, max_length=200, verbose_name='objet de cette version')),
                 ('opened_at', models.DateTimeField(auto_now_add=True, verbose_name='ouverte le')),
                 ('commitments', models.JSONField(default=dict, editable=False, verbose_name='engagements pris')),
                 ('budget', models.DecimalField(blank=True, decimal_places=2, help_text='Tout ce qu’elle coûte dans l’année, dons en nature compris.', max_digits=10, null=True, validators=[django.core.validators.MinValueValidator(0)], verbose_name='budget de la formation, en euros')),
+                ('budget_changes', models.JSONField(default=list, editable=False, verbose_name='corrections du budget')),
                 ('nothing_received', models.BooleanField(default=False, help_text='Déclaré et signé : ce n’est pas la même chose que de ne rien dire.', verbose_name='aucun financement industriel')),
                 ('reviewed_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='relue le')),
                 ('review_note', models.TextField(blank=True, editable=False, max_length=1000, verbose_name='avis du relecteur')),
-                ('reviewed_print', models.CharField(blank=True, editable=False, max_length=64)),
+                ('reviewed_checksum', models.CharField(blank=True, editable=False, max_length=64)),
                 ('signed_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='signée le')),
                 ('signatory', models.CharField(blank=True, editable=False, max_length=150, verbose_name='signataire')),
                 ('capacity', models.CharField(blank=True, editable=False, max_length=150, verbose_name='qualité')),
                 ('valid_until', models.DateField(blank=True, editable=False, null=True, verbose_name='valable jusqu’au')),
                 ('content', models.JSONField(blank=True, editable=False, null=True, verbose_name='contenu signé')),
                 ('checksum', models.CharField(blank=True, editable=False, max_length=64, verbose_name='empreinte')),
-                ('document', models.FileField(blank=True, editable=False, storage=training.charter.storage.private_storage, upload_to='charter/signed/', verbose_name='charte signée')),
+                ('document', models.FileField(blank=True, editable=False, storage=cms.storage.private_storage.private_storage, upload_to='charter/signed/', verbose_name='charte signée')),
                 ('document_checksum', models.CharField(blank=True, editable=False, max_length=64, verbose_name='empreinte du PDF')),
                 ('published_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='en ligne le')),
                 ('closed_at', models.DateTimeField(blank=True, editable=False, null=True, verbose_name='close le')),
                 ('closing_note', models.CharField(blank=True, editable=False, max_length=300, verbose_name='bilan')),
                 ('received', models.JSONField(default=dict, editable=False, verbose_name='montants reçus')),
+                ('received_pending', models.JSONField(default=dict, editable=False, verbose_name='montants reçus à relire')),
+                ('received_source', models.CharField(blank=True, editable=False, max_length=300, verbose_name='d’où viennent ces montants')),
                 ('updated_at', models.DateTimeField(auto_now=True, verbose_name='modifiée le')),
                 ('course', models.ForeignKey(editable=False, on_delete=django.db.models.deletion.PROTECT, related_name='charters', to='catalogue.course', verbose_name='formation')),
                 ('opened_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='ouverte par')),
+                ('received_confirmed_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='montants reçus relus par')),
+                ('received_noted_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='montants reçus notés par')),
                 ('reviewed_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='relue par')),
                 ('signed_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='signée par')),
                 ('text', models.ForeignKey(editable=False, help_text='Celui en vigueur, jusqu’à la signature.', null=True, on_delete=django.db.models.deletion.PROTECT, related_name='charters', to='charter.chartertext', verbose_name='texte de la charte')),
@@ -110,8 +142,6 @@ class Migration(migrations.Migration):
                 'ordering': ['-year', 'course__search_text', '-version'],
                 'permissions': [('review_fundingcharter', 'Relire chartes des formations'), ('sign_fundingcharter', 'Signer chartes des formations')],
                 'default_permissions': ('change', 'view'),
-                'indexes': [models.Index(fields=['state', 'valid_until'], name='charter_fun_state_437b16_idx')],
-                'constraints': [models.UniqueConstraint(fields=('course', 'version'), name='charter_version_once'), models.UniqueConstraint(condition=models.Q(('state', 'published')), fields=('course',), name='charter_one_online'), models.UniqueConstraint(condition=models.Q(('state__in', ['draft', 'funding_declared', 'interests_complete', 'reviewed', 'signed'])), fields=('course',), name='charter_one_prepared'), models.CheckConstraint(condition=models.Q(('state__in', ['draft', 'funding_declared', 'interests_complete', 'reviewed']), models.Q(('content__isnull', False), ('reviewed_at__isnull', False), ('signed_at__isnull', False), ('text__isnull', False), ('valid_until__isnull', False), models.Q(('checksum', ''), _negated=True), models.Q(('signatory', ''), _negated=True), models.Q(('document', ''), _negated=True)), _connector='OR'), name='charter_sealed_when_signed'), models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['amended', 'published']), _negated=True), ('published_at__isnull', False), _connector='OR'), name='charter_online_since_a_day'), models.CheckConstraint(condition=models.Q(('reviewed_by', None), ('opened_by', None), models.Q(('reviewed_by', models.F('opened_by')), _negated=True), _connector='OR'), name='charter_read_by_somebody_else')],
             },
         ),
         migrations.CreateModel(
@@ -139,7 +169,6 @@ class Migration(migrations.Migration):
                 'verbose_name_plural': 'financements',
                 'ordering': ['-amount', 'id'],
                 'default_permissions': (),
-                'constraints': [models.CheckConstraint(condition=models.Q(('amount__gt', 0)), name='funding_line_of_something'), models.CheckConstraint(condition=models.Q(('ends_on', None), ('agreed_on', None), ('ends_on__gte', models.F('agreed_on')), _connector='OR'), name='funding_agreement_ends_after_it_starts', violation_error_message='La convention finit après avoir été signée.')],
             },
         ),
         migrations.CreateModel(
@@ -154,7 +183,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page du registre des financements',
             },
-            bases=(wagtail.contrib.routable_page.models.RoutablePageMixin, 'wagtailcore.page'),
+            bases=(wagtail.contrib.routable_page.models.RoutablePageMixin, cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='IndependenceThresholds',
@@ -206,46 +235,21 @@ class Migration(migrations.Migration):
             name='ProgrammeInterest',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('link_key', models.CharField(blank=True, max_length=30)),
-                ('address', models.EmailField(blank=True, max_length=254, verbose_name='écrit à')),
-                ('letters', models.PositiveSmallIntegerField(default=0, verbose_name='courriers')),
+                ('email', models.EmailField(blank=True, max_length=254, verbose_name='écrit à')),
+                ('emails_sent', models.PositiveSmallIntegerField(default=0, verbose_name='courriers')),
                 ('asked_at', models.DateTimeField(null=True, verbose_name='demandé le')),
                 ('answered_at', models.DateTimeField(null=True, verbose_name='répondu le')),
-                ('bearing', models.CharField(blank=True, choices=[('none', 'Sans rapport avec le sujet'), ('related', 'En rapport avec le sujet')], max_length=10, verbose_name='rapport avec le sujet')),
+                ('relevance', models.CharField(blank=True, choices=[('none', 'Sans rapport avec le sujet'), ('related', 'En rapport avec le sujet')], max_length=10, verbose_name='rapport avec le sujet')),
                 ('mitigation', models.CharField(blank=True, choices=[('announced', 'Annoncé au début de l’intervention'), ('read', 'Supports relus par une personne sans lien'), ('limited', 'Intervention limitée aux parties sans lien'), ('replaced', 'Recommandations données par quelqu’un d’autre')], max_length=10, verbose_name='ce qui est fait')),
                 ('note', models.CharField(blank=True, max_length=200, verbose_name='précision')),
                 ('examined_on', models.DateField(null=True, verbose_name='examiné le')),
                 ('charter', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='interests', to='charter.fundingcharter', verbose_name='charte')),
-                ('declaration', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='people.interestdeclaration', verbose_name='déclaration')),
-                ('examined_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='examiné par')),
-                ('person', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='programme_interests', to='people.person', verbose_name='personne')),
             ],
             options={
                 'verbose_name': 'liens d’un intervenant',
                 'verbose_name_plural': 'liens des intervenants',
                 'ordering': ['person__search_text', 'id'],
                 'default_permissions': (),
-                'constraints': [models.UniqueConstraint(fields=('charter', 'person'), name='programme_interest_once'), models.CheckConstraint(condition=models.Q(('bearing', ''), ('examined_on__isnull', False), _connector='OR'), name='programme_interest_examined')],
-            },
-        ),
-        migrations.CreateModel(
-            name='FunderSignature',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('signed_on', models.DateField(verbose_name='signée le')),
-                ('signatory', models.CharField(max_length=150, verbose_name='signataire')),
-                ('capacity', models.CharField(max_length=150, verbose_name='qualité')),
-                ('scan', models.FileField(blank=True, storage=training.charter.storage.private_storage, upload_to='charter/signatures/', verbose_name='exemplaire signé')),
-                ('recorded_at', models.DateTimeField(auto_now_add=True, verbose_name='enregistrée le')),
-                ('funder', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='signatures', to='charter.funder', verbose_name='financeur')),
-                ('text', models.ForeignKey(on_delete=django.db.models.deletion.PROTECT, related_name='signatures', to='charter.chartertext', verbose_name='version signée')),
-            ],
-            options={
-                'verbose_name': 'signature de la charte',
-                'verbose_name_plural': 'signatures de la charte',
-                'ordering': ['-signed_on', '-id'],
-                'default_permissions': (),
-                'constraints': [models.UniqueConstraint(fields=('funder', 'text'), name='funder_signs_a_text_once', violation_error_message='Ce financeur a déjà signé cette version.'), models.CheckConstraint(condition=models.Q(('signatory', ''), _negated=True), name='funder_signature_by_somebody')],
             },
         ),
     ]

@@ -79,7 +79,7 @@ class DpcView(CourseSessionActionView):
         ]
         name = f"DPC {course.dpc_action} {number}".strip()
         return exports.spreadsheet_response(
-            kind, name, ["N° d’action", "N° de session", *HEADINGS], rows, whole=True
+            kind, name, ["N° d’action", "N° de session", *HEADINGS], rows, in_memory=True
         )
 
     def number(self):

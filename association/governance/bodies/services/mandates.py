@@ -61,9 +61,11 @@ class MandateService(TermService[Mandate, Seat]):
     def notify_changes(self, parent: Seat) -> AbstractContextManager[None]:
         return notify_on_mandate_change(parent)
 
-    def end_locked(self, row: Mandate, on: date, user: User | None, reason: str = EndReason.REPLACED) -> None:
+    def end_locked(
+        self, row: Mandate, on: date, user: User | None, reason: str = EndReason.REPLACED, **changes: object
+    ) -> None:
         row.end_reason = reason
-        super().end_locked(row, on, user, reason=["", EndReason(reason).label])
+        super().end_locked(row, on, user, reason=["", EndReason(reason).label], **changes)
 
     @transaction.atomic
     def close_seat(self, *, seat: Seat, on: date, user: User | None = None) -> Seat:

@@ -132,8 +132,9 @@ def save_item_notes(
 def _is_still_taking_notes(meeting: Meeting, item: AgendaItem, user: User | None) -> bool:
     """Return whether the meeting's latest audit log entry is this user taking notes on this item."""
     last = AuditEntry.objects.for_instance(meeting).order_by("-pk").first()
-    same = last is not None and last.action == "governance.take_notes" and last.user == user
-    return same and last.data["item"] == item.pk
+    if last is None:
+        return False
+    return last.action == "governance.take_notes" and last.user == user and last.data["item"] == item.pk
 
 
 @transaction.atomic

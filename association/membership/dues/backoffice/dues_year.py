@@ -147,7 +147,7 @@ class DuesYearSummaryView(DuesYearMixin, PermissionCheckedMixin, WagtailAdminTem
         rows = [[str(name), *get_export_values(line)] for name, line in [*self.rows, ("Total", self.total)]]
         name = f"Cotisations {self.year} par collège {timezone.localdate():%Y-%m-%d}"
         return exports.spreadsheet_response(
-            export_format, name, HEADINGS, rows, whole=True, title=f"Cotisations {self.year}"
+            export_format, name, HEADINGS, rows, in_memory=True, title=f"Cotisations {self.year}"
         )
 
     def get_context_data(self, **kwargs):

@@ -1,7 +1,7 @@
 import cms.site.pages.fields
+import cms.site.pages.scheduled_publishing
 import django.core.validators
 import django.db.models.deletion
-import modelcluster.fields
 import wagtail.fields
 from django.conf import settings
 from django.db import migrations, models
@@ -12,13 +12,30 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('pages', '0001_initial'),
-        ('people', '0002_people'),
+        ('wagtailcore', '0098_apitoken'),
+        ('wagtaildocs', '0014_alter_document_file_size'),
+        migrations.swappable_dependency(settings.AUTH_USER_MODEL),
     ]
 
     operations = [
         migrations.CreateModel(
-            name='OutsideAddress',
+            name='CrisisPage',
+            fields=[
+                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
+                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
+                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
+                ('introduction', models.TextField(blank=True, max_length=600, verbose_name='chapeau')),
+                ('text', wagtail.fields.RichTextField(blank=True, help_text='Lu en premier, avec l’heure de la dernière mise à jour.', verbose_name='ce qu’il faut savoir')),
+                ('contacts', cms.site.pages.fields.BodyField([], blank=True, verbose_name='contacts utiles')),
+            ],
+            options={
+                'verbose_name': 'page de crise',
+                'verbose_name_plural': 'pages de crise',
+            },
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
+        ),
+        migrations.CreateModel(
+            name='ExternalURL',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('url', models.CharField(max_length=2000, verbose_name='adresse')),
@@ -28,7 +45,7 @@ class Migration(migrations.Migration):
                 ('due_at', models.DateTimeField(db_index=True, verbose_name='à vérifier le')),
                 ('failures', models.PositiveSmallIntegerField(default=0, verbose_name='échecs de suite')),
                 ('reason', models.CharField(blank=True, max_length=200, verbose_name='constat')),
-                ('dead', models.BooleanField(default=False, verbose_name='morte')),
+                ('is_dead', models.BooleanField(default=False, verbose_name='morte')),
             ],
             options={
                 'verbose_name': 'adresse d’un autre site',
@@ -36,20 +53,48 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='CrisisPage',
+            name='PageLink',
             fields=[
-                ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
-                ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
-                ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
-                ('introduction', models.TextField(blank=True, max_length=600, verbose_name='chapeau')),
-                ('contacts', cms.site.pages.fields.BodyField([], blank=True, verbose_name='contacts utiles')),
-                ('share_image', models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('kind', models.CharField(choices=[('outside', 'Autre site'), ('page', 'Page du site'), ('document', 'Document')], max_length=10, verbose_name='nature')),
+                ('target', models.CharField(max_length=2000, verbose_name='vers')),
+                ('problem', models.CharField(blank=True, max_length=200, verbose_name='constat')),
+                ('found_at', models.DateTimeField(auto_now_add=True, verbose_name='relevé le')),
             ],
             options={
-                'verbose_name': 'page de crise',
-                'verbose_name_plural': 'pages de crise',
+                'verbose_name': 'lien',
+                'verbose_name_plural': 'liens',
             },
-            bases=('wagtailcore.page',),
+        ),
+        migrations.CreateModel(
+            name='PublishingRules',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('reviewed_by', models.CharField(blank=True, choices=[('nobody', 'Oui\xa0: qui écrit publie'), ('another', 'Non\xa0: quelqu’un d’autre relit et publie')], default='', max_length=10, verbose_name='une personne peut publier seule')),
+            ],
+            options={
+                'verbose_name': 'qui publie',
+            },
+        ),
+        migrations.CreateModel(
+            name='Crisis',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('title', models.CharField(help_text='En tête du bandeau, sur toutes les pages.', max_length=120, verbose_name='titre')),
+                ('message', models.CharField(blank=True, help_text='Une phrase ou deux\xa0: ce qui change, et pour qui.', max_length=300, verbose_name='texte du bandeau')),
+                ('remind_every', models.PositiveSmallIntegerField(default=15, help_text='Tant que la crise dure, la personne responsable de la page reçoit un rappel à ce rythme.', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(90)], verbose_name='rappel de mise à jour, en jours')),
+                ('state', models.CharField(choices=[('prepared', 'Prête'), ('on', 'En cours'), ('over', 'Terminée')], default='prepared', editable=False, max_length=10, verbose_name='état')),
+                ('begun_at', models.DateTimeField(editable=False, null=True, verbose_name='déclenchée le')),
+                ('updated_at', models.DateTimeField(editable=False, null=True, verbose_name='mise à jour le')),
+                ('ended_at', models.DateTimeField(editable=False, null=True, verbose_name='terminée le')),
+                ('begun_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='déclenchée par')),
+                ('ended_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='terminée par')),
+            ],
+            options={
+                'verbose_name': 'crise',
+                'verbose_name_plural': 'crises',
+                'permissions': [('switch_crisis', 'Can switch the crisis kit on and off')],
+            },
         ),
         migrations.CreateModel(
             name='CrisisItem',
@@ -64,53 +109,12 @@ class Migration(migrations.Migration):
                 ('text', wagtail.fields.RichTextField(blank=True, verbose_name='texte')),
                 ('link', models.URLField(blank=True, verbose_name='lien')),
                 ('document', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtaildocs.document', verbose_name='document')),
-                ('theme', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='pages.theme', verbose_name='thème')),
-                ('page', modelcluster.fields.ParentalKey(on_delete=django.db.models.deletion.CASCADE, related_name='items', to='editorial.crisispage')),
             ],
             options={
                 'verbose_name': 'information de crise',
                 'verbose_name_plural': 'informations de crise',
                 'ordering': ['sort_order'],
                 'abstract': False,
-                'constraints': [models.CheckConstraint(condition=models.Q(('updated_on', None), ('updated_on__gte', models.F('published_on')), _connector='OR'), name='crisis_item_updated_later', violation_error_message='La mise à jour ne peut pas précéder la publication.')],
-            },
-        ),
-        migrations.CreateModel(
-            name='Crisis',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('title', models.CharField(help_text='En tête du bandeau, sur toutes les pages.', max_length=120, verbose_name='titre')),
-                ('message', models.CharField(blank=True, help_text='Une phrase ou deux\xa0: ce qui change, et pour qui.', max_length=300, verbose_name='texte du bandeau')),
-                ('remind_every', models.PositiveSmallIntegerField(default=15, help_text='Tant que la crise dure, la personne responsable de la page reçoit un rappel à ce rythme.', validators=[django.core.validators.MinValueValidator(1), django.core.validators.MaxValueValidator(90)], verbose_name='rappel de mise à jour, en jours')),
-                ('state', models.CharField(choices=[('prepared', 'Prête'), ('on', 'En cours'), ('over', 'Terminée')], default='prepared', editable=False, max_length=10, verbose_name='état')),
-                ('begun_at', models.DateTimeField(editable=False, null=True, verbose_name='déclenchée le')),
-                ('ended_at', models.DateTimeField(editable=False, null=True, verbose_name='terminée le')),
-                ('begun_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='déclenchée par')),
-                ('ended_by', models.ForeignKey(blank=True, editable=False, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL, verbose_name='terminée par')),
-                ('page', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='crises', to='editorial.crisispage', verbose_name='page de crise')),
-            ],
-            options={
-                'verbose_name': 'crise',
-                'verbose_name_plural': 'crises',
-                'permissions': [('switch_crisis', 'Can switch the crisis kit on and off')],
-                'constraints': [models.UniqueConstraint(condition=models.Q(('state', 'on')), fields=('state',), name='crisis_one_at_a_time'), models.CheckConstraint(condition=models.Q(models.Q(('begun_at', None), ('ended_at', None), ('state', 'prepared')), models.Q(('begun_at__isnull', False), ('ended_at', None), ('state', 'on')), models.Q(('begun_at__isnull', False), ('ended_at__gte', models.F('begun_at')), ('state', 'over')), _connector='OR'), name='crisis_state_says_its_days')],
-            },
-        ),
-        migrations.CreateModel(
-            name='PageLink',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('kind', models.CharField(choices=[('outside', 'Autre site'), ('page', 'Page du site'), ('document', 'Document')], max_length=10, verbose_name='nature')),
-                ('target', models.CharField(max_length=2000, verbose_name='vers')),
-                ('problem', models.CharField(blank=True, max_length=200, verbose_name='constat')),
-                ('found_at', models.DateTimeField(auto_now_add=True, verbose_name='relevé le')),
-                ('outside', models.ForeignKey(null=True, on_delete=django.db.models.deletion.CASCADE, related_name='links', to='editorial.outsideaddress', verbose_name='adresse')),
-                ('page', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='+', to=settings.WAGTAIL_PAGE_MODEL, verbose_name='page')),
-            ],
-            options={
-                'verbose_name': 'lien',
-                'verbose_name_plural': 'liens',
-                'constraints': [models.UniqueConstraint(condition=models.Q(('outside__isnull', False)), fields=('page', 'outside'), name='link_once_a_page'), models.CheckConstraint(condition=models.Q(models.Q(('kind', 'outside'), ('outside__isnull', False)), models.Q(models.Q(('kind', 'outside'), _negated=True), ('outside', None)), _connector='OR'), name='link_outside_has_its_address')],
             },
         ),
     ]

@@ -1,12 +1,12 @@
 import cms.site.pages.fields
+import cms.site.pages.scheduled_publishing
+import django.core.validators
 import django.db.models.deletion
-import django.utils.timezone
 import modelcluster.fields
 import wagtail.contrib.forms.models
 import wagtail.fields
 from django.conf import settings
 from django.db import migrations, models
-from cms.site.pages import search_config
 
 
 class Migration(migrations.Migration):
@@ -14,11 +14,12 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('people', '0002_people'),
+        ('wagtailcore', '0098_apitoken'),
+        ('wagtailimages', '0027_image_description'),
+        migrations.swappable_dependency(settings.WAGTAIL_PAGE_MODEL),
     ]
 
     operations = [
-        migrations.RunPython(search_config.create, search_config.drop),
         migrations.CreateModel(
             name='NewsCategory',
             fields=[
@@ -60,7 +61,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page de l’agenda',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='FaqPage',
@@ -75,7 +76,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page de questions fréquentes',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='FormPage',
@@ -85,7 +86,7 @@ class Migration(migrations.Migration):
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
                 ('introduction', models.TextField(blank=True, max_length=400, verbose_name='chapeau')),
                 ('button', models.CharField(default='Envoyer', max_length=40, verbose_name='texte du bouton')),
-                ('thanks', models.TextField(default='Votre message est bien arrivé. Nous vous répondons dès que possible.', max_length=400, verbose_name='confirmation')),
+                ('thank_you_text', models.TextField(default='Votre message est bien arrivé. Nous vous répondons dès que possible.', max_length=400, verbose_name='confirmation')),
                 ('body', cms.site.pages.fields.BodyField([], blank=True, help_text='Adresses, plan, autres moyens de joindre.', verbose_name='texte sous le formulaire')),
                 ('to_address', models.EmailField(blank=True, help_text='Elle apprend qu’une réponse est arrivée, sans son texte. Sans elle : l’adresse du réseau.', max_length=254, verbose_name='prévenir à cette adresse')),
                 ('share_image', models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage')),
@@ -93,7 +94,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'formulaire',
             },
-            bases=(wagtail.contrib.forms.models.FormMixin, 'wagtailcore.page'),
+            bases=(wagtail.contrib.forms.models.FormMixin, cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='FormField',
@@ -135,7 +136,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page d’accueil',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='LinksPage',
@@ -150,7 +151,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page de liens',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='NetworkSettings',
@@ -160,7 +161,8 @@ class Migration(migrations.Migration):
                 ('short_name', models.CharField(default='Réseau', max_length=40, verbose_name='nom court')),
                 ('structure_label', models.CharField(default='Dispositif spécifique régional du cancer', help_text='Celle que donne l’INCa ; elle a changé en 2019 et peut changer encore.', max_length=120, verbose_name='appellation de la structure')),
                 ('structure_acronym', models.CharField(blank=True, default='DSRC', help_text='DSRC, RRC…', max_length=12, verbose_name='sigle de l’appellation')),
-                ('territory', models.CharField(blank=True, max_length=80, verbose_name='territoire')),
+                ('accent', models.CharField(default='#0b6e6e', help_text='Celle de votre logo\xa0: titres, liens et boutons du site. Trop claire pour être lue, elle est foncée juste ce qu’il faut.', max_length=7, validators=[django.core.validators.RegexValidator('^#[0-9a-f]{6}$', 'Une couleur s’écrit #rrvvbb\xa0: #0b6e6e.')], verbose_name='couleur')),
+                ('territory', models.CharField(blank=True, max_length=80, verbose_name='territoire en toutes lettres')),
                 ('legal_form', models.CharField(default='Association loi de 1901', max_length=80, verbose_name='forme juridique')),
                 ('rna', models.CharField(blank=True, max_length=10, verbose_name='n° RNA')),
                 ('siren', models.CharField(blank=True, max_length=9, verbose_name='n° SIREN')),
@@ -180,6 +182,19 @@ class Migration(migrations.Migration):
             ],
             options={
                 'verbose_name': 'identité du réseau',
+            },
+        ),
+        migrations.CreateModel(
+            name='MenuAndFooterSettings',
+            fields=[
+                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
+                ('menu', cms.site.pages.fields.BodyField([], blank=True, help_text='Vide : les pages cochées « dans les menus », dans l’ordre de l’arborescence, avec les pages cochées juste en dessous d’elles.', verbose_name='menu principal')),
+                ('footer', cms.site.pages.fields.BodyField([], blank=True, verbose_name='colonnes du pied de page')),
+                ('social', cms.site.pages.fields.BodyField([], blank=True, verbose_name='réseaux sociaux')),
+                ('network', models.OneToOneField(editable=False, on_delete=django.db.models.deletion.CASCADE, related_name='%(class)s', to='pages.networksettings')),
+            ],
+            options={
+                'verbose_name': 'menu et pied de page',
             },
         ),
         migrations.CreateModel(
@@ -212,7 +227,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'rubrique des actualités',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='PersonalDataPage',
@@ -227,7 +242,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page des données personnelles',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='PressPage',
@@ -247,20 +262,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page de presse',
             },
-            bases=('wagtailcore.page',),
-        ),
-        migrations.CreateModel(
-            name='SiteFrameSettings',
-            fields=[
-                ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('menu', cms.site.pages.fields.BodyField([], blank=True, help_text='Vide : les pages cochées « dans les menus », dans l’ordre de l’arborescence, avec les pages cochées juste en dessous d’elles.', verbose_name='menu principal')),
-                ('footer', cms.site.pages.fields.BodyField([], blank=True, verbose_name='colonnes du pied de page')),
-                ('social', cms.site.pages.fields.BodyField([], blank=True, verbose_name='réseaux sociaux')),
-                ('network', models.OneToOneField(editable=False, on_delete=django.db.models.deletion.CASCADE, related_name='%(class)s', to='pages.networksettings')),
-            ],
-            options={
-                'verbose_name': 'menu et pied de page',
-            },
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='SiteMapPage',
@@ -274,7 +276,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'plan du site',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='StandardPage',
@@ -289,7 +291,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page de texte',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='TeamPage',
@@ -305,7 +307,7 @@ class Migration(migrations.Migration):
             options={
                 'verbose_name': 'page d’équipe',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='NewsPage',
@@ -313,7 +315,7 @@ class Migration(migrations.Migration):
                 ('page_ptr', models.OneToOneField(auto_created=True, on_delete=django.db.models.deletion.CASCADE, parent_link=True, primary_key=True, serialize=False, to=settings.WAGTAIL_PAGE_MODEL)),
                 ('audience', models.CharField(choices=[('everyone', 'Tout public'), ('patients', 'Patients et proches'), ('professionals', 'Professionnels de santé')], default='everyone', max_length=20, verbose_name='public')),
                 ('review_due', models.DateField(blank=True, help_text='La personne responsable de la page en est prévenue sur son accueil.', null=True, verbose_name='à relire avant le')),
-                ('published_on', models.DateField(default=django.utils.timezone.localdate, verbose_name='date')),
+                ('published_on', models.DateField(blank=True, help_text='Vide\xa0: le jour de sa publication.', null=True, verbose_name='date')),
                 ('summary', models.TextField(blank=True, help_text='Deux phrases : elles paraissent dans les listes.', max_length=300, verbose_name='résumé')),
                 ('image_caption', models.CharField(blank=True, max_length=250, verbose_name='légende')),
                 ('image_credit', models.CharField(blank=True, help_text='Qui a fait l’image : « Claire Exemple ».', max_length=120, verbose_name='crédit')),
@@ -328,7 +330,7 @@ class Migration(migrations.Migration):
                 'verbose_name': 'actualité',
                 'verbose_name_plural': 'actualités',
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
         migrations.CreateModel(
             name='EventPage',
@@ -355,6 +357,6 @@ class Migration(migrations.Migration):
                 'verbose_name': 'événement',
                 'constraints': [models.CheckConstraint(condition=models.Q(('ends_at__gte', models.F('starts_at'))), name='event_ends_after_it_starts')],
             },
-            bases=('wagtailcore.page',),
+            bases=(cms.site.pages.scheduled_publishing.EditableWhenScheduledMixin, 'wagtailcore.page'),
         ),
     ]

@@ -1,13 +1,13 @@
 import modelsearch.index
 from django.db import migrations, models
-from cms.site.search import trigrams
 
 
 class Migration(migrations.Migration):
 
     initial = True
 
-    dependencies = []
+    dependencies = [
+    ]
 
     operations = [
         migrations.CreateModel(
@@ -15,8 +15,8 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('word', models.CharField(max_length=40, unique=True, verbose_name='mot sans accents')),
-                ('shown', models.CharField(max_length=60, verbose_name='mot')),
-                ('entries', models.PositiveIntegerField(verbose_name='nombre d’entrées')),
+                ('display', models.CharField(max_length=60, verbose_name='mot')),
+                ('entry_count', models.PositiveIntegerField(verbose_name='nombre d’entrées')),
             ],
             options={
                 'verbose_name': 'mot de la recherche',
@@ -50,5 +50,4 @@ class Migration(migrations.Migration):
             },
             bases=(modelsearch.index.Indexed, models.Model),
         ),
-        migrations.RunPython(trigrams.create, trigrams.drop),
     ]

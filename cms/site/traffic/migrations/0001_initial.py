@@ -9,15 +9,15 @@ class Migration(migrations.Migration):
     initial = True
 
     dependencies = [
-        ('people', '0002_people'),
+        migrations.swappable_dependency(settings.WAGTAIL_PAGE_MODEL),
     ]
 
     operations = [
         migrations.CreateModel(
-            name='Buffer',
+            name='BufferFile',
             fields=[
                 ('name', models.CharField(max_length=80, primary_key=True, serialize=False, verbose_name='fichier')),
-                ('counted', models.PositiveBigIntegerField(default=0, verbose_name='octets comptés')),
+                ('read_offset', models.PositiveBigIntegerField(default=0, verbose_name='octets comptés')),
             ],
             options={
                 'verbose_name': 'fichier de comptage',
@@ -31,7 +31,7 @@ class Migration(migrations.Migration):
                 ('month', models.DateField(primary_key=True, serialize=False, verbose_name='mois')),
                 ('sketch', models.BinaryField(default=bytes, verbose_name='croquis')),
                 ('estimate', models.PositiveIntegerField(default=0, verbose_name='visiteurs différents (estimation)')),
-                ('closed', models.BooleanField(default=False, verbose_name='mois clos')),
+                ('is_closed', models.BooleanField(default=False, verbose_name='mois clos')),
             ],
             options={
                 'verbose_name': 'visiteurs d’un mois',
@@ -57,7 +57,7 @@ class Migration(migrations.Migration):
             },
         ),
         migrations.CreateModel(
-            name='EarlierFigure',
+            name='HistoricalFigure',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('measure', models.CharField(choices=[('visitors', 'Visiteurs uniques par mois'), ('visits', 'Visites'), ('downloads', 'Téléchargements'), ('documents', 'Documents proposés'), ('news', 'Actualités diffusées')], max_length=20, verbose_name='mesure')),
@@ -72,7 +72,7 @@ class Migration(migrations.Migration):
                 'verbose_name': 'chiffre antérieur',
                 'verbose_name_plural': 'chiffres antérieurs',
                 'ordering': ['measure', '-year', '-month'],
-                'constraints': [models.UniqueConstraint(models.F('measure'), models.F('year'), models.F('month'), name='traffic_one_earlier_figure', violation_error_message='Ce chiffre est déjà saisi pour cette période\xa0: modifiez-le.')],
+                'constraints': [models.UniqueConstraint(models.F('measure'), models.F('year'), models.F('month'), name='traffic_one_historical_figure', violation_error_message='Ce chiffre est déjà saisi pour cette période\xa0: modifiez-le.')],
             },
         ),
         migrations.CreateModel(

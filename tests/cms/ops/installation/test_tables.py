@@ -85,3 +85,13 @@ def test_setup_prints_each_step_and_its_duration(capsys, settings):
 @pytest.mark.both_databases
 def test_the_snapshot_makes_the_same_tables_as_the_migrations():
     subprocess.run([".ci/same-schema"], cwd=settings.BASE_DIR, check=True)
+
+
+@pytest.mark.django_db
+def test_database_from_before_the_migrations_were_reset_is_refused_before_any_write(
+    django_assert_max_num_queries,
+):
+    MigrationRecorder(connections["default"]).record_applied("people", "0001_user")
+    with django_assert_max_num_queries(5) as queries, pytest.raises(CommandError, match="Maillage 0.2"):
+        call_command("migrate")
+    assert all(query["sql"].lstrip().startswith("SELECT") for query in queries)

@@ -21,8 +21,8 @@ NON_DEFAULT_MODE_OPTIONS = (
 #: A migration that only the databases created before the migrations were reset have applied.
 OBSOLETE_MIGRATION = ("people", "0001_user")
 OBSOLETE_DATABASE_MESSAGE = (
-    "Cette base de données a été créée par Maillage 0.2 ou une version antérieure, et ne peut pas être mise à "
-    "jour. Elle n’a pas été modifiée.\n"
+    "Cette base de données a été créée par Maillage 0.2 ou une version antérieure, et ne peut pas être mise "
+    "à jour. Elle n’a pas été modifiée.\n"
     "Démonstration : lancez « make demo-reset ».\n"
     "Site réel : suivez « Database from version 0.2 » dans docs/operations.md."
 )

@@ -1,0 +1,53 @@
+import django.db.models.deletion
+import modelcluster.fields
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+
+    initial = True
+
+    dependencies = [
+        ('knowledge', '0001_initial'),
+        ('pages', '0001_initial'),
+        ('wagtaildocs', '0014_alter_document_file_size'),
+        ('wagtailimages', '0027_image_description'),
+    ]
+
+    operations = [
+        migrations.AddField(
+            model_name='dossierpage',
+            name='themes',
+            field=modelcluster.fields.ParentalManyToManyField(blank=True, related_name='+', to='pages.theme', verbose_name='thèmes'),
+        ),
+        migrations.AddField(
+            model_name='drug',
+            name='localisations',
+            field=models.ManyToManyField(blank=True, limit_choices_to={'kind': 'localisation'}, related_name='+', to='pages.theme', verbose_name='localisations'),
+        ),
+        migrations.AddField(
+            model_name='drugindexpage',
+            name='share_image',
+            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+        ),
+        migrations.AddField(
+            model_name='drugsheetpage',
+            name='drug',
+            field=models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='sheets', to='knowledge.drug', verbose_name='médicament'),
+        ),
+        migrations.AddField(
+            model_name='drugsheetpage',
+            name='pdf',
+            field=models.ForeignKey(blank=True, help_text='Le fichier PDF.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtaildocs.document', verbose_name='fiche à télécharger'),
+        ),
+        migrations.AddField(
+            model_name='drugsheetpage',
+            name='share_image',
+            field=models.ForeignKey(blank=True, help_text='Montrée quand la page est partagée. Sans elle : l’image de la page, ou rien.', null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='wagtailimages.image', verbose_name='image de partage'),
+        ),
+        migrations.AddField(
+            model_name='drugsheetpage',
+            name='themes',
+            field=modelcluster.fields.ParentalManyToManyField(blank=True, related_name='+', to='pages.theme', verbose_name='thèmes'),
+        ),
+    ]
