@@ -20,7 +20,7 @@ def parse_table_rows(text):
 
 
 def test_doc_and_statement_list_same_checked_items():
-    assert parse_table_rows(get_section("Checked at each run of the browser tests")) == [
+    assert parse_table_rows(get_section("Automated checks")) == [
         [check.text_en, check.tool] for check in AUTOMATED_CHECKS
     ]
 
@@ -42,7 +42,7 @@ def test_tests_named_in_accessibility_doc_exist():
 
 
 def test_statement_reports_worst_measured_result():
-    measured = get_section("Measured by the tools of others")
+    measured = get_section("Lighthouse and W3C validator results")
     for expected_text in (
         f"{LAST_AUDIT.on}",
         f"Lighthouse {LAST_AUDIT.lighthouse}",

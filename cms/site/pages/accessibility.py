@@ -69,42 +69,41 @@ AUTOMATED_CHECKS = [
         "chaque type de page du site public, vide, pleine ou avec des textes trop longs, et la page d’une "
         "adresse qui ne mène nulle part : règles d’axe (WCAG 2.0 à 2.2, niveaux A et AA, bonnes "
         "pratiques) à 1 280 et à 320 pixels",
-        "Each page type of the public site, empty, full or with texts too long, and the page of an address "
-        "that leads nowhere",
+        "Each public page type (empty, full and with overlong text), and the 404 page",
         "axe (WCAG 2.0 to 2.2 A and AA, best practices) at 1280 and 320 pixels: "
         "`tests/browser/test_budgets.py`",
     ),
     AutomatedCheck(
         "aucun défilement latéral à partir de 320 pixels, et rien qui se déplace pendant que la page arrive",
-        "No sideways scrolling from 320 pixels, nothing that moves while the page comes",
+        "No horizontal scrolling from 320 pixels, no layout shift during loading",
         "the same test",
     ),
     AutomatedCheck(
         "structure du HTML : éléments emboîtés, identifiants, noms, un seul titre principal, aucun "
         "niveau de titre sauté",
-        "Sound HTML: nesting, ids, names, one h1, no level of heading left out",
-        "`tests/project/markup.py`, a reader of our own; the W3C validator is run apart (below)",
+        "Valid HTML: nesting, ids, names, one h1, no skipped heading level",
+        "`tests/project/markup.py`, our own parser; the W3C validator is run separately (below)",
     ),
     AutomatedCheck(
         "recherche, ses propositions, filtres, carte, menu et lien d’évitement au clavier seul",
-        "Search, its propositions, filters, map, menu and skip link with the keyboard alone",
+        "Keyboard-only use of search, suggestions, filters, map, menu and skip link",
         "`test_site_search.py`, `test_knowledge.py`, `test_public_site.py`",
     ),
     AutomatedCheck(
         "menu, recherche, filtres et listes sans scripts ; la carte en demande, le dit, et a sa liste à "
         "côté d’elle",
-        "Menu, search, filters and lists without scripts",
-        "the same files; the map needs scripts, says so, and has its list beside it",
+        "Menu, search, filters and lists without JavaScript",
+        "the same files; the map needs JavaScript, says so, and comes with a list",
     ),
     AutomatedCheck(
         "connexion, « Mon espace », formulaires remplis de travers et écrans du back-office "
         "propres au logiciel",
-        "Sign-in, Mon espace, forms in error, and the screens of the back office that are ours",
+        "Sign-in, Mon espace, forms with errors, and our own back-office screens",
         "axe in the other files of `tests/browser/`",
     ),
     AutomatedCheck(
         "à l’impression, ce qui est replié à l’écran (réponses, arbres décisionnels en texte) est imprimé",
-        "On paper, what is folded on the screen is printed",
+        "Collapsed content is expanded when printing",
         "`test_print.py`",
     ),
 ]
@@ -113,29 +112,28 @@ UNTESTED_ASPECTS = [
     UntestedAspect(
         "aucun essai avec un lecteur d’écran (NVDA, VoiceOver, TalkBack), ni par des personnes qui s’en "
         "servent",
-        "**Nothing was tried with a screen reader** (NVDA, VoiceOver, TalkBack), nor by people who use one.",
+        "**Nothing was tested with a screen reader** (NVDA, VoiceOver, TalkBack), or by screen reader users.",
     ),
     UntestedAspect(
         "agrandissement du texte seul, couleurs forcées et commande vocale : non essayés",
-        "Zoom of text alone, forced colours and voice control were not tried.",
+        "Text-only zoom, forced colours and voice control were not tested.",
     ),
     UntestedAspect(
         "contrastes de ce qui est dessiné dans les graphiques et sur la carte : non mesurés",
-        "Contrasts of what is drawn in charts and on the map were not measured: axe measures those of text.",
+        "Contrast in charts and on the map was not measured: axe measures only text contrast.",
     ),
     UntestedAspect(
         "descriptions des images et transcriptions : demandées aux rédacteurs, leur justesse n’est pas "
         "connue",
-        "Alternatives of images and transcriptions are asked of editors; whether they say the right thing is "
-        "not known.",
+        "Editors are asked for alternative text and transcripts, but their accuracy is not checked.",
     ),
     UntestedAspect(
         "balisage des fichiers PDF mis en ligne : non regardé",
-        "PDF files the network puts online: their tags are not looked at.",
+        "The tags of uploaded PDF files are not checked.",
     ),
     UntestedAspect(
         "écrans du back-office qui sont ceux de Wagtail : non essayés",
-        "Wagtail's own screens are Wagtail's; what its project knows of them is in its documentation.",
+        "Wagtail's own screens were not tested: see Wagtail's documentation.",
     ),
 ]
 
