@@ -18,7 +18,7 @@ def merge_centre_attachments(sides: MergeSides) -> list:
     for survivor_row in sides.survivor_rows:
         for absorbed_row in sides.absorbed_rows:
             if survivor_row.centre_id != absorbed_row.centre_id and (
-                survivor_row.holds(absorbed_row.start_on) or absorbed_row.holds(survivor_row.start_on)
+                survivor_row.is_active(absorbed_row.start_on) or absorbed_row.is_active(survivor_row.start_on)
             ):
                 return [
                     Obstacle(

@@ -97,7 +97,9 @@ def texts(site):
     created = [site.resources]
     for slug, variant in (("tout", FULL), ("le-moins", BARE), ("trop", TOO_LONG)):
         page = StandardPage(
-            title=variant.say("Parcours de soins"), slug=slug, introduction=variant.may("Ce qui vous attend.")
+            title=variant.text("Parcours de soins"),
+            slug=slug,
+            introduction=variant.optional_text("Ce qui vous attend."),
         )
         page.body = every_block(variant, pages=linked_pages)
         page.audience = "everyone" if variant is BARE else "patients"

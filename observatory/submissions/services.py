@@ -61,7 +61,9 @@ class SubmissionLink(RevocableLink):
 
 
 def _get_directory_contacts(organisations: Iterable[Organisation | int]) -> QuerySet[DirectoryContact]:
-    contacts = DirectoryContact.objects.active().filter(organisation__in=organisations, person__departed_on=None)
+    contacts = DirectoryContact.objects.active().filter(
+        organisation__in=organisations, person__departed_on=None
+    )
     return contacts.select_related("person")
 
 
@@ -178,7 +180,7 @@ def send_reminders(on: date | None = None) -> None:
     on = on or today()
     for collection in Collection.objects.filter(closed_on=None):
         reminder = get_due_reminder(
-            REMINDERS, collection.due_on, on, last_written=collection.opened_on, max_delay=timedelta(weeks=1)
+            REMINDERS, collection.due_on, on, last_sent=collection.opened_on, max_delay=timedelta(weeks=1)
         )
         if reminder is not None:
             awaited = collection.submissions.pending().select_related("organisation", "collection")

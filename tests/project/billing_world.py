@@ -40,7 +40,7 @@ def agreement():
     return BillingDocument.objects.get(kind="agreement")
 
 
-ADDRESSES = {
+URL_PARAMETERS = {
     ("/admin/billingdocument/", "pk"): lambda: invoice().pk,
     ("/admin/billingdocument/accord/", "pk"): lambda: agreement().pk,
     ("/admin/billingdocument/joindre/", "pk"): lambda: BillingDocument.objects.get(kind="quote").pk,

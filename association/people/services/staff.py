@@ -313,7 +313,7 @@ def get_expired_role_groups(user: User) -> list[str]:
     if not names:
         return []
     assignments = list(user.role_assignments.all())
-    ended = {assignment.role for assignment in assignments} - {h.role for h in assignments if h.holds()}
+    ended = {assignment.role for assignment in assignments} - {h.role for h in assignments if h.is_active()}
     return [name for name in names if ROLE_BY_GROUP[name] in ended]
 
 

@@ -26,7 +26,9 @@ def group_entries_by_contact(entries: Iterable[EntryT]) -> dict[str, tuple[Recip
     organisation_ids = set().union(*(entry.managing_organisation_ids for entry in entries))
     secretaries, default_recipients = defaultdict(list), get_organisation_recipients(organisation_ids)
     by_email: dict[str, tuple[Recipient, list[EntryT]]] = {}
-    rows = DirectoryContact.objects.active().filter(organisation__in=organisation_ids, person__departed_on=None)
+    rows = DirectoryContact.objects.active().filter(
+        organisation__in=organisation_ids, person__departed_on=None
+    )
     for row in rows.select_related("person").prefetch_related("person__emails"):
         if email := row.person.preferred_email:
             secretaries[row.organisation_id].append(Recipient(email, row.person.formal_name, row.person))
@@ -106,7 +108,7 @@ def notify_refused_changes(changes: list[Change], *, by: str) -> None:
 
 def send_contact_welcome(contact: DirectoryContact) -> None:
     """E-mail a new directory contact where to manage the tumour boards of their organisation."""
-    if contact.holds(max(contact.start_on, today())) and (email := contact.person.preferred_email):
+    if contact.is_active(max(contact.start_on, today())) and (email := contact.person.preferred_email):
         queue_email(
             kind="care.contact_welcome",
             to=email,

@@ -32,7 +32,7 @@ class CampaignActionView(TransitionView):
     campaign_action = None
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return is_action_allowed(campaign.state, cls.campaign_action)
 
     def perform(self, data):
@@ -50,14 +50,14 @@ class ApproveView(CampaignActionView):
 
     slug, label, icon = "envoyer", "Envoyer maintenant", "mail"
     permission_required = "approve"
-    campaign_action, main, serious = CampaignAction.APPROVE, True, True
+    campaign_action, is_primary, is_destructive = CampaignAction.APPROVE, True, True
     form_class = FingerprintForm
-    done_message = "la lettre part."
+    success_message = "la lettre part."
 
     def get_initial(self):
         return {"fingerprint": self.object.fingerprint}
 
-    def consequences(self):
+    def get_consequences(self):
         campaign = self.object
         counts = get_campaign_progress(campaign).counts
         number = counts.get(Delivery.State.QUEUED, 0)
@@ -101,9 +101,9 @@ class ScheduleForm(FingerprintForm):
 
 class ScheduleView(ApproveView):
     slug, label, icon = "programmer", "Programmer", "calendar-alt"
-    campaign_action, main, serious = CampaignAction.SCHEDULE, False, False
+    campaign_action, is_primary, is_destructive = CampaignAction.SCHEDULE, False, False
     form_class = ScheduleForm
-    done_message = "la lettre partira à l’heure dite."
+    success_message = "la lettre partira à l’heure dite."
 
     def get_initial(self):
         return super().get_initial() | {"scheduled_at": self.object.scheduled_at}
@@ -113,11 +113,11 @@ class SendToRemainingView(CampaignActionView):
     """View that skips the delay after the first batch, once staff have checked the e-mail."""
 
     slug, label, icon = "suite", "Envoyer aux autres maintenant", "mail"
-    main = True
-    done_message = "tout le monde la reçoit."
+    is_primary = True
+    success_message = "tout le monde la reçoit."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.is_in_first_batch
 
     def perform(self, data):
@@ -138,13 +138,13 @@ class SendCopyView(TransitionView):
 
     slug, label, icon = "exemplaire", "Recevoir un exemplaire", "view"
     form_class = CopyForm
-    done_message = "l’exemplaire est parti à votre adresse."
+    success_message = "l’exemplaire est parti à votre adresse."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.state in (Campaign.State.PREPARED, Campaign.State.SCHEDULED)
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             f"Le message qu’une personne recevra, octet pour octet, part à {self.request.user.email}.",
             "Ses liens de désinscription ne mènent nulle part : vous ne désabonnez personne.",
@@ -163,22 +163,22 @@ class SendCopyView(TransitionView):
 
 class PauseView(CampaignActionView):
     slug, label, icon = "pause", "Mettre en pause", "time"
-    campaign_action, main = CampaignAction.PAUSE, True
-    done_message = "plus rien ne part."
+    campaign_action, is_primary = CampaignAction.PAUSE, True
+    success_message = "plus rien ne part."
 
 
 class ResumeView(CampaignActionView):
     slug, label, icon = "reprendre", "Reprendre", "resubmit"
-    campaign_action, main = CampaignAction.RESUME, True
-    done_message = "l’envoi reprend où il en était."
+    campaign_action, is_primary = CampaignAction.RESUME, True
+    success_message = "l’envoi reprend où il en était."
 
 
 class CancelView(CampaignActionView):
     slug, label, icon = "annuler", "Annuler l’envoi", "cross"
-    campaign_action, serious = CampaignAction.CANCEL, True
-    done_message = "ce qui n’était pas parti ne partira pas."
+    campaign_action, is_destructive = CampaignAction.CANCEL, True
+    success_message = "ce qui n’était pas parti ne partira pas."
 
-    def consequences(self):
+    def get_consequences(self):
         return [
             "Ce qui n’est pas parti ne part plus.",
             "Le numéro peut être préparé de nouveau : qui l’a déjà reçu ne le recevra pas deux fois.",
@@ -197,15 +197,15 @@ class ResolveForm(forms.Form):
 
 class ResolveView(TransitionView):
     slug, label, icon = "regler", "Régler les messages incertains", "help"
-    main = True
+    is_primary = True
     form_class = ResolveForm
-    done_message = "c’est réglé."
+    success_message = "c’est réglé."
 
     @classmethod
-    def possible(cls, campaign):
+    def is_possible(cls, campaign):
         return campaign.state == Campaign.State.SETTLING
 
-    def consequences(self):
+    def get_consequences(self):
         number = get_campaign_progress(self.object).counts.get(Delivery.State.UNCERTAIN, 0)
         return [
             f"{format_large_count(number, 'message a', 'messages ont')} "

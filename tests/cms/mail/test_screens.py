@@ -168,7 +168,7 @@ class TestUncertain:
         messages = [self.uncertain(make_message, to=f"p{number}@chu.invalid") for number in range(3)]
         selected_ids = [message.pk for message in messages[:2]]
         response = administrator.post(
-            "/admin/message/incertains/", {"chosen": selected_ids, "act": "marquer-remis"}, follow=True
+            "/admin/message/incertains/", {"chosen": selected_ids, "action": "marquer-remis"}, follow=True
         )
         assert "2 messages sont notés comme remis." in response.text
         states = [Message.objects.get(pk=message.pk).state for message in messages]
@@ -179,7 +179,7 @@ class TestUncertain:
         purged = in_state(
             make_message(kind="tests.secret", subject="Lien"), State.UNCERTAIN, text="", html=""
         )
-        form_data = {"chosen": [resendable.pk, purged.pk], "act": "renvoyer"}
+        form_data = {"chosen": [resendable.pk, purged.pk], "action": "renvoyer"}
         page = administrator.post("/admin/message/incertains/", form_data, follow=True).text
         assert "1 message repart." in page
         assert "Demandez un nouveau lien." in page
@@ -187,7 +187,7 @@ class TestUncertain:
 
     def test_empty_selection_shows_message(self, administrator, make_message):
         self.uncertain(make_message)
-        page = administrator.post("/admin/message/incertains/", {"act": "renvoyer"}).text
+        page = administrator.post("/admin/message/incertains/", {"action": "renvoyer"}).text
         assert "Cochez au moins un message." in page
 
     def test_dashboard_links_to_uncertain_messages(self, administrator, make_message):

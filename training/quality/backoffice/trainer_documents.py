@@ -55,7 +55,7 @@ class TrainerDocumentViewSet(RecordViewSet):
         ],
         base_form_class=FileForm,
     )
-    screens = (("fichier/<int:pk>/", FileView, "file"),)
+    extra_views = (("fichier/<int:pk>/", FileView, "file"),)
     list_display = [
         "title",
         Column("trainer", label="Intervenant", sort_key="trainer__person__search_text"),
@@ -77,7 +77,7 @@ trainer_document_viewset = TrainerDocumentViewSet()
 class TrainerDocumentsPart(DetailPart):
     """The section of a trainer's detail page that lists their documents, with a button to add one."""
 
-    def actions(self):
+    def get_action_buttons(self):
         if not self.user.has_perm("quality.add_trainerdocument"):
             return []
         url = reverse("trainerdocument:add", query={"intervenant": self.record.pk})

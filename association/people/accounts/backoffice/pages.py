@@ -54,7 +54,7 @@ def describe_roles(user: User) -> str:
         return "Compte fermé"
     if user.is_superuser:
         return "Tous les droits"
-    current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.holds()]
+    current_assignments = [assignment for assignment in user.role_assignments.all() if assignment.is_active()]
     names = [
         assignment.get_role_display()
         + (f" (jusqu’au {assignment.end_on:%d/%m/%Y})" if assignment.end_on else "")
@@ -76,9 +76,13 @@ class BaseStaffView(PermissionCheckedMixin, WagtailAdminTemplateMixin, TemplateV
     page_title = "Équipe"
 
     def get_breadcrumbs_items(self):
-        return [*self.breadcrumbs_items, {"url": reverse("staff"), "label": "Équipe"}, *self.trail()]
+        return [
+            *self.breadcrumbs_items,
+            {"url": reverse("staff"), "label": "Équipe"},
+            *self.get_extra_breadcrumbs(),
+        ]
 
-    def trail(self) -> list[dict[str, str]]:
+    def get_extra_breadcrumbs(self) -> list[dict[str, str]]:
         """Return the breadcrumbs that follow « Équipe »."""
         return []
 
@@ -112,13 +116,15 @@ class StaffAccountView(BaseStaffView):
         return super().get_context_data(**kwargs) | {
             "account": account,
             "roles": describe_roles(account),
-            "assignments": [(assignment, not has_ended(assignment)) for assignment in account.role_assignments.all()],
+            "assignments": [
+                (assignment, not has_ended(assignment)) for assignment in account.role_assignments.all()
+            ],
             "may_act": account.pk != self.request.user.pk
             and staff_ranks.can_manage_account(own_rank, staff.get_user_rank(account)),
             "oneself": account.pk == self.request.user.pk,
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": "Fiche"}]
 
 
@@ -134,5 +140,5 @@ class UnlinkedAccountsView(BaseStaffView):
             "accounts": get_unlinked_accounts().annotate(known=Exists(sharing)),
         }
 
-    def trail(self):
+    def get_extra_breadcrumbs(self):
         return [{"url": "", "label": self.page_title}]
